@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
-/** Follows "Moving to three machines" in design/one-machine.md. */
+/** Restores the backup of a single host on three machines with the package. */
 @ExtendWith(DebianMachine.Installation.class)
 @InLaboratory
 @Tag("operations")

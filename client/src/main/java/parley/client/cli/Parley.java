@@ -19,6 +19,8 @@ import parley.client.Channels;
 import parley.client.cli.community.CommunityCommand;
 import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
+import parley.client.cli.grow.GrowCommand;
+import parley.client.cli.grow.JoinCommand;
 import parley.client.cli.load.LoadCommand;
 import parley.client.cli.load.ReplayCommand;
 import parley.client.cli.setup.SetupCommand;
@@ -95,6 +97,8 @@ final class Parley implements Runnable {
     COMMANDS.put("check", CheckCommand.class);
     COMMANDS.put("wait", WaitCommand.class);
     COMMANDS.put("certs", CertsCommand.class);
+    COMMANDS.put("grow", GrowCommand.class);
+    COMMANDS.put("join", JoinCommand.class);
     COMMANDS.put("demo", DemoCommand.class);
     COMMANDS.put("load", LoadCommand.class);
     COMMANDS.put("replay", ReplayCommand.class);

@@ -27,7 +27,8 @@ class HelpTest {
 
   /** Leaves out the commands that prepare the files of a host. */
   static Stream<String> connectingCommands() {
-    return Stream.of(commands()).filter(name -> !List.of("certs", "setup").contains(name));
+    return Stream.of(commands())
+        .filter(name -> !List.of("certs", "setup", "grow", "join").contains(name));
   }
 
   @ParameterizedTest

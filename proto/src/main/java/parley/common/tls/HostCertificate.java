@@ -13,6 +13,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509KeyManager;
 
 /**
  * The credentials of one process of a host: its own certificate, and its check of other hosts'
@@ -43,6 +44,12 @@ public final class HostCertificate {
   /** Returns the name in all certificates of hosts, for clients that check a name. */
   public static String name() {
     return Certificate.NAME;
+  }
+
+  /** Returns the certificate that this process presents. */
+  public X509Certificate certificate() {
+    X509KeyManager keys = (X509KeyManager) own[0];
+    return keys.getCertificateChain(keys.chooseServerAlias("EC", null, null))[0];
   }
 
   /** Returns the credentials of a server that only hosts may call. */

@@ -50,20 +50,27 @@ final class BackupFile {
   private final Path name;
 
   private final FilePlace place;
+  private final boolean keepsSecrets;
 
   /**
    * @throws IOException in one line for people, if there can be no file of this name
    */
   BackupFile(Path name) throws IOException {
-    this(name, new FilePlace(name));
+    this(name, new FilePlace(name), false);
   }
 
-  private BackupFile(Path name, FilePlace place) throws IOException {
+  private BackupFile(Path name, FilePlace place, boolean keepsSecrets) throws IOException {
+    this.keepsSecrets = keepsSecrets;
     this.name = name;
     this.place = place;
     if (Files.isDirectory(place.path())) {
       throw new IOException(name + " is a folder; name a file in it");
     }
+  }
+
+  /** Returns a file that is written with its secrets, and so must stay on the cluster's hosts. */
+  static BackupFile withSecrets(Path name) throws IOException {
+    return new BackupFile(name, new FilePlace(name), true);
   }
 
   /** Returns whether it is a pipe or a device. That can be read only once, and keeps nothing. */
@@ -126,7 +133,7 @@ final class BackupFile {
     return logSummary;
   }
 
-  private static void write(BackupHeader header, Log log, OutputStream to) throws IOException {
+  private void write(BackupHeader header, Log log, OutputStream to) throws IOException {
     GZIPOutputStream out = new GZIPOutputStream(new BufferedOutputStream(to, 1 << 16));
     log.copyTo(new Writer(header, out));
     out.finish();
@@ -139,7 +146,7 @@ final class BackupFile {
         OutputStream out = other.isStream() ? other.place.writeOn() : other.create()) {
       in.transferTo(out);
     }
-    return new BackupFile(name, other.place);
+    return new BackupFile(name, other.place, keepsSecrets);
   }
 
   private OutputStream create() throws IOException {
@@ -148,7 +155,7 @@ final class BackupFile {
     return Files.newOutputStream(place.path());
   }
 
-  private static final class Writer implements SlotReceiver {
+  private final class Writer implements SlotReceiver {
 
     private final BackupHeader header;
     private final OutputStream out;
@@ -169,6 +176,10 @@ final class BackupFile {
             .setLastSlot(slots.getUpToSlot())
             .build()
             .writeDelimitedTo(out);
+      }
+      if (keepsSecrets) {
+        slots.writeDelimitedTo(out);
+        return;
       }
       LogSlots.Builder saved = slots.toBuilder();
       for (LogSlot.Builder slot : saved.getSlotsBuilderList()) {

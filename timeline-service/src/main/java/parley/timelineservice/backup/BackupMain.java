@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
       DailyBackupCommand.class,
       VerifyCommand.class,
       RestoreCommand.class,
-      RecoverCommand.class
+      RecoverCommand.class,
+      GrowDataCommand.class
     })
 public final class BackupMain {
 

@@ -128,7 +128,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private static void copy(
+  static void copy(
       ReplicaStorage storage, long committedSlot, List<AcceptedBatch> accepted, SlotReceiver to)
       throws IOException {
     long last = committedSlot + accepted.size();

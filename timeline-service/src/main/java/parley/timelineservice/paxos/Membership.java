@@ -186,6 +186,10 @@ final class Membership {
 
   /** Returns a digest of the founders' record, or 0 while there is none. */
   long cluster() {
+    return digest(founders);
+  }
+
+  static long digest(Map<Integer, Long> founders) {
     long digest = 0;
     for (Map.Entry<Integer, Long> founder : founders.entrySet()) {
       digest = 0x9E3779B97F4A7C15L * (digest ^ founder.getKey());

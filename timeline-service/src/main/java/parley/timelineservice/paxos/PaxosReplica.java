@@ -362,6 +362,11 @@ public final class PaxosReplica {
     return membership.cluster();
   }
 
+  /** Returns the identity of the log's history, see {@link Lineage}; 0 while it is unknown. */
+  public long history() {
+    return Lineage.history(membership.founders());
+  }
+
   /** Returns the role for people: primary, candidate, standby, observer, newcomer or empty. */
   public String roleName() {
     if (role instanceof Primary) {

@@ -345,7 +345,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
         core.roleName(),
         core.promised().toString(),
         peerCheck.incarnation(),
-        core.cluster(),
+        core.history(),
         driver.timeline().format(),
         core.obstacle());
   }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
 import parley.client.ServerAddress;
@@ -22,7 +23,7 @@ import parley.common.config.Settings;
 import parley.common.config.SetupHost;
 
 /** Starts, stops and queries this machine's host. Uses the package's service if systemd runs. */
-record LocalHost(Path home, SetupFiles files) {
+public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions) {
   private static final String START = "start_zk_and_services.sh";
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(60);
   private static final int POLL_MS = 500;
@@ -33,11 +34,21 @@ record LocalHost(Path home, SetupFiles files) {
 
   private static final Pattern LATE_RETRY = Pattern.compile("asks again in \\d+ minutes");
 
-  void start() throws IOException, InterruptedException, UserError {
+  LocalHost(Path home, SetupFiles files) {
+    this(home, files, List.of());
+  }
+
+  /** Returns the host with this number. Only host 1 can be stopped. */
+  public static LocalHost of(Path home, Path conf, Path data, int host) {
+    return new LocalHost(
+        home, new SetupFiles(conf, data), List.of("--host", Integer.toString(host)));
+  }
+
+  public void start() throws IOException, InterruptedException, UserError {
     run(isService() ? List.of("systemctl", "enable", "--now", "parley") : script(START));
   }
 
-  void stop() throws IOException, InterruptedException, UserError {
+  public void stop() throws IOException, InterruptedException, UserError {
     if (isService()) {
       run(List.of("systemctl", "stop", "parley"));
     }
@@ -48,7 +59,7 @@ record LocalHost(Path home, SetupFiles files) {
   }
 
   /** Explains how to start the host after a reboot, unless systemd does that. */
-  Optional<String> bootAdvice() throws IOException {
+  public Optional<String> bootAdvice() throws IOException {
     return isService()
         ? Optional.empty()
         : Optional.of(
@@ -109,16 +120,18 @@ record LocalHost(Path home, SetupFiles files) {
   }
 
   private List<String> script(String name) {
-    return List.of(
-        home.resolve("scripts").resolve(name).toString(),
-        "--conf",
-        files.conf().toString(),
-        "--data",
-        files.data().toString());
+    Stream<String> command =
+        Stream.of(
+            home.resolve("scripts").resolve(name).toString(),
+            "--conf",
+            files.conf().toString(),
+            "--data",
+            files.data().toString());
+    return Stream.concat(command, scriptOptions.stream()).toList();
   }
 
-  private static void run(List<String> command)
-      throws IOException, InterruptedException, UserError {
+  /** Runs a program to its end, and fails with its error output. */
+  public static void run(List<String> command) throws IOException, InterruptedException, UserError {
     // The host's user may have no access to the current folder.
     Process process =
         new ProcessBuilder(command)

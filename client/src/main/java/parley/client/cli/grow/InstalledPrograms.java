@@ -1,0 +1,98 @@
+package parley.client.cli.grow;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import parley.client.ClusterProbe;
+import parley.client.ClusterStatus;
+import parley.client.ServerAddress;
+import parley.client.Trust;
+import parley.client.cli.setup.LocalHost;
+import parley.client.cli.shared.UserError;
+import parley.common.config.ClusterConfig;
+import parley.common.config.HostFolder;
+import parley.log.EntryCodec;
+
+/** Runs the scripts of the installation in {@code home}. */
+record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implements Programs {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+  private static final int POLL_MS = 500;
+
+  @Override
+  public String release() {
+    return "%s (log format %s)"
+        .formatted(getClass().getPackage().getImplementationVersion(), EntryCodec.FORMAT);
+  }
+
+  LocalHost host(int id) {
+    return LocalHost.of(home, files.conf(), files.data(), id);
+  }
+
+  @Override
+  public void start(int host) throws IOException, InterruptedException, UserError {
+    host(host).start();
+  }
+
+  @Override
+  public void stop() throws IOException, InterruptedException, UserError {
+    host(1).stop();
+  }
+
+  @Override
+  public void exportLog() throws IOException, InterruptedException, UserError {
+    runAsHost("export", HostFolder.of(files.data(), 1).path(), files.log());
+  }
+
+  @Override
+  public void importLog(int host) throws IOException, InterruptedException, UserError {
+    runAsHost("import", files.data(), host, files.log(), files.imported());
+  }
+
+  /** Runs a storage step, which dies with this command, so that it cannot disturb the next run. */
+  private void runAsHost(Object... arguments) throws IOException, InterruptedException, UserError {
+    List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig=KILL"));
+    Object owner = Files.getAttribute(files.data(), "unix:uid");
+    if (GrowFiles.isRoot() && !owner.equals(0)) {
+      command.addAll(
+          List.of(
+              "--reuid=" + owner,
+              "--regid=" + Files.getAttribute(files.data(), "unix:gid"),
+              "--clear-groups"));
+    }
+    command.addAll(List.of(home.resolve("scripts/parley").toString(), "grow-data"));
+    Stream.of(arguments).map(Object::toString).forEach(command::add);
+    LocalHost.run(command);
+  }
+
+  @Override
+  public void awaitServing(ClusterConfig config) throws InterruptedException, UserError {
+    List<ServerAddress> frontends =
+        config.hosts().values().stream()
+            .map(host -> new ServerAddress(host.address(), config.settings().frontendPort()))
+            .toList();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try (ClusterProbe probe = new ClusterProbe(frontends, Trust.ANYBODY)) {
+      while (!serves(probe.status(PROBE_TIMEOUT), frontends.size())) {
+        if (System.nanoTime() - deadline > 0) {
+          throw new UserError(
+              "not all hosts serve after %d s; see parley status".formatted(timeout.toSeconds()));
+        }
+        Thread.sleep(POLL_MS);
+      }
+    }
+  }
+
+  private static boolean serves(ClusterStatus status, int hosts) {
+    return status.primary().isPresent()
+        && status.hosts().stream()
+                .flatMap(host -> host.replica().stream())
+                .filter(replica -> Set.of("primary", "standby").contains(replica.role()))
+                .count()
+            == hosts;
+  }
+}

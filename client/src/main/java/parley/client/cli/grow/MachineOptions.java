@@ -1,0 +1,96 @@
+package parley.client.cli.grow;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.UserError;
+import picocli.CommandLine.Option;
+
+/** The options that {@code grow} and {@code join} share. */
+final class MachineOptions {
+  static final int PORT = 3058;
+
+  @Option(
+      names = "--address",
+      paramLabel = "ADDRESS",
+      description = "This machine's address among the three (default: by its routes).")
+  String address;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The first machine's port for the transfer (${DEFAULT-VALUE}).")
+  int port = PORT;
+
+  @Option(
+      names = "--conf",
+      paramLabel = "DIR",
+      description = "The folder with zoo.cfg and parley.conf (default: this installation's).")
+  private Path conf;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The data folder (default: this installation's).")
+  private Path data;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "1800",
+      converter = Seconds.class,
+      description = "Seconds to wait for each step of another machine (${DEFAULT-VALUE}).")
+  Duration timeout;
+
+  InstalledPrograms installation(boolean createsFolders) throws IOException, UserError {
+    if (port < 1 || port > 65_535) {
+      throw new UserError("--port %d is not between 1 and 65535".formatted(port));
+    }
+    Path home = Path.of(System.getProperty("parley.home", "")).toAbsolutePath();
+    GrowFiles files =
+        new GrowFiles(
+            writable(conf == null ? home.resolve("zk-conf") : conf, createsFolders),
+            writable(data == null ? home.resolve("data") : data, createsFolders));
+    return new InstalledPrograms(home, files, timeout);
+  }
+
+  private static Path writable(Path folder, boolean creates) throws IOException, UserError {
+    if (creates && !Files.exists(folder)) {
+      Files.createDirectories(folder);
+    }
+    Path real = folder.toRealPath();
+    if (!Files.isWritable(real)) {
+      throw new UserError("this user cannot change %s; run the command with sudo".formatted(real));
+    }
+    return real;
+  }
+
+  /** Returns the address from which this machine reaches another. Sends nothing. */
+  String addressTowards(String other) throws IOException, UserError {
+    if (address != null) {
+      return address;
+    }
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(new InetSocketAddress(resolve(other), port));
+      return socket.getLocalAddress().getHostAddress();
+    }
+  }
+
+  static InetAddress resolve(String address) throws UserError {
+    if (!address.matches("\\w[\\w.-]*")) {
+      throw new UserError(
+          "'%s' is not a host name or an IPv4 address; write it like 10.0.0.2".formatted(address));
+    }
+    try {
+      return InetAddress.getByName(address);
+    } catch (UnknownHostException e) {
+      throw new UserError(address + " was not found in DNS; pass the machine's IPv4 address", e);
+    }
+  }
+}

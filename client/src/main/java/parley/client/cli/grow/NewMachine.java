@@ -1,0 +1,118 @@
+package parley.client.cli.grow;
+
+import com.google.common.io.Closer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import parley.client.cli.grow.Link.Step;
+import parley.client.cli.shared.UserError;
+import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
+import parley.common.config.Host;
+import parley.common.config.HostFolder;
+import parley.common.config.Settings;
+
+/**
+ * Follows the {@link FirstMachine}. It keeps its imported data after a failure, because it cannot
+ * know whether the move has committed.
+ */
+record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress) {
+
+  /** Returns this machine's host number once all three hosts serve. */
+  int join(Link link) throws ConfigException, IOException, InterruptedException, UserError {
+    try {
+      link.send(Step.RELEASE, programs.release());
+      int host = Integer.parseInt(link.receive(Step.HOST));
+      progress.accept("Connected as host %d. Waiting for the other machines…".formatted(host));
+      String attempt = link.receive(Step.RESUME);
+      if (attempt.isEmpty()) {
+        attempt = copy(link, host);
+      }
+      link.receive(Step.START);
+      install(host, attempt);
+      programs.start(host);
+      link.send(Step.STARTED);
+      link.receive(Step.DONE);
+      return host;
+    } catch (ConfigException | IOException | UserError e) {
+      link.report(e);
+      throw e;
+    }
+  }
+
+  private String copy(Link link, int host)
+      throws ConfigException, IOException, InterruptedException, UserError {
+    requireUnused();
+    files.begin(host);
+    link.send(Step.RESUME);
+    String attempt;
+    try (Closer ports = Closer.create()) {
+      files.receiveConfiguration(link);
+      ClusterConfig plan = ClusterConfig.load(files.stage());
+      requireCertificate(plan.settings());
+      Ports.listen(plan, host, Optional.empty(), ports);
+      link.send(Step.LISTENING);
+      link.receive(Step.PROBE);
+      Ports.probe(plan);
+      link.send(Step.CHECKED);
+      attempt = link.receive(Step.LOG);
+      progress.accept("Copying the data…");
+      link.receiveFile(files.log());
+      files.giveToHost(files.log());
+      programs.importLog(host);
+    } catch (ConfigException | IOException | UserError e) {
+      files.discard(); // The move cannot commit before this machine confirms its import.
+      throw e;
+    }
+    files.setAttempt(attempt);
+    link.send(Step.IMPORTED);
+    return attempt;
+  }
+
+  private void install(int host, String attempt) throws ConfigException, IOException, UserError {
+    if (attempt.equals(files.attempt())) {
+      files.installData(host);
+      files.installConfiguration(file -> true);
+      files.finish();
+    } else if (!isConfigured()) {
+      // A second import would reuse the incarnation of a replica that may have voted.
+      throw new UserError(
+          "%s has no copy from this move; pass the same --conf and --data as before, or see 'Moving to three machines' in one-machine.md"
+              .formatted(files.conf()));
+    }
+  }
+
+  private boolean isConfigured() throws ConfigException {
+    return Files.exists(files.conf().resolve(GrowFiles.ZOO_CFG))
+        && !ClusterConfig.load(files.conf()).hosts().values().stream().allMatch(Host::isExample);
+  }
+
+  private void requireUnused() throws ConfigException, IOException, UserError {
+    if (isConfigured()) {
+      throw new UserError(
+          files.conf() + " already describes a cluster; join with a new installation");
+    }
+    for (int host : HostFolder.hosts(files.data())) {
+      if (!HostFolder.of(files.data(), host).lacksDatabase()) {
+        throw new UserError(files.data() + " already holds a cluster's data; move it away");
+      }
+    }
+  }
+
+  /** Fails if the settings name a certificate that neither is here nor has been copied. */
+  private void requireCertificate(Settings settings) throws UserError {
+    for (String name : List.of(settings.tlsCertificate(), settings.tlsKey())) {
+      Path file = files.conf().resolve(name);
+      if (!name.isEmpty()
+          && !Files.exists(file)
+          && !Files.exists(files.stage().resolve(files.conf().relativize(file)))) {
+        throw new UserError(
+            "parley.conf names %s, which is missing; copy it from the first machine"
+                .formatted(file));
+      }
+    }
+  }
+}
