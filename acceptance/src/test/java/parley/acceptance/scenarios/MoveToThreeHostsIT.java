@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
-/** Restores the backup of a single host on three machines with the package. */
+/** Follows "Moving to three machines" in design/one-machine.md, with the package and HTTPS. */
 @ExtendWith(DebianMachine.Installation.class)
 @InLaboratory
 @Tag("operations")
 class MoveToThreeHostsIT {
-  private static final String START = "/usr/share/parley/scripts/start_zk_and_services.sh";
   private static final String STOP = "/usr/share/parley/scripts/stop_zk_and_services.sh";
 
   @TempDir Path folder;
@@ -55,6 +55,8 @@ class MoveToThreeHostsIT {
       PATIENCE.await(
           "all hosts are healthy and have certificates",
           () -> second.start("parley check").await(TIMEOUT).status() == 0);
+      String access = "cd /etc/parley; stat -c '%n %U:%G %a' cluster.p12 parley.conf";
+      assertThat(second.run(access)).contains("p12 parley:parley 600", "conf root:parley 640");
       String pictures = "find /var/lib/parley/host?/pictures -type f -printf '%f\\n'";
       String original = first.run(pictures);
       assertThat(original).isNotEmpty();
@@ -75,30 +77,22 @@ class MoveToThreeHostsIT {
 
   private static void move(List<DebianMachine> machines) throws Exception {
     DebianMachine first = machines.get(0);
-    first.run("sed -i 's/^https.listen=.*/https.listen=auto/' /etc/parley/parley.conf");
-    first.run(STOP + "; " + START);
-    assertThat(first.accepts(443)).as("whether members can write after the backup").isFalse();
-    first.run(
-        """
-        install -d -o parley -m 700 /var/backups/parley
-        runuser -u parley -- parley backup --pictures /var/backups/parley/pictures /var/backups/parley/log
-        """);
-    first.run(STOP + "; sed -i /^server/d /etc/parley/zoo.cfg");
-    for (DebianMachine each : machines) {
-      first.run(
-          "echo server.%d=%s:2888:3888 >>/etc/parley/zoo.cfg"
-              .formatted(each.host(), each.address()));
+    String third = machines.get(2).address();
+    CommandRun grow = first.start("parley grow " + machines.get(1).address() + " " + third);
+    PATIENCE.await(
+        "grow prints two commands",
+        () -> Files.readString(grow.outputFile()).endsWith(third + "\n") || !grow.isRunning());
+    if (!grow.isRunning()) {
+      grow.await(TIMEOUT).orThrow();
     }
-    first.run("tar -C / -c etc/parley var/backups/parley/log >move.tar");
-    for (DebianMachine other : machines.subList(1, 3)) {
-      Files.copy(first.file("root/move.tar"), other.file("root/move.tar"));
-      other.run("tar -C / -x <move.tar");
-    }
-    for (DebianMachine each : machines) {
-      each.run("runuser -u parley -- parley restore --yes /var/backups/parley/log");
-    }
-    for (DebianMachine each : List.of(machines.get(1), machines.get(2), first)) {
-      each.run(START);
+    List<String> printed = Files.readAllLines(grow.outputFile());
+    String sudo = "sudo() { \"$@\"; }; "; // A minimal Debian lacks it.
+    for (CommandRun command :
+        List.of(
+            machines.get(1).start(sudo + printed.get(0)),
+            machines.get(2).start(sudo + printed.get(1)),
+            grow)) {
+      System.out.print(command.await(TIMEOUT).orThrow().errors());
     }
   }
 }

@@ -53,13 +53,14 @@ final class FirstMachine {
   /** Moves to these three addresses, of which the first is this machine's, or resumes that move. */
   void grow(List<String> addresses, int port, Consumer<JoinCode> announce)
       throws ConfigException, IOException, InterruptedException, UserError {
-    requireGrowable(addresses);
-    // The open port also keeps a second run out.
-    try (ServerSocket server = Ports.open(addresses.get(0), port);
-        Closer closer = Closer.create()) {
+    try (Closer closer = Closer.create()) {
+      files.lock(closer);
+      requireGrowable(addresses);
+      ServerSocket server = closer.register(Ports.open(addresses.get(0), port));
       try {
         boolean resumes = isCommitted();
         if (!resumes) {
+          files.discard(); // A killed run may have filled the disk.
           programs.start(1);
           files.begin(1);
           files.plan(addresses);
@@ -74,7 +75,7 @@ final class FirstMachine {
           check(plan);
           copy();
           files.installConfiguration(ClusterKey.file(files.conf())::equals);
-          files.installData(1);
+          installData();
         }
         startAll(plan);
       } catch (ConfigException
@@ -113,7 +114,7 @@ final class FirstMachine {
 
   private void installData() throws IOException, InterruptedException, UserError {
     if (Files.exists(files.imported())) {
-      programs.stop();
+      programs.stop(); // A host that started just before the commit would keep serving alone.
       files.installData(1);
     }
   }

@@ -1,12 +1,14 @@
 package parley.client.cli.grow;
 
 import com.google.common.base.Splitter;
+import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -46,6 +48,25 @@ record GrowFiles(Path conf, Path data) {
 
   Path log() {
     return data.resolve("growing.backup");
+  }
+
+  /** Excludes other runs, which would discard this one's files, until the closer closes. */
+  void lock(Closer closer) throws IOException, UserError {
+    FileChannel file =
+        closer.register(
+            FileChannel.open(
+                conf.resolve(".grow.lock"),
+                Set.of(
+                    StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+                mode("rw-------")));
+    String busy = "another parley grow or join is using %s; end it first".formatted(conf);
+    try {
+      if (file.tryLock() == null) {
+        throw new UserError(busy);
+      }
+    } catch (OverlappingFileLockException e) {
+      throw new UserError(busy, e);
+    }
   }
 
   /** Returns the id of the attempt whose data this machine has imported; empty if none. */

@@ -23,7 +23,8 @@ record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress)
 
   /** Returns this machine's host number once all three hosts serve. */
   int join(Link link) throws ConfigException, IOException, InterruptedException, UserError {
-    try {
+    try (Closer lock = Closer.create()) {
+      files.lock(lock);
       link.send(Step.RELEASE, programs.release());
       int host = Integer.parseInt(link.receive(Step.HOST));
       progress.accept("Connected as host %d. Waiting for the other machines…".formatted(host));
@@ -74,6 +75,9 @@ record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress)
 
   private void install(int host, String attempt) throws ConfigException, IOException, UserError {
     if (attempt.equals(files.attempt())) {
+      if (Files.exists(files.imported())) {
+        requireUnused(); // The operator may have restored a backup here since the import.
+      }
       files.installData(host);
       files.installConfiguration(file -> true);
       files.finish();

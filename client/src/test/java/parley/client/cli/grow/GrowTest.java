@@ -54,6 +54,7 @@ class GrowTest {
     String release = "1.0";
     String failsAt = "";
     boolean writesDuringCopy;
+    boolean copyFillsDisk;
 
     Machine(int id) throws IOException {
       this.id = id;
@@ -87,12 +88,17 @@ class GrowTest {
 
     @Override
     public void start(int host) throws UserError {
+      if (copyFillsDisk && Files.exists(files.log())) {
+        throw new UserError("the disk is full");
+      }
+      copyFillsDisk = false;
       call("start");
     }
 
     @Override
-    public void stop() throws UserError {
-      call("stop");
+    public void stop() throws IOException, UserError {
+      boolean isCommitted = Files.readString(files.conf().resolve("zoo.cfg")).contains("server.3");
+      call(isCommitted ? "stop after commit" : "stop");
     }
 
     @Override
@@ -249,6 +255,42 @@ class GrowTest {
     assertThatThrownBy(this::grow).hasMessageContaining("unfinished");
     Files.move(first.database().getParent(), first.files.imported());
     first.store("empty");
+    grow();
+    assertGrown("copy of posts");
+  }
+
+  @Test
+  void dataIsReplacedOnlyAfterAStopThatFollowsTheCommit() throws Exception {
+    first.failsAt = "stop after commit";
+    assertThatThrownBy(this::grow).hasMessageContaining("unfinished");
+    assertThat(first.database()).hasContent("posts");
+    grow();
+    assertGrown("copy of posts");
+  }
+
+  @Test
+  void staleImportNeverReplacesLaterData() throws Exception {
+    first.failsAt = "stop after commit";
+    assertThatThrownBy(this::grow).hasMessageContaining("unfinished");
+    second.store("restored");
+    assertThatThrownBy(this::grow).hasMessageContaining("already holds a cluster's data");
+    assertThat(second.database()).hasContent("restored");
+  }
+
+  @Test
+  void secondRunOnAnotherPortLeavesTheFirstAlone() throws Exception {
+    FirstMachine other = new FirstMachine(first.files, first, Duration.ZERO, line -> {});
+    grow(
+        code ->
+            assertThatThrownBy(() -> other.grow(ADDRESSES, MachineOptions.PORT + 1, unused -> {}))
+                .hasMessageContaining("another parley grow"));
+    assertGrown("copy of posts");
+  }
+
+  @Test
+  void killedRunsCopyIsDeletedBeforeTheHostRestarts() throws Exception {
+    Files.createFile(first.files.log());
+    first.copyFillsDisk = true;
     grow();
     assertGrown("copy of posts");
   }
