@@ -165,6 +165,10 @@ return performance.getEntriesByType('resource')
     dora.choose(CONFIRM);
     dora.awaitShown("You’ve blocked carol.");
     dora.goTo("/settings");
+    // A feed draws only what is near the screen.
+    dora.run(
+        "arguments[0].scrollIntoView({ behavior: 'instant' })",
+        dora.await("[aria-label='Blocked people']"));
     dora.await("[aria-label='Blocked people'] [data-block=carol]");
     carol.goTo("/@dora");
     carol.awaitShown("Page not found");

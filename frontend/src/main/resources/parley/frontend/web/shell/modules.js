@@ -2,6 +2,7 @@
  * Loads the page's modules on demand. Scripts come only from the page's own host, which may die or be upgraded. So the
  * page fetches all of them in the background once somebody uses it.
  */
+import { soon } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { cluster, fileAddress } from '../net.js';
 
@@ -52,6 +53,10 @@ export const load = name =>
       throw new LoadError(t('Can’t reach Parley right now. Please try again.'), { cause });
     })
   );
+
+/** Resolves after the next frame. A hidden page has no frames, so the wait is bounded. */
+export const painted = () =>
+  Promise.race([new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))), soon()]);
 
 /** Loads all modules. A failure is reported when a view needs its module. */
 export const loadAll = () => Promise.allSettled(Object.values(MODULES).map(module => module()));

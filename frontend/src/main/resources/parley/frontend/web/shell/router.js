@@ -5,8 +5,7 @@ import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { listen } from '../inbox.js';
 import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
-import { painted } from '../startup/paint.js';
-import { LoadError, load, loadAll, restart } from './modules.js';
+import { LoadError, load, loadAll, painted, restart } from './modules.js';
 import { drawAround, drawWaiting, useAvatars } from './navigation.js';
 import { isEntrance, routeOf } from './routes.js';
 

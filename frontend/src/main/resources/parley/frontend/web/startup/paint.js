@@ -1,12 +1,9 @@
 /** Keeps work that the reader cannot see out of the first frame. */
-import { h, soon } from '../dom.js';
+import { h } from '../dom.js';
+import { painted } from '../shell/modules.js';
 
 /** About the height of the shortest post. */
 const POST_PX = 100;
-
-/** Resolves after the next frame. A hidden page has no frames, so the wait is bounded. */
-export const painted = () =>
-  Promise.race([new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))), soon()]);
 
 /**
  * Wraps a feed's `render`, so that the items below the first screen are placeholders until `complete` is called.
