@@ -1,6 +1,7 @@
 /**
- * What endpoints and streams share: an app's parameters, calls of {@code parley.v1} as its user,
- * paging, and error responses. Begin with {@link parley.frontend.mastodon.request.AppRequest}.
- * {@link parley.frontend.mastodon.request.Routes} chooses the thread of each handler.
+ * Shared code of endpoints and streams: an app's parameters, calls of {@code parley.v1} as its
+ * user, paging, and error responses. Begin with {@link
+ * parley.frontend.mastodon.request.AppRequest}. {@link parley.frontend.mastodon.request.Routes}
+ * chooses the thread of each handler.
  */
 package parley.frontend.mastodon.request;

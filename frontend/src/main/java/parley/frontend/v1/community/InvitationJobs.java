@@ -39,7 +39,7 @@ public final class InvitationJobs {
     return all.stream().filter(job -> job.value().getKind() == MailJob.Kind.INVITATION).toList();
   }
 
-  /** Finds the job of a link that works. Whoever has the code may learn its address. */
+  /** Finds the job of a link that works. The holder of the code may learn its address. */
   public static Optional<Job> ofLink(Call call, String code) {
     if (!call.services().sendsMail()) {
       return Optional.empty();
