@@ -8,8 +8,10 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import parley.client.cli.setup.FolderOptions;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.UserError;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that {@code grow} and {@code join} share. */
@@ -28,17 +30,7 @@ final class MachineOptions {
       description = "The first machine's port for the transfer (${DEFAULT-VALUE}).")
   int port = PORT;
 
-  @Option(
-      names = "--conf",
-      paramLabel = "DIR",
-      description = "The folder with zoo.cfg and parley.conf (default: this installation's).")
-  private Path conf;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "The data folder (default: this installation's).")
-  private Path data;
+  @Mixin private FolderOptions folders;
 
   @Option(
       names = "--timeout",
@@ -52,12 +44,10 @@ final class MachineOptions {
     if (port < 1 || port > 65_535) {
       throw new UserError("--port %d is not between 1 and 65535".formatted(port));
     }
-    Path home = Path.of(System.getProperty("parley.home", "")).toAbsolutePath();
     GrowFiles files =
         new GrowFiles(
-            writable(conf == null ? home.resolve("zk-conf") : conf, createsFolders),
-            writable(data == null ? home.resolve("data") : data, createsFolders));
-    return new InstalledPrograms(home, files, timeout);
+            writable(folders.conf(), createsFolders), writable(folders.data(), createsFolders));
+    return new InstalledPrograms(folders.home(), files, timeout);
   }
 
   private static Path writable(Path folder, boolean creates) throws IOException, UserError {

@@ -2,7 +2,6 @@ package parley.client.cli.setup;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -53,17 +52,7 @@ public final class SetupCommand implements Callable<Integer> {
       description = "The username of the first administrator.")
   private String administrator;
 
-  @Option(
-      names = "--conf",
-      paramLabel = "DIR",
-      description = "The folder with zoo.cfg and parley.conf (default: this installation's).")
-  private Path conf;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "The data folder (default: this installation's).")
-  private Path data;
+  @CommandLine.Mixin private FolderOptions folders;
 
   @Option(
       names = "--timeout",
@@ -77,13 +66,9 @@ public final class SetupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
-    Path home = Path.of(System.getProperty("parley.home", "")).toAbsolutePath();
     try {
-      SetupFiles files =
-          SetupFiles.open(
-              conf == null ? home.resolve("zk-conf") : conf,
-              data == null ? home.resolve("data") : data);
-      setUp(files, new LocalHost(home, files));
+      SetupFiles files = SetupFiles.open(folders.conf(), folders.data());
+      setUp(files, new LocalHost(folders.home(), files));
       return ExitCode.OK;
     } catch (ConfigException e) {
       throw new UserError(e.getMessage(), e);
