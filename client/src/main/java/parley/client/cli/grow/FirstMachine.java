@@ -73,8 +73,7 @@ final class FirstMachine {
         sendAll(Step.RESUME, files.attempt());
         if (!resumes) {
           check(plan);
-          copy();
-          files.installConfiguration(ClusterKey.file(files.conf())::equals);
+          copyAndCommit();
           installData();
         }
         startAll(plan);
@@ -114,7 +113,7 @@ final class FirstMachine {
 
   private void installData() throws IOException, InterruptedException, UserError {
     if (Files.exists(files.imported())) {
-      programs.stop(); // A host that started just before the commit would keep serving alone.
+      programs.stop(); // Somebody may have started the host with its old data.
       files.installData(1);
     }
   }
@@ -185,7 +184,7 @@ final class FirstMachine {
     }
   }
 
-  private void copy() throws IOException, InterruptedException, UserError {
+  private void copyAndCommit() throws IOException, InterruptedException, UserError {
     progress.accept("Releases and ports are fine. Stopping this host to copy its data…");
     isStopped = true;
     stoppedNanos = System.nanoTime();
@@ -200,10 +199,15 @@ final class FirstMachine {
     programs.importLog(1);
     receiveAll(Step.IMPORTED);
     programs.stop();
-    if (!files.modificationTimes().equals(exported)) {
-      throw new UserError("the host was started during the copy, which may therefore lack writes");
+    try (Closer fence = Closer.create()) {
+      fence.register(programs.fence());
+      if (!files.modificationTimes().equals(exported)) {
+        throw new UserError(
+            "the host was started during the copy, which may therefore lack writes");
+      }
+      files.setAttempt(attempt);
+      files.installConfiguration(ClusterKey.file(files.conf())::equals);
     }
-    files.setAttempt(attempt);
   }
 
   private void startAll(ClusterConfig plan) throws IOException, InterruptedException, UserError {

@@ -1,5 +1,6 @@
 package parley.client.cli.grow;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,27 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implement
   @Override
   public void stop() throws IOException, InterruptedException, UserError {
     host(1).stop();
+  }
+
+  /**
+   * Holds the lock without which no timeline service runs. A child holds it until its input ends,
+   * because Java has no flock(2).
+   */
+  @Override
+  public Closeable fence() throws IOException, UserError {
+    Path lock = HostFolder.of(files.data(), 1).run().resolve("timeline-service.lock");
+    Process holder =
+        new ProcessBuilder(
+                "flock", "--timeout=1", "--no-fork", lock.toString(), "sh", "-c", "echo; read -r _")
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    if (holder.getInputStream().read() < 0) {
+      throw new UserError(lock + " cannot be locked; do not start the host during the move");
+    }
+    return () -> {
+      holder.getOutputStream().close();
+      holder.onExit().join();
+    };
   }
 
   @Override

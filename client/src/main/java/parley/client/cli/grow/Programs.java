@@ -1,5 +1,6 @@
 package parley.client.cli.grow;
 
+import java.io.Closeable;
 import java.io.IOException;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
@@ -14,6 +15,9 @@ interface Programs {
 
   /** Stops host 1 if it runs. */
   void stop() throws IOException, InterruptedException, UserError;
+
+  /** Keeps the stopped host 1 from accepting writes, until the result is closed. */
+  Closeable fence() throws IOException, UserError;
 
   /** Writes the stopped host's log to {@link GrowFiles#log}. */
   void exportLog() throws IOException, InterruptedException, UserError;

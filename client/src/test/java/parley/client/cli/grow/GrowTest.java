@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -97,8 +98,19 @@ class GrowTest {
 
     @Override
     public void stop() throws IOException, UserError {
-      boolean isCommitted = Files.readString(files.conf().resolve("zoo.cfg")).contains("server.3");
-      call(isCommitted ? "stop after commit" : "stop");
+      call(isCommitted() ? "stop after commit" : "stop");
+    }
+
+    private boolean isCommitted() throws IOException {
+      return Files.readString(files.conf().resolve("zoo.cfg")).contains("server.3");
+    }
+
+    @Override
+    public Closeable fence() throws IOException {
+      if (writesDuringCopy) {
+        Files.createFile(database().resolveSibling("wal"));
+      }
+      return () -> calls.add(isCommitted() ? "unfence after commit" : "unfence");
     }
 
     @Override
@@ -114,9 +126,6 @@ class GrowTest {
           Files.createDirectories(files.imported()).resolve(DATABASE),
           "copy of " + Files.readString(files.log()));
       call("import");
-      if (writesDuringCopy) {
-        Files.createFile(database().resolveSibling("wal"));
-      }
     }
 
     @Override
@@ -233,6 +242,27 @@ class GrowTest {
     assertThatThrownBy(this::grow)
         .hasMessageContainingAll("started during the copy", "single host stays");
     assertThat(first.database()).hasContent("posts");
+  }
+
+  @Test
+  void singleHostStaysFencedUntilTheCommit() throws Exception {
+    grow();
+    assertThat(first.calls).contains("unfence after commit");
+  }
+
+  @Test
+  void fenceHoldsTheLockOfTheTimelineService() throws Exception {
+    HostFolder host = HostFolder.of(first.files.data(), 1);
+    host.create();
+    ProcessBuilder service =
+        new ProcessBuilder("flock", "--nonblock", host.run() + "/timeline-service.lock", "true");
+    Programs programs = new InstalledPrograms(folder, first.files, TIMEOUT);
+    Closeable fence = programs.fence();
+    try (fence) {
+      assertThat(service.start().waitFor()).isOne();
+      assertThatThrownBy(programs::fence).hasMessageContaining("cannot be locked");
+    }
+    assertThat(service.start().waitFor()).isZero();
   }
 
   @Test
