@@ -243,7 +243,7 @@ class MastodonApiTest extends MastodonTest {
     "/admin/reports/17, /community?show=decide",
     "/auth/edit, /settings",
     "/settings/delete, /settings",
-    "/auth/password/new, /login",
+    "/auth/password/new, /forgot-password",
     "/terms, /community",
     "/privacy-policy, /community"
   })

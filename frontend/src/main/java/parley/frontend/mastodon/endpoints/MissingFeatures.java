@@ -73,7 +73,9 @@ final class MissingFeatures {
               "/api/v1/domain_blocks", Text.of("This server shows no posts of other servers.")),
           Map.entry(
               "/api/v1/emails/confirmations",
-              Text.of("Parley sends no e-mail. An administrator will look at your request.")),
+              Text.of(
+                  "Parley sends no confirmation email. An administrator will look at your"
+                      + " request.")),
           Map.entry("/api/v1/featured_tags", Text.of("Profiles can't feature hashtags here.")),
           Map.entry("/api/v1/statuses/{id}/translate", Text.of("Parley can't translate posts.")),
           Map.entry(
