@@ -9,6 +9,8 @@
       <pattern>%-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- Each injected fault would print stack traces. -->
+  <logger name="org.apache.zookeeper.ClientCnxn" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>
