@@ -16,7 +16,7 @@ unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:ReservedCodeCacheSize=160m
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages clean help
+.PHONY: build product run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d'
@@ -131,6 +131,9 @@ packages:
 	  parley/lib parley/scripts parley/zk-conf parley/design parley/README.md
 	@echo $(PACKAGE).tar.gz
 	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) $(PACKAGE).deb
+
+container: dist ## Build the image localhost/parley with Podman; needs root and debootstrap, or BASE=a Debian image
+	scripts/container/build.sh target/parley-$(VERSION).tar.gz $(BASE)
 
 clean: ## Remove all build output; keep the data
 	$(MVN) -q clean

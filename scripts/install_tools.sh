@@ -65,6 +65,9 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
     need_on_debian debootstrap debootstrap
+    need_on_debian systemd-nspawn systemd-container
+    need_on_debian podman podman
+    need_on_debian crun crun
     need_on_debian /usr/bin/firefox-esr firefox-esr
     need_on_debian /usr/bin/WebKitWebDriver webkit2gtk-driver
     need xvfb-run xvfb

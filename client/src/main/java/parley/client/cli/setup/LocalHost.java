@@ -58,9 +58,9 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
     }
   }
 
-  /** Explains how to start the host after a reboot, unless systemd does that. */
+  /** Explains how to start the host after a reboot, unless systemd or its container does that. */
   public Optional<String> bootAdvice() throws IOException {
-    return isService()
+    return isService() || System.getenv("PARLEY_CONTAINER") != null
         ? Optional.empty()
         : Optional.of(
             "systemd does not manage Parley here. After each reboot, run: "
