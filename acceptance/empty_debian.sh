@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the package of this build on a minimal Debian 12 in FOLDER/installed: empty_debian.sh FOLDER
+# Installs the package of this build on a minimal Debian in FOLDER/installed: empty_debian.sh FOLDER SUITE [PACKAGE,...]
 # FOLDER/base keeps the system without Parley for the next run. Needs root, debootstrap and access to Debian's packages.
 set -euo pipefail
 home=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/..
@@ -8,7 +8,7 @@ cd "$1"
 
 if [[ ! -d base ]]; then
   rm -rf unfinished
-  unshare --mount debootstrap --variant=minbase bookworm unfinished
+  unshare --mount debootstrap --variant=minbase ${3:+"--include=$3"} "$2" unfinished
   mv unfinished base
 fi
 rm -rf installed home

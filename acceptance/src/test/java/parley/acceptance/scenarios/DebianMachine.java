@@ -1,6 +1,5 @@
 package parley.acceptance.scenarios;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
@@ -9,58 +8,28 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
+import java.util.stream.Stream;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.Network;
-import parley.acceptance.cluster.RealHosts;
-import parley.acceptance.cluster.TestsInLaboratoryMain;
 
 /**
- * A laboratory host with its own minimal Debian, Parley's package, and no systemd. It resolves
- * names only from its hosts file. Its files and processes vanish with the laboratory.
+ * A laboratory host with its own minimal Debian and Parley's package, without a running init
+ * system. It resolves names only from its hosts file. Its files and processes vanish with the
+ * laboratory.
  */
-record DebianMachine(Network network, int host, Path output) {
-  static final String DOMAIN = "talk.parley.test";
-  static final Duration TIMEOUT = Duration.ofMinutes(10);
-
-  /**
-   * Installs the package once. It must precede the laboratory, which cannot reach Debian's
-   * packages.
-   */
-  static final class Installation implements BeforeAllCallback {
-    private static boolean isDone;
-
-    @Override
-    public void beforeAll(ExtensionContext context) throws Exception {
-      if (isDone || TestsInLaboratoryMain.isRunning()) {
-        return;
-      }
-      Path folder = Files.createDirectories(images());
-      List<String> probe =
-          List.of("sh", "-c", "command -v debootstrap && unshare --mount --net true");
-      assumeThat(
-              Pebble.isInstalled() && CommandRun.start(probe, folder).await(TIMEOUT).status() == 0)
-          .as("needs root, debootstrap and pebble")
-          .isTrue();
-      CommandRun.start(
-              List.of(RealHosts.home() + "/acceptance/empty_debian.sh", folder.toString()), folder)
-          .awaitSuccess(TIMEOUT);
-      isDone = true;
-    }
-  }
-
+record DebianMachine(DebianImage image, Network network, int host, Path output) implements Machine {
   /** Copies the installed system, and makes Pebble its only certificate authority. */
-  static DebianMachine create(Network network, int host, Pebble authority, Path output)
+  static DebianMachine create(
+      DebianImage image, Network network, int host, Pebble authority, Path output)
       throws Exception {
     assumeThat(network.wires()).as("namespaces, each with a free port 80").isPresent();
-    DebianMachine machine = new DebianMachine(network, host, output);
+    DebianMachine machine = new DebianMachine(image, network, host, output);
     String copy =
         "mkdir -p \"$1\" && mount -t tmpfs -o mode=755 debian \"$1\" && cp -a \"$0\"/. \"$1\"";
     CommandRun.start(
-            List.of("sh", "-c", copy, images() + "/installed", machine.file("").toString()), output)
+            List.of("sh", "-c", copy, image.folder() + "/installed", machine.file("").toString()),
+            output)
         .awaitSuccess(TIMEOUT);
     Files.copy(authority.certificate(), machine.file("root/pebble.pem"));
     machine.run(
@@ -69,24 +38,19 @@ record DebianMachine(Network network, int host, Path output) {
         echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
         rm /etc/ssl/certs/java/cacerts
         keytool -importcert -noprompt -file pebble.pem -keystore /etc/ssl/certs/java/cacerts -storepass changeit
-        sed -i -E '/^https.(authority|account)/d' /etc/parley/parley.conf
-        echo '%shttps.authority=%s' >>/etc/parley/parley.conf
-        """
-            .formatted(Pebble.account(), authority.directory()));
+        """);
+    machine.run(authority.configure("/etc/parley/parley.conf"));
     return machine;
   }
 
-  private static Path images() {
-    return RealHosts.home().toAbsolutePath().resolve("target/empty-debian");
-  }
-
-  String address() {
+  @Override
+  public String address() {
     return network.address(host);
   }
 
   /** Resolves a path without the leading slash. */
   Path file(String path) {
-    return images().resolve("host" + host).resolve(path);
+    return image.folder().resolve("host" + host).resolve(path);
   }
 
   /** Points a name to an address, for this machine and for the certificate authority. */
@@ -104,35 +68,25 @@ record DebianMachine(Network network, int host, Path output) {
     }
   }
 
-  /** Starts shell commands as root. */
-  CommandRun start(String commands) throws IOException {
-    return CommandRun.start(
-        network.onHost(
-            host,
-            List.of(
-                "unshare",
-                "--mount-proc",
-                "--root=" + file(""),
-                "--wd=/root",
+  @Override
+  public CommandRun start(String commands) throws IOException {
+    List<String> enter = List.of("unshare", "--mount-proc", "--root=" + file(""));
+    return CommandRun.start(network.onHost(host, rootShell(enter, commands)), output);
+  }
+
+  /** Completes a command that enters a machine, so that it runs shell commands there as root. */
+  static List<String> rootShell(List<String> enter, String commands) {
+    return Stream.concat(
+            enter.stream(),
+            Stream.of(
                 "env",
                 "-i",
+                "--chdir=/root",
                 "HOME=/root",
                 "PATH=/usr/sbin:/usr/bin",
                 "bash",
                 "-ec",
-                commands)),
-        output);
-  }
-
-  /** Returns the output of commands that must succeed. */
-  String run(String commands) throws IOException, InterruptedException {
-    return start(commands).await(TIMEOUT).orThrow().output().strip();
-  }
-
-  /** Returns the errors of commands that must fail. */
-  String fail(String commands) throws IOException, InterruptedException {
-    CommandRun.Result result = start(commands).await(TIMEOUT);
-    assertThat(result.status()).as("%s", result).isNotZero();
-    return result.errors();
+                commands))
+        .toList();
   }
 }

@@ -70,6 +70,12 @@ final class Pebble implements AutoCloseable {
     return "https.account.id=kid-1\nhttps.account.secret=%s\n".formatted(ACCOUNT_KEY);
   }
 
+  /** Returns shell commands that make this the authority in a parley.conf. */
+  String configure(String file) {
+    return "sed -i -E '/^https.(authority|account)/d' %1$s; echo '%2$shttps.authority=%3$s' >>%1$s"
+        .formatted(file, account(), directory());
+  }
+
   /** Returns the PEM certificate of its ACME server. */
   Path certificate() {
     return folder.resolve("certificate.pem");

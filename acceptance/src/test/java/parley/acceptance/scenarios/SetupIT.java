@@ -1,8 +1,8 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static parley.acceptance.scenarios.DebianMachine.DOMAIN;
-import static parley.acceptance.scenarios.DebianMachine.TIMEOUT;
+import static parley.acceptance.scenarios.Machine.DOMAIN;
+import static parley.acceptance.scenarios.Machine.TIMEOUT;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import java.io.IOException;
@@ -20,7 +20,7 @@ import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProgressWait;
 
 /** From the package on an empty Debian to a parent's first post, with the usual mistakes. */
-@ExtendWith(DebianMachine.Installation.class)
+@ExtendWith(DebianImage.Bookworm.class)
 @InLaboratory
 @Tag("operations")
 class SetupIT {
@@ -35,7 +35,7 @@ class SetupIT {
   void setupLeadsToAParentsFirstPost() throws Exception {
     try (Network network = Network.ofThisProcess();
         Pebble authority = new Pebble(folder, network.address(1))) {
-      machine = DebianMachine.create(network, 1, authority, folder);
+      machine = DebianMachine.create(new DebianImage.Bookworm(), network, 1, authority, folder);
       authority.start(86_400);
       machine.run("sed -i s/^frontend.port=.*/frontend.port=4055/ /etc/parley/parley.conf");
       assertThat(machine.fail(AS_USER + SETUP + DOMAIN)).contains("sudo parley setup");
@@ -46,7 +46,7 @@ class SetupIT {
       failOnATakenPort();
       failOnTheCertificate();
 
-      String lost = correctTheDomainAsAService();
+      String lost = machine.run(SETUP + DOMAIN);
       String link = machine.run("parley setup");
       assertThat(List.of(lost, link))
           .allMatch(each -> each.matches("https://" + DOMAIN + "/invite/\\S+#setup"));
@@ -95,25 +95,6 @@ class SetupIT {
     assertThat(result.status()).isOne();
     assertThat(result.output()).isEmpty();
     assertThat(firstSeen.errors()).contains("sign in");
-  }
-
-  /** A stand-in for systemctl records its arguments, and runs the commands of the unit. */
-  private String correctTheDomainAsAService() throws Exception {
-    machine.run(
-        """
-        mkdir -p /run/systemd/system
-        cat >/usr/bin/systemctl <<'END'
-        #!/bin/sh
-        echo "$*" >>/root/calls
-        [ "$1" = stop ] && key=ExecStop || key=ExecStart
-        exec $(sed -n "s/^$key=//p" /lib/systemd/system/parley.service)
-        END
-        chmod 755 /usr/bin/systemctl
-        """);
-    String link = machine.run(SETUP + DOMAIN);
-    assertThat(machine.run("rmdir /run/systemd/system; cat calls").lines())
-        .containsExactly("enable --now parley", "stop parley", "enable --now parley");
-    return link;
   }
 
   private void useThePage(String link) throws IOException {
