@@ -7,7 +7,7 @@
 #   --conf DIR   folder with zoo.cfg and parley.conf; default: zk-conf
 #   --host N     only this host, where several share the data folder
 #   --data DIR   where hosts keep their data, each in DIR/hostN; default: data
-#   --to FILE    default: parley-report-HOSTNAME-TIME.tar.gz, here
+#   --to FILE    default: parley-report-HOSTNAME-TIME.tar.gz, here, or in the data folder if this one is not writable
 #
 # It also works on a host where nothing runs.
 set -euo pipefail
@@ -18,7 +18,7 @@ explain_if_asked "$@"
 conf=$home/zk-conf
 data=$home/data
 host='*'
-to=parley-report-$(hostname)-$(date +%Y%m%d-%H%M%S).tar.gz
+to=""
 while (($# > 0)); do
   [[ $1 == --conf || $1 == --host || $1 == --data || $1 == --to ]] \
     || die "unknown option $1; there are --conf DIR, --host N, --data DIR and --to FILE." 2
@@ -26,6 +26,10 @@ while (($# > 0)); do
   declare "${1#--}=$2"
   shift 2
 done
+if [[ -z $to ]]; then
+  to=parley-report-$(hostname)-$(date +%Y%m%d-%H%M%S).tar.gz
+  [[ -w . ]] || to=$data/$to
+fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,23 +1,12 @@
 #!/usr/bin/env bash
-# The container's init process: prepares the volume, starts the host, reaps orphans, and stops the host on SIGTERM.
+# The container's init process: starts the host, reaps orphans, and stops the host on SIGTERM.
 set -euo pipefail
 # shellcheck source=scripts/home.sh
 source "${BASH_SOURCE[0]%/*}/../home.sh"
 
-volume=/var/lib/parley
-
-prepare_volume() {
-  local file
-  [[ -w $volume ]] || die "user $EUID cannot write to $volume; use a named volume, or give the mounted folder to that user"
-  mkdir -p "$volume"/{zk-conf,data,cache}
-  for file in zoo.cfg parley.conf; do
-    [[ -e $volume/zk-conf/$file ]] || install -m 0600 "$home/defaults/$file" "$volume/zk-conf"
-  done
-}
-
 # The default zoo.cfg has only example addresses.
 is_configured() {
-  ! grep -qs '^server\.1=192\.0\.2\.' "$volume/zk-conf/zoo.cfg"
+  ! grep -qs '^server\.1=192\.0\.2\.' "$home/zk-conf/zoo.cfg"
 }
 
 # While one process of the host runs, it restarts the others. While an operator's command runs, such as parley setup, the
@@ -40,7 +29,6 @@ stop() {
 }
 
 trap stop TERM INT
-prepare_volume
 is_configured || echo "This host waits for its configuration. To start a community, run parley setup in this container."
 # Reading this empty pipe pauses without a child process.
 exec {pause}<> <(:)

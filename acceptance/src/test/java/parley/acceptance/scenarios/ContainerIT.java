@@ -1,6 +1,7 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.acceptance.scenarios.Machine.DOMAIN;
 import static parley.acceptance.scenarios.Machine.TIMEOUT;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
@@ -63,8 +64,10 @@ class ContainerIT {
       first.postWhenHealthy("after-kill");
 
       first.run("parley backup data/saved.backup");
+      assertThat(first.run("parley report")).contains("data/parley-report");
+      assertThatThrownBy(ContainerIT::restore).hasMessageContaining("another container uses");
       stopCleanly(first);
-      Podman.run("podman rm parley1");
+      replaceVolume();
       restore();
       first = start(network, 1, authority);
       first.postWhenHealthy("after-restore");
@@ -126,6 +129,20 @@ class ContainerIT {
         .isEqualTo("0");
     assertThat(Podman.run("podman logs " + container.name()))
         .containsSubsequence("ended frontend", "ended timeline-service", "ended coordinator");
+  }
+
+  private void replaceVolume() throws Exception {
+    Podman.run(
+        """
+        volume=$(podman volume inspect --format '{{.Mountpoint}}' parley1)
+        tar -cf '%1$s' -C "$volume" zk-conf data/saved.backup
+        podman rm parley1
+        podman volume rm parley1
+        podman volume create parley1
+        tar -xf '%1$s' -C "$volume"
+        chown -R 3055:3055 "$volume"
+        """
+            .formatted(folder.resolve("saved.tar")));
   }
 
   private static void restore() throws Exception {
