@@ -77,6 +77,7 @@ target/keycloak:
 	mv target/keycloak-$(KEYCLOAK) $@
 
 evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams,opening (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary or opening with another build
+	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading))$(findstring pages,$(EXPERIMENTS)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(or $(EXPERIMENTS),opening)),scripts/install_tools.sh opening)
 	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)

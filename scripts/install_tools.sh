@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults, evaluation or opening, also checks
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults, plots, evaluation or opening, also checks
 # the tools of that make target or experiment. For root it installs missing packages, and says so. It tells other users what to type. Tests
 # that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
@@ -73,6 +73,11 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     need xvfb-run xvfb
     need xauth xauth
   fi
+fi
+# Plots need fonts, which the Java of Debian 13 only recommends.
+if [[ $target == test || $target == plots ]] && [[ -e /etc/debian_version ]]; then
+  compgen -G '/usr/lib/*/libharfbuzz.so.0' >/dev/null || missing+=(libharfbuzz0b)
+  compgen -G '/usr/lib/*/libfontconfig.so.1' >/dev/null || missing+=(libfontconfig1)
 fi
 if [[ $target == opening ]]; then
   need_on_debian /usr/bin/chromium chromium

@@ -1,7 +1,9 @@
 package parley.acceptance.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import java.awt.GraphicsEnvironment;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,9 @@ class ReportTest {
 
   @Test
   void writesTableAndPlot(@TempDir Path folder) throws Exception {
+    assumeThatCode(() -> GraphicsEnvironment.getLocalGraphicsEnvironment().getAllFonts())
+        .as("needs font libraries, see scripts/install_tools.sh")
+        .doesNotThrowAnyException();
     Plot plot = new Plot("title", "x, s", "y, ms");
     plot.line("line", List.of(1.0, 10.0), List.of(0.5, 5_000.0));
     new Report(folder, new Progress()).add("some", new Table("a").row(1), plot);
