@@ -180,7 +180,7 @@ interface Operators extends Scenario {
     assertThat(report).isDirectoryContaining("glob:**/zoo.cfg");
     assertThat(Files.readString(report.resolve("status.txt"))).contains("primary");
     assertThat(Files.readString(report.resolve("host1/log/timeline-service.out")))
-        .contains("\"replica\"", "JNI global ref");
+        .contains("\"disk\"", "JNI global ref");
     String key = OperatorKey.read(HostFolder.of(hosts().data(1), 1)).key();
     try (var files = Files.walk(report)) {
       for (Path each : files.filter(Files::isRegularFile).toList()) {
