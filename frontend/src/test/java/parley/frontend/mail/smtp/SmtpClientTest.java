@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -225,8 +226,18 @@ class SmtpClientTest {
   @Test
   void anotherThreadCanAbortAMail() {
     SmtpClient client = plainClient();
-    server.beforeReply(mail -> client.close());
-    assertThat(outage(client)).contains("unavailable").doesNotContain("no reply");
+    // A read that is blocked during close() can still receive a reply, so the server withholds it.
+    CompletableFuture<Void> reply = new CompletableFuture<>();
+    server.beforeReply(
+        mail -> {
+          client.close();
+          reply.join();
+        });
+    try {
+      assertThat(outage(client)).contains("unavailable").doesNotContain("no reply");
+    } finally {
+      reply.complete(null);
+    }
   }
 
   @ParameterizedTest
