@@ -186,19 +186,20 @@ class Http2ClientsTest {
   void theJdkGetsItsAnswersDuringAnOrderlyStop() throws Exception {
     assertThat(send(status("hello")).statusCode()).isEqualTo(200);
     store.holdCommits();
-    var writes =
-        Stream.of("bye", "ciao")
-            .map(text -> client.sendAsync(status(text).build(), BodyHandlers.ofString()))
-            .toList();
+    // Simultaneous posts may share one submission, which the store counts once.
+    var first = client.sendAsync(status("bye").build(), BodyHandlers.ofString());
+    await().until(() -> store.waiting() == 1);
+    var second = client.sendAsync(status("ciao").build(), BodyHandlers.ofString());
     await().until(() -> store.waiting() == 2);
 
     frontend.prepareHandover();
     Future<Void> drained = frontend.drain();
     store.release();
 
-    assertThat(writes).extracting(write -> write.get().statusCode()).containsExactly(200, 200);
+    assertThat(first.get().statusCode()).isEqualTo(200);
+    assertThat(second.get().statusCode()).isEqualTo(200);
     drained.get();
-    assertThat(store.posts("ann")).containsExactlyInAnyOrder("hello", "bye", "ciao");
+    assertThat(store.posts("ann")).containsExactly("hello", "bye", "ciao");
   }
 
   @Test
