@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.json.Json;
 import org.openqa.selenium.remote.Command;
@@ -63,7 +64,10 @@ final class Marionette implements CommandExecutor {
 
     List<?> reply = JSON.toType(read(), List.class);
     if (reply.get(2) instanceof Map<?, ?> error) {
-      throw new WebDriverException(error.get("error") + ": " + error.get("message"));
+      String text = error.get("error") + ": " + error.get("message");
+      throw "stale element reference".equals(error.get("error"))
+          ? new StaleElementReferenceException(text)
+          : new WebDriverException(text);
     }
     Response response = new Response(new SessionId("marionette"));
     response.setState("success");

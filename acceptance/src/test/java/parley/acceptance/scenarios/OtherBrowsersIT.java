@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.ImmutableCapabilities;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import parley.acceptance.cluster.InLaboratory;
@@ -84,7 +85,8 @@ class OtherBrowsersIT {
       click("[data-action=post]");
       await("main [data-post] .text a[href='https://example.org/trip'] ");
       driver.get(origin + "/settings");
-      click("[data-action=sign-out]");
+      // Sections that are still loading move the button, so a click can miss it.
+      await("[data-action=sign-out]").sendKeys(Keys.ENTER);
       await("body:not(.signed-in) main");
 
       signUp(origin, "parent");
@@ -145,7 +147,16 @@ class OtherBrowsersIT {
   }
 
   private void click(String selector) {
-    await(selector).click();
+    PATIENCE.await(
+        selector + " can be clicked",
+        () -> {
+          try {
+            await(selector).click();
+            return true;
+          } catch (StaleElementReferenceException redrawn) {
+            return false;
+          }
+        });
   }
 
   private void type(String selector, String keys) {
