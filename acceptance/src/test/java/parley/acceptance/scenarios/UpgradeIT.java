@@ -58,6 +58,7 @@ class UpgradeIT {
   private static final String WITHOUT_UNLISTED_POSTS = "0.2";
 
   private static final String WITHOUT_GROUPS = "0.3";
+  private static final String WITHOUT_STAFF = "0.4";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -176,6 +177,12 @@ class UpgradeIT {
   @Tag("operations")
   void groupsWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_GROUPS));
+  }
+
+  @Test
+  @Tag("operations")
+  void staffAndLockedAccountsWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_STAFF));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
