@@ -37,10 +37,12 @@
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>
 
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
     <curator.version>5.9.0</curator.version>
     <commonProtos.version>2.64.1</commonProtos.version>
     <grpc.version>1.85.1</grpc.version>
+    <!-- For the services. Their modules import Netty's BOM, because here it would also apply to programs that use the library. -->
+    <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <gson.version>2.14.0</gson.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -56,18 +58,17 @@
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.8</logback.version>
     <snappy.version>1.1.10.12</snappy.version>
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- ZooKeeper's own shell needs it; the version that ZooKeeper is built with. -->
     <commonsCli.version>1.5.0</commonsCli.version>
     <jline.version>3.30.17</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <!-- A patch release of the version that Curator's service discovery is built with. -->
-    <jackson.version>2.18.10</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <hdrHistogram.version>2.2.2</hdrHistogram.version>
     <xchart.version>4.0.3</xchart.version>
     <vectorGraphics2d.version>0.13</vectorGraphics2d.version>

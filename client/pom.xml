@@ -145,6 +145,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- In the distribution, ZooKeeper's client uses the Netty of the services. -->
+          <excludeGroupIds>io.netty</excludeGroupIds>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -16,8 +16,7 @@ final class LibraryThreadErrors extends UnsynchronizedAppenderBase<ILoggingEvent
   private static final String ZOOKEEPER = "org.apache.zookeeper.server.ZooKeeperThread";
   private static final String ZOOKEEPER_CRITICAL =
       "org.apache.zookeeper.server.ZooKeeperCriticalThread";
-  private static final String NETTY =
-      "io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor";
+  private static final String NETTY = "io.netty.util.concurrent.SingleThreadEventExecutor";
 
   private LibraryThreadErrors() {}
 

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.nio.channels.AsynchronousCloseException;

@@ -1,21 +1,21 @@
 package parley.frontend.app;
 
-import io.grpc.netty.shaded.io.netty.buffer.AbstractByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.buffer.UnpooledDirectByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.UnpooledHeapByteBuf;
-import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameCodec;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2HeadersEncoder;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledDirectByteBuf;
+import io.netty.buffer.UnpooledHeapByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -222,34 +222,44 @@ final class ClientConnection extends ChannelDuplexHandler {
   }
 
   private final class HeapBuffer extends UnpooledHeapByteBuf {
-    private final int bytes;
-
     HeapBuffer(Buffers allocator, int capacity, int capacityMax) {
       super(allocator, capacity, capacityMax);
-      bytes = BUFFER_BYTES + capacity;
-      hold(bytes);
+      hold(BUFFER_BYTES + capacity);
+    }
+
+    @Override
+    public ByteBuf capacity(int newCapacity) {
+      int before = capacity();
+      super.capacity(newCapacity);
+      hold(newCapacity - before);
+      return this;
     }
 
     @Override
     protected void deallocate() {
+      hold(-BUFFER_BYTES - capacity());
       super.deallocate();
-      hold(-bytes);
     }
   }
 
   private final class DirectBuffer extends UnpooledDirectByteBuf {
-    private final int bytes;
-
     DirectBuffer(Buffers allocator, int capacity, int capacityMax) {
       super(allocator, capacity, capacityMax);
-      bytes = BUFFER_BYTES + capacity;
-      hold(bytes);
+      hold(BUFFER_BYTES + capacity);
+    }
+
+    @Override
+    public ByteBuf capacity(int newCapacity) {
+      int before = capacity();
+      super.capacity(newCapacity);
+      hold(newCapacity - before);
+      return this;
     }
 
     @Override
     protected void deallocate() {
+      hold(-BUFFER_BYTES - capacity());
       super.deallocate();
-      hold(-bytes);
     }
   }
 }

@@ -2,7 +2,7 @@ package parley.frontend.app;
 
 import com.google.common.collect.Maps;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package parley.frontend.app;
 
-import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -104,7 +104,7 @@ public final class HttpsPorts {
               page.accept(client, held);
               track(client);
             });
-    ServerBootstrap plain = server.http(Optional.empty(), (client, held) -> port80.serve(client));
+    ServerBootstrap plain = server.http(Optional.empty(), port80::serve);
     BooleanSupplier canServe = () -> available && certificate.expiresMs() != 0;
     listeners.add(new Listener(loop, secure, https, canServe, httpsOpened));
     listeners.add(new Listener(loop, plain, http, () -> true, httpOpened));

@@ -1,27 +1,31 @@
 package parley.frontend.https;
 
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.web.BodyLength;
+import parley.frontend.web.HeaderMemory;
+import parley.frontend.web.RequestDecoder;
 
 /**
  * Serves port 80. It answers authorities, and sends all others to HTTPS. Each connection has one
@@ -30,7 +34,6 @@ import parley.frontend.web.BodyLength;
 public final class Port80 {
   private static final int LINE_BYTES_MAX = 4 << 10;
   private static final int HEADERS_BYTES_MAX = 8 << 10;
-  private static final int PIECE_BYTES_MAX = 8 << 10;
   private static final int CONNECTION_S = 15;
 
   private static final Pattern HOST =
@@ -48,12 +51,20 @@ public final class Port80 {
     this.httpsAddress = httpsAddress;
   }
 
-  /** Serves a client that has just connected. */
-  public void serve(Channel client) {
-    client
+  /**
+   * Serves a client that has just connected.
+   *
+   * @param held counts the memory that is held because of this client
+   */
+  public void serve(Channel channel, LongConsumer held) {
+    HeaderMemory memory = new HeaderMemory(held);
+    Client client = new Client(memory);
+    channel
         .pipeline()
         .addLast(
-            new HttpServerCodec(LINE_BYTES_MAX, HEADERS_BYTES_MAX, PIECE_BYTES_MAX), new Client());
+            new RequestDecoder(LINE_BYTES_MAX, HEADERS_BYTES_MAX, memory, () -> client.isAnswered),
+            new HttpResponseEncoder(),
+            client);
   }
 
   private static FullHttpResponse response(HttpResponseStatus status, byte... body) {
@@ -79,12 +90,18 @@ public final class Port80 {
 
   /** One connection. On its thread only. */
   private final class Client extends SimpleChannelInboundHandler<HttpObject> {
+    private final HeaderMemory memory;
+
     /** Null before the request. */
     private HttpRequest request;
 
     private boolean isAnswered;
 
     private Future<?> end;
+
+    Client(HeaderMemory memory) {
+      this.memory = memory;
+    }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -94,6 +111,7 @@ public final class Port80 {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       end.cancel(false);
+      memory.freeAll();
     }
 
     @Override
@@ -131,7 +149,10 @@ public final class Port80 {
                           .orElseGet(() -> response(HttpResponseStatus.NOT_FOUND))));
     }
 
-    private static void answer(ChannelHandlerContext context, FullHttpResponse response) {
+    private void answer(ChannelHandlerContext context, FullHttpResponse response) {
+      if (request != null && request.method().equals(HttpMethod.HEAD)) {
+        response.content().clear();
+      }
       context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 

@@ -1,9 +1,9 @@
 package parley.frontend.web;
 
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2PingFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2PingFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.DefaultHttp2PingFrame;
+import io.netty.handler.codec.http2.Http2PingFrame;
+import io.netty.handler.codec.http2.Http2Settings;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package parley.frontend.web;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.Attribute;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.FileUpload;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.MemoryFileUpload;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.multipart.Attribute;
+import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
+import io.netty.handler.codec.http.multipart.FileUpload;
+import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
+import io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
+import io.netty.handler.codec.http.multipart.MemoryFileUpload;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -25,6 +25,9 @@ import java.util.function.BiConsumer;
  * thread only.
  */
 final class FormFile extends DefaultHttpDataFactory {
+  /** The parser's buffer, which doubles until it holds one read, and an incomplete field. */
+  static final int PARSER_BYTES = 160 << 10;
+
   private static final int FIELD_BYTES_MAX = 16 << 10;
 
   private final List<String> names;
@@ -66,6 +69,7 @@ final class FormFile extends DefaultHttpDataFactory {
     while (!incomplete.isEmpty() && incomplete.peek().isCompleted()) {
       Attribute field = incomplete.remove();
       fields.accept(field.getName(), Forms.parse(field::getValue));
+      field.delete(); // The parser keeps each field.
     }
   }
 

@@ -1,15 +1,15 @@
 package parley.frontend.web;
 
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeadersFactory;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import java.util.function.LongConsumer;
 
 /**
  * Counts the memory of one client's headers. A few KB can have thousands of them, and each takes
  * much more memory than its text. On the connection's thread only.
  */
-final class HeaderMemory implements HttpHeadersFactory {
+public final class HeaderMemory implements HttpHeadersFactory {
   /** Memory of a header beside its text. */
   private static final int HEADER_BYTES = 160;
 
@@ -19,7 +19,7 @@ final class HeaderMemory implements HttpHeadersFactory {
   /**
    * @param held adds to the counted memory; a negative number frees some
    */
-  HeaderMemory(LongConsumer held) {
+  public HeaderMemory(LongConsumer held) {
     this.held = held;
   }
 
@@ -36,13 +36,12 @@ final class HeaderMemory implements HttpHeadersFactory {
   /** Frees the memory of these headers. */
   void free(HttpHeaders headers) {
     if (headers instanceof Counted counted) {
-      hold(-counted.bytes);
-      counted.bytes = 0;
+      hold(counted, -counted.bytes);
     }
   }
 
   /** Frees the memory of all headers, including those of an incomplete request. */
-  void freeAll() {
+  public void freeAll() {
     hold(-all);
   }
 
@@ -52,15 +51,21 @@ final class HeaderMemory implements HttpHeadersFactory {
     held.accept(bytes);
   }
 
+  /** Counts further memory of a request, until its headers are freed. */
+  void hold(HttpHeaders headers, long bytes) {
+    if (headers instanceof Counted counted) {
+      counted.bytes += bytes;
+      hold(bytes);
+    }
+  }
+
   private final class Counted extends DefaultHttpHeaders {
     private long bytes;
 
     @Override
     public HttpHeaders add(CharSequence name, Object value) {
       BodyLength.checkNextHeader(this, name, value.toString());
-      int taken = HEADER_BYTES + name.length() + value.toString().length();
-      bytes += taken;
-      hold(taken);
+      hold(this, HEADER_BYTES + name.length() + value.toString().length());
       return super.add(name, value);
     }
   }

@@ -1,40 +1,39 @@
 package parley.frontend.web;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
-import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMethod;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshakeException;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
-import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNames;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
-import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
-import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakeException;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -147,9 +146,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   /** Sends an endless answer; null for any other. */
   private LiveAnswer live;
 
-  /** How many bytes of the body count as memory of this client. */
-  private int held;
-
   private HttpConnection(Web web, HttpPeer peer, Http2Session session) {
     this.web = web;
     this.peer = peer;
@@ -166,12 +162,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     channel
         .pipeline()
         .addLast(
-            new HttpServerCodec(
-                new HttpDecoderConfig()
-                    .setMaxInitialLineLength(LINE_BYTES_MAX)
-                    .setMaxHeaderSize(HEADERS_BYTES_MAX)
-                    .setHeadersFactory(connection.headers)
-                    .setTrailersFactory(connection.headers)),
+            new RequestDecoder(
+                LINE_BYTES_MAX, HEADERS_BYTES_MAX, connection.headers, connection::isEnding),
+            connection.new ResponseEncoder(),
             new IdleStateHandler(true, 0, IDLE_S, 0, TimeUnit.SECONDS),
             connection);
   }
@@ -188,11 +181,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     ChannelPipeline pipeline = context.pipeline();
     if (ApplicationProtocolNames.HTTP_2.equals(
         pipeline.get(SslHandler.class).applicationProtocol())) {
-      pipeline.remove(HttpServerCodec.class);
+      pipeline.remove(RequestDecoder.class);
+      pipeline.remove(ResponseEncoder.class);
       pipeline.remove(IdleStateHandler.class);
       Http2Session.serve(context.channel(), web, peer);
       pipeline.remove(this);
     }
+  }
+
+  private boolean isEnding() {
+    return state.isEnding();
   }
 
   /** Changes the state. A closed connection stays closed. */
@@ -248,7 +246,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   @Override
   public void channelRead(ChannelHandlerContext from, Object message) {
     if (state.isEnding()) {
-      isTalking = true;
       ReferenceCountUtil.release(message);
     } else if (message instanceof WebSocketFrame frame) {
       live.take(frame);
@@ -260,6 +257,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
 
   @Override
   public void channelReadComplete(ChannelHandlerContext from) {
+    isTalking |= state.isEnding();
     proceed();
   }
 
@@ -332,13 +330,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     } else if (isLast) {
       answer();
     }
-    countBody();
-  }
-
-  private void countBody() {
-    int now = body == null ? 0 : body.readableBytes();
-    peer.held().accept(now - held);
-    held = now;
   }
 
   private void refuse(Throwable why) {
@@ -515,7 +506,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     if (body != null) {
       body.release();
       body = null;
-      countBody();
     }
     if (head != null) {
       headers.free(head.headers());
@@ -581,5 +571,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   @Override
   public void exceptionCaught(ChannelHandlerContext from, Throwable why) {
     from.close();
+  }
+
+  /** Omits the body of the response to a HEAD request. */
+  private final class ResponseEncoder extends HttpResponseEncoder {
+    @Override
+    protected boolean isContentAlwaysEmpty(HttpResponse response) {
+      return head != null && head.method().equals(HttpMethod.HEAD)
+          || super.isContentAlwaysEmpty(response);
+    }
   }
 }

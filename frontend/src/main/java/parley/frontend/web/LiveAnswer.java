@@ -1,12 +1,12 @@
 package parley.frontend.web;
 
 import com.google.protobuf.ByteString;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -13,21 +13,21 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.Attribute;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.InterfaceHttpData;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.multipart.Attribute;
+import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
+import io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
+import io.netty.handler.codec.http.multipart.InterfaceHttpData;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +43,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import parley.frontend.call.Connections;
 import parley.frontend.error.ApiError;
@@ -397,7 +398,22 @@ public final class Request {
 
   /** Creates a parser for a form that arrives as a {@link #bodyStream}. */
   FormFile formFile(List<String> fields, BiConsumer<String, byte[]> files) {
-    return new FormFile(head, fields, files, this::addValue);
+    hold(FormFile.PARSER_BYTES);
+    return new FormFile(
+        head,
+        fields,
+        files,
+        (name, value) -> {
+          hold(2L * (name.length() + value.length()));
+          addValue(name, value);
+        });
+  }
+
+  /** Charges the client for memory until this request ends. */
+  private void hold(long bytes) {
+    LongConsumer held = client.attributes().get(Connections.HELD);
+    held.accept(bytes);
+    var unused = ended.thenRun(() -> held.accept(-bytes));
   }
 
   /**

@@ -3,12 +3,12 @@ package parley.frontend.web;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
-import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
@@ -179,7 +179,7 @@ public final class Web implements AutoCloseable {
    *
    * @param held counts the memory that is held because of this client
    */
-  public void serve(io.grpc.netty.shaded.io.netty.channel.Channel client, LongConsumer held) {
+  public void serve(io.netty.channel.Channel client, LongConsumer held) {
     HttpConnection.serve(client, this, new HttpPeer(client, held, connections, proxies));
   }
 

@@ -58,7 +58,7 @@ class Port80Test {
       throws IOException {
     InetSocketAddress own = new InetSocketAddress(address, 0);
     Port80 port80 = new Port80(new Challenges(webroot(own), others), "https://%s"::formatted);
-    server.listenForHttp(own, Optional.empty(), (client, held) -> port80.serve(client));
+    server.listenForHttp(own, Optional.empty(), port80::serve);
     return new InetSocketAddress(address, Iterables.getLast(server.httpPorts()));
   }
 

@@ -1,9 +1,9 @@
 package parley.frontend.fake;
 
-import io.grpc.netty.shaded.io.netty.channel.ManualIoEventLoop;
-import io.grpc.netty.shaded.io.netty.channel.local.LocalIoHandler;
-import io.grpc.netty.shaded.io.netty.util.concurrent.MockTicker;
-import io.grpc.netty.shaded.io.netty.util.concurrent.Ticker;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.channel.local.LocalIoHandler;
+import io.netty.util.concurrent.MockTicker;
+import io.netty.util.concurrent.Ticker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

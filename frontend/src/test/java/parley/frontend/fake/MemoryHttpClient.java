@@ -1,6 +1,6 @@
 package parley.frontend.fake;
 
-import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.netty.channel.Channel;
 import java.net.Authenticator;
 import java.net.CookieHandler;
 import java.net.ProxySelector;

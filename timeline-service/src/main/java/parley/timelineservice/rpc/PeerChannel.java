@@ -2,8 +2,8 @@ package parley.timelineservice.rpc;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;

@@ -2,9 +2,9 @@ package parley.timelineservice.rpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
