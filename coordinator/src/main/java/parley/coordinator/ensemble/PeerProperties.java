@@ -20,6 +20,10 @@ final class PeerProperties {
           Map.entry("autopurge.purgeInterval", "1"),
           // No limit: all local clients share one address.
           Map.entry("maxClientCnxns", "0"),
+          Map.entry("serverCnxnFactory", GuardedClients.class.getName()),
+          // ZooKeeper's defaults for these two allow 64 MB each, which would exhaust the heap.
+          Map.entry("globalOutstandingLimit", "200"),
+          Map.entry("multiRead.maxResponseBytes", "262144"),
           // Each transaction log file takes so many KiB from the start, and the tree is tiny.
           Map.entry("preAllocSize", "1024"),
           Map.entry("snapCount", "20000"),
