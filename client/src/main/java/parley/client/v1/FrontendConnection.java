@@ -60,7 +60,7 @@ final class FrontendConnection {
   FrontendConnection(ServerAddress frontend, Trust trust, Loop loop) {
     this.frontend = frontend;
     this.loop = loop;
-    this.channel = Channels.open(frontend, trust, loop);
+    this.channel = Channels.open(frontend, trust, loop::executeEvenIfClosed);
     this.calls = channel;
     this.health =
         HealthGrpc.newStub(channel)

@@ -66,6 +66,16 @@ final class Loop implements Executor {
     maybeExecute(task);
   }
 
+  /**
+   * Runs a task of gRPC soon, or on the caller's thread after {@link #close}. Such a task must run,
+   * because it releases pooled network buffers. Its call has ended by then.
+   */
+  void executeEvenIfClosed(Runnable task) {
+    if (!maybeExecute(task)) {
+      task.run();
+    }
+  }
+
   /** Runs a task soon. Returns false, and ignores the task, after {@link #close}. */
   boolean maybeExecute(Runnable task) {
     if (thread.isShutdown()) {

@@ -176,6 +176,8 @@ final class StreamSubscription extends ResumableCall implements Subscription {
 
     void abandon() {
       abandoned = true;
+      // After a connection has broken, gRPC releases its buffered messages only by delivering them.
+      call.request(Integer.MAX_VALUE);
       if (frontendConnection.isOpen()) {
         call.cancel("continues at another frontend", null);
       }
