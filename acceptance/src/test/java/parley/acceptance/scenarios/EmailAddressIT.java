@@ -102,6 +102,10 @@ class EmailAddressIT implements Operated {
     teacher.tap("[data-email] form button").has(SWITCHES + ":checked", 3);
     teacher.tap(NOTICE + " button").tap(SWITCHES + "[name=messages]").has(SWITCHES + ":checked", 2);
     checkSettings(teacher, "email-switches");
+
+    teacher.act("change-email").fill("dialog [name=address]", "mistyped@example.org");
+    teacher.fill("dialog [name=password]", PASSWORD).confirm();
+    teacher.act("cancel-email").lacks("[name=code]").has(SWITCHES + ":checked", 2);
   }
 
   private void unsubscribe(Phone teacher) throws Exception {
@@ -127,6 +131,7 @@ class EmailAddressIT implements Operated {
 
     teacher.load(link).fill("[name=newPassword]", "amber ladder north").submit();
     teacher.until("location.pathname === '/'").has(NOTICE).checkDocument("email-notice");
+    teacher.load(link).has("[data-action=forgot-password]").checkDocument("email-link-ended");
   }
 
   private void pauseAndRemove(Phone teacher) throws Exception {

@@ -19,7 +19,7 @@ final class MailQueue {
 
   /** In order of priority. */
   enum TaskType {
-    /** Finds all subscribers, and all owners of jobs. */
+    /** Finds all subscribers, and all owners of jobs and verifications. */
     SCAN,
     /** Queues an owner's jobs, and deletes the expired ones. */
     LOAD,
@@ -27,7 +27,9 @@ final class MailQueue {
     /** Deletes an owner's obsolete jobs. */
     SWEEP,
     NEWS,
-    INVITATION;
+    INVITATION,
+    /** Erases an owner's expired verification. */
+    EXPIRY;
 
     boolean sends() {
       return this == ACCOUNT_MAIL || this == NEWS || this == INVITATION;

@@ -137,9 +137,8 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
       return;
     }
     if (nowMs() >= disconnectMs) {
-      close();
-    }
-    if (role.isServing()) {
+      disconnect();
+    } else if (role.isServing()) {
       queue.ifPresent(term -> term.take(nowMs()).ifPresent(task -> run(term, task)));
     }
   }
@@ -149,14 +148,27 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
     queue = Optional.empty();
     problem = "";
     failedInARow = 0;
-    close();
+    if (isBusy) {
+      transport.orElseThrow().abort();
+    } else {
+      disconnect();
+    }
   }
 
-  /** Ends the connection to the server. The next mail opens a new one. */
+  /** Ends the session with the server. It blocks briefly, so call it after the loop has ended. */
   @Override
   public void close() {
-    disconnectMs = Long.MAX_VALUE;
     transport.ifPresent(MailTransport::close);
+  }
+
+  private void disconnect() {
+    disconnectMs = Long.MAX_VALUE;
+    isBusy = true;
+    thread.execute(
+        () -> {
+          close();
+          host.loop().execute(() -> isBusy = false);
+        });
   }
 
   private void run(MailQueue term, Task task) {
@@ -184,7 +196,7 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
     sent += status == MailWorker.Status.SENT ? 1 : 0;
     failed += status == MailWorker.Status.FAILED ? 1 : 0;
     if (!isCurrent(term)) {
-      close();
+      disconnect();
       return;
     }
     switch (status) {
@@ -202,7 +214,6 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
       case OUTAGE -> {
         term.onOutage(task, nowMs());
         problem = "no email can be sent: " + result.cause();
-        close();
       }
     }
     result.followUps().forEach(next -> add(next.task(), next.delayMs()));
@@ -239,12 +250,15 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
         add(new Task(TaskType.LOAD, owner), 0);
       } else if (kind == RecordKind.EMAIL) {
         add(new Task(TaskType.NEWS, owner), 0);
+      } else if (kind == RecordKind.MAIL_STATE && key == Verifications.REQUESTS_KEY) {
+        add(new Task(TaskType.EXPIRY, owner), 0);
       }
     }
 
     @Override
     public void onStandingChanged(String user, Standing standing) {
       add(new Task(TaskType.LOAD, user), 0);
+      add(new Task(TaskType.EXPIRY, user), 0);
       checkNews(user, 0);
     }
 

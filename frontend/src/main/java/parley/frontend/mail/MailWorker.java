@@ -81,6 +81,7 @@ record MailWorker(
         case SCAN -> scan();
         case LOAD -> load(task);
         case SWEEP -> sweep(task);
+        case EXPIRY -> expire(task);
         case NEWS -> sendNews(task);
         case ACCOUNT_MAIL, INVITATION -> sendJob(task);
       };
@@ -101,6 +102,9 @@ record MailWorker(
     List<FollowUp> next = new ArrayList<>();
     for (String owner : host.recordOwners(RecordKind.MAIL_JOB)) {
       next.add(new FollowUp(new Task(TaskType.LOAD, owner), 0));
+    }
+    for (String owner : host.recordOwners(RecordKind.MAIL_STATE)) {
+      next.add(new FollowUp(new Task(TaskType.EXPIRY, owner), 0));
     }
     List<String> subscribers =
         host.await(all -> addresses.whenCurrent(book -> all.complete(book.subscribers())));
@@ -143,6 +147,11 @@ record MailWorker(
           }
         });
     return Result.done(jobs.isEmpty() ? List.of() : List.of(new FollowUp(task, SWEEP_MS)));
+  }
+
+  private Result expire(Task task) {
+    Optional<Long> remainingMs = Verifications.expire(host, task.owner());
+    return Result.done(remainingMs.map(ms -> new FollowUp(task, ms)).stream().toList());
   }
 
   private Result sendJob(Task task) {

@@ -80,7 +80,7 @@ record NewsOffers(UnreadNews unread, String origin, long delayMs) implements New
     };
   }
 
-  /** Returns the time until the first item is due. Only administrators bypass the hourly limit. */
+  /** Returns the time until the first item is due. Announcements bypass the hourly limit. */
   private long waitMs(List<NewsItem> items, long mailedMs, long nowMs) {
     long limitMs = remainingMs(mailedMs, INTERVAL_MS, nowMs);
     return items.stream()
@@ -88,7 +88,7 @@ record NewsOffers(UnreadNews unread, String origin, long delayMs) implements New
             item ->
                 Math.max(
                     remainingMs(item.timeMs(), delayMs, nowMs),
-                    item.kind() == Kind.COMMUNITY_ANNOUNCEMENT ? 0 : limitMs))
+                    item.kind().isAnnouncement() ? 0 : limitMs))
         .min()
         .orElseThrow();
   }

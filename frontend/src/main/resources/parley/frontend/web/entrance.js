@@ -497,6 +497,17 @@ export function waitingView() {
 
 // ------------------------------------------------------------ links
 
+/** Hosts forget what an ended link was for, so the mail marks a link that the member has requested. */
+const isRequestedLink = () => location.hash === '#reset';
+
+/** @param {boolean} [isUsed] */
+const endedResetView = isUsed =>
+  entrance(
+    isUsed ? t('Link already used') : t('Link expired'),
+    notice(t('A link for a new password works once, for one hour.')),
+    h('a', { class: 'button', href: '/forgot-password', 'data-action': 'forgot-password' }, t('Get a new link')),
+  );
+
 function newPasswordForm(name, invitation, done) {
   const enter = entering();
   return form(
@@ -508,7 +519,14 @@ function newPasswordForm(name, invitation, done) {
     async ({ newPassword }) => {
       checkNewPassword('newPassword', newPassword, [name]);
       const answer = call('PUT', `${user(name)}/password`, { body: { newPassword, invitation }, proving: true });
-      await renewing(enter(answer, name, newPassword));
+      try {
+        await renewing(enter(answer, name, newPassword));
+      } catch (error) {
+        if (error.reason === 'INVITATION_ENDED' && isRequestedLink()) {
+          return tell('redraw');
+        }
+        throw error;
+      }
       done();
     },
   );
@@ -520,6 +538,9 @@ export async function inviteView({ code, go }) {
     call('GET', `/v1/community${query({ invitation: code })}`),
     communityKnown(),
   ]);
+  if (!invitation && !invitationMistyped && isRequestedLink()) {
+    return endedResetView(invitationUsed);
+  }
   if (!invitation) {
     return entrance(
       invitationMistyped ? t('Check the link') : invitationUsed ? t('Link already used') : t('Link expired'),

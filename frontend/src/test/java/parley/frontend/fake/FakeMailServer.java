@@ -20,6 +20,7 @@ public final class FakeMailServer implements MailTransport {
   private final List<Mail> accepted = new CopyOnWriteArrayList<>();
   private final Map<String, MailException.Kind> failures = new ConcurrentHashMap<>();
   private volatile MailException.Kind failureOfAll;
+  private volatile boolean isConnected;
 
   /** Returns a value for the setting {@code mail} of a {@link FakeCluster}. */
   public static MailSettings settings(int perHour, int delaySeconds) {
@@ -91,9 +92,20 @@ public final class FakeMailServer implements MailTransport {
       throw new MailException(failure, "mail.server refuses the mail: " + failure);
     }
     accepted.add(mail);
+    isConnected = true;
     return "250 Ok";
   }
 
   @Override
-  public void close() {}
+  public void abort() {}
+
+  @Override
+  public void close() {
+    isConnected = false;
+  }
+
+  /** Returns whether the session of the last accepted mail is still open. */
+  public boolean isConnected() {
+    return isConnected;
+  }
 }

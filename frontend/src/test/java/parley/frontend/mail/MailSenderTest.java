@@ -72,6 +72,22 @@ class MailSenderTest {
   }
 
   @Test
+  void sessionEndsWhenItIsIdleAndWhenTheTermEnds() {
+    queue(1);
+    advance(25);
+    assertThat(server.isConnected()).isTrue();
+    advance(10);
+    assertThat(server.isConnected()).isFalse();
+
+    queue(2);
+    advance(2);
+    assertThat(server.isConnected()).isTrue();
+    store.changePrimary(2);
+    advance(5);
+    assertThat(server.isConnected()).isFalse();
+  }
+
+  @Test
   void primaryWithoutAMajoritySendsNothing() {
     queue(1, 2);
     runUntil(() -> server.mails().size() == 1);

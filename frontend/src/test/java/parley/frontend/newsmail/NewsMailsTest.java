@@ -6,6 +6,7 @@ import static parley.proto.v1.ParleyGrpc.getCreateGroupPostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
 
 import com.google.protobuf.ByteString;
 import java.net.http.HttpResponse;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeMailServer;
@@ -90,10 +92,11 @@ class NewsMailsTest {
         .getIndex();
   }
 
-  private void announceInClass() {
-    ann.call(
-        getCreateGroupPostMethod(),
-        "group: 'class5b' post { %s }".formatted(postByAnn("announce: true text: 'Trip'")));
+  private long announceInClass() {
+    return ann.call(
+            getCreateGroupPostMethod(),
+            "group: 'class5b' post { %s }".formatted(postByAnn("announce: true text: 'Trip'")))
+        .getIndex();
   }
 
   private TalkMessage message() {
@@ -181,7 +184,6 @@ class NewsMailsTest {
 
   @Test
   void readItemsAreNotMailed() {
-    announce("Seen in the list");
     markRead("notifications_index: " + mention("cy", "bob"));
     markRead("announcement: " + announce("Dismissed by @bob"));
     TalkMessage message = message();
@@ -193,6 +195,19 @@ class NewsMailsTest {
     assertThat(afterDelay())
         .extracting(Mail::subject)
         .containsExactly("[Parley] ann sent you a message");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cleared_index", "notifications_index"})
+  void listOfNotificationsMarksOnlyMentionsAsRead(String marker) {
+    announce("Closed");
+    message();
+    markRead(marker + ": " + mention("cy", "bob"));
+
+    assertThat(afterDelay())
+        .extracting(Mail::subject)
+        .containsExactly("[Parley] Announcement from ann (+1)");
+    assertThat(server.mails().get(0).text()).contains("ann sent you a message");
   }
 
   @Test
@@ -254,19 +269,33 @@ class NewsMailsTest {
   }
 
   @Test
-  void onlyCommunityAnnouncementsBypassTheHourlyLimit() {
-    store.createGroup("class5b", "ann", "bob");
+  void onlyAnnouncementsBypassTheHourlyLimit() {
     mention("cy", "bob");
     assertThat(afterDelay()).hasSize(1);
     message();
-    announceInClass();
     assertThat(afterDelay()).hasSize(1);
 
     announce("Closed");
     assertThat(afterDelay())
         .extracting(Mail::subject)
-        .containsExactly("[Parley] cy mentioned you", "[Parley] Announcement from ann (+2)");
+        .containsExactly("[Parley] cy mentioned you", "[Parley] Announcement from ann (+1)");
     assertThat(server.mails()).extracting(Mail::id).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void groupAnnouncementAndItsCorrectionBypassTheHourlyLimitButNotTheDelay() {
+    store.createGroup("class5b", "ann", "bob");
+    mention("cy", "bob");
+    assertThat(afterDelay()).hasSize(1);
+    long trip = announceInClass();
+    assertThat(afterDelay()).hasSize(2);
+    markRead("announcement: " + trip);
+
+    ann.call(getUpdatePostMethod(), "author: 'ann' text: 'Trip cancelled' index: " + trip);
+    pass(DELAY_SECONDS - 2);
+    assertThat(server.mails()).hasSize(2);
+    assertThat(afterDelay()).hasSize(3);
+    assertThat(server.mails().get(2).text()).contains("> Trip cancelled");
   }
 
   @Test

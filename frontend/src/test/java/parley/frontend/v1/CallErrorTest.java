@@ -266,6 +266,7 @@ class CallErrorTest {
       GetEmail           | user                 | user: ''
       UpdateEmail        | user                 | user: ''
       DeleteEmail        | user                 | user: ''
+      CancelEmailCode    | user                 | user: ''
       VerifyEmail        | user                 | user: ''
       SendEmailCode      | user                 | user: ''
       SendEmailCode      | address              | user: 'ann' address: 'a@example.org\\nBcc: b@example.org'

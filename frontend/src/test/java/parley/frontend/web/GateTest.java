@@ -450,7 +450,7 @@ class GateTest {
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           SetPush GetPush DeletePush
-          GetEmail SendEmailCode VerifyEmail UpdateEmail DeleteEmail
+          GetEmail SendEmailCode CancelEmailCode VerifyEmail UpdateEmail DeleteEmail
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
           PinPost UnpinPost ListPinnedPosts
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship

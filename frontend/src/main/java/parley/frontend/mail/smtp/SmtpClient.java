@@ -12,6 +12,7 @@ import java.net.URI;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class SmtpClient implements MailTransport {
   private static final Logger LOG = LoggerFactory.getLogger(SmtpClient.class);
   private static final int DEADLINE_MS = 60_000;
   private static final int CONNECT_MS = 10_000;
+  private static final int QUIT_MS = 2_000;
 
   private final MailSettings settings;
   private final Network network;
@@ -36,8 +38,13 @@ public final class SmtpClient implements MailTransport {
 
   private volatile Socket socket;
   private volatile boolean isAborted;
+
+  /** Held during a mail or a QUIT. Guards the fields below. */
+  private final ReentrantLock inUse = new ReentrantLock();
+
   private Session session;
   private SMTPTransport connection;
+  private boolean isSenderAccepted;
 
   /** Creates a client without connecting. */
   public SmtpClient(MailSettings settings) {
@@ -53,40 +60,54 @@ public final class SmtpClient implements MailTransport {
   @Override
   public String send(Mail mail) throws MailException {
     mail.validate();
+    inUse.lock();
     isAborted = false;
-    CompletableFuture<Void> deadline = new CompletableFuture<>();
-    CompletableFuture<Void> watchdog =
-        deadline
-            .orTimeout(deadlineMs, TimeUnit.MILLISECONDS)
-            .exceptionally(
-                timeout -> {
-                  close();
-                  return null;
-                });
+    Deadline deadline = new Deadline(deadlineMs, this::abort);
     try {
-      // Servers drop idle connections. isConnected finds that out with a NOOP.
-      if (connection == null || !connection.isConnected()) {
+      if (connection == null || !transferIfOpen(mail)) {
         connect();
+        transfer(mail);
       }
-      MimeMail message = new MimeMail(session, settings, mail);
-      connection.sendMessage(message, message.getAllRecipients());
       return SmtpFailures.oneLine(connection.getLastServerResponse());
     } catch (MessagingException | IOException e) {
-      closeSocket();
-      connection = null;
-      throw new SmtpFailures(settings, mail)
-          .of(
-              deadline.isDone()
-                  ? new SocketTimeoutException("no reply in " + deadlineMs + " ms")
-                  : e);
+      Exception failure =
+          deadline.hasPassed()
+              ? new SocketTimeoutException("no reply in " + deadlineMs + " ms")
+              : e;
+      quit();
+      throw new SmtpFailures(settings, mail).of(failure);
     } finally {
-      deadline.complete(null);
-      watchdog.join(); // A late timeout must not abort the next mail.
+      deadline.cancel();
+      inUse.unlock();
     }
   }
 
+  /**
+   * Returns false if the session is over: servers end idle ones, and limit the mails in each. The
+   * server then has no part of the mail. A NOOP would tell the same, but Exim drops a client after
+   * ten.
+   */
+  private boolean transferIfOpen(Mail mail) throws MessagingException, IOException {
+    try {
+      transfer(mail);
+      return true;
+    } catch (MessagingException e) {
+      if (isSenderAccepted || isAborted) {
+        throw e;
+      }
+      LOG.debug("the mail server has ended the session, so {} needs a new one", mail);
+      quit();
+      return false;
+    }
+  }
+
+  private void transfer(Mail mail) throws MessagingException, IOException {
+    isSenderAccepted = false;
+    MimeMail message = new MimeMail(session, settings, mail);
+    connection.sendMessage(message, message.getAllRecipients());
+  }
+
   private void connect() throws MessagingException, IOException, MailException {
-    closeSocket();
     URI server = URI.create(settings.server());
     String host = server.getHost().replaceAll("[\\[\\]]", "");
     boolean usesOauth = !settings.oauthEndpoint().isEmpty();
@@ -114,6 +135,12 @@ public final class SmtpClient implements MailTransport {
               throws MessagingException {
             boolean signsIn = !settings.user().isEmpty();
             super.connect(host, server.getPort(), settings.user(), signsIn ? password : null);
+          }
+
+          @Override
+          protected void mailFrom() throws MessagingException {
+            super.mailFrom();
+            isSenderAccepted = true;
           }
         };
     connection.connect(stream);
@@ -146,9 +173,40 @@ public final class SmtpClient implements MailTransport {
   }
 
   @Override
+  public void abort() {
+    if (inUse.isLocked()) {
+      isAborted = true;
+      closeSocket();
+    }
+  }
+
+  @Override
   public void close() {
-    isAborted = true;
-    closeSocket();
+    if (!inUse.tryLock()) {
+      abort();
+      return;
+    }
+    try {
+      quit();
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  /** Servers log a session without QUIT as an error, and some ban its client. */
+  private void quit() {
+    Deadline deadline = new Deadline(QUIT_MS, this::closeSocket);
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (MessagingException e) {
+      LOG.debug("the mail server has not answered QUIT", e);
+    } finally {
+      deadline.cancel();
+      connection = null;
+      closeSocket();
+    }
   }
 
   private void closeSocket() {
@@ -158,6 +216,32 @@ public final class SmtpClient implements MailTransport {
       }
     } catch (IOException e) {
       LOG.debug("cannot close the connection to the mail server", e);
+    }
+  }
+
+  /** Runs an action after a time, unless it is cancelled. */
+  private static final class Deadline {
+    private final CompletableFuture<Void> timer = new CompletableFuture<>();
+    private final CompletableFuture<Void> watchdog;
+
+    Deadline(int ms, Runnable onTimeout) {
+      watchdog =
+          timer
+              .orTimeout(ms, TimeUnit.MILLISECONDS)
+              .exceptionally(
+                  timeout -> {
+                    onTimeout.run();
+                    return null;
+                  });
+    }
+
+    boolean hasPassed() {
+      return timer.isDone();
+    }
+
+    void cancel() {
+      timer.complete(null);
+      watchdog.join(); // A late timeout must not abort the next mail.
     }
   }
 }

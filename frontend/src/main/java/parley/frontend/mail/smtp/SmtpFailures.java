@@ -19,11 +19,35 @@ record SmtpFailures(MailSettings settings, Mail mail) {
   /** RFC 3463. Microsoft uses 5.1.10. */
   private static final Pattern UNKNOWN_MAILBOX = Pattern.compile("^5\\d\\d[ -]5\\.1\\.10?\\b");
 
-  /** Shutdown, missing authentication, and Google's and Microsoft's quotas and sender checks. */
+  /**
+   * Replies about the server, or about the sender's account, address or quota. Their codes rarely
+   * tell: 5.2.2 is anybody's full mailbox, and 5.7.1 any policy.
+   */
   private static final Pattern AFFECTS_ALL =
       Pattern.compile(
-          "^(421|530|\\d{3}[ -](5\\.4\\.5|5\\.7\\.57|5\\.7\\.60))\\b"
-              + "|SubmissionQuotaExceeded|SendAsDenied|Sender address rejected");
+          String.join(
+              "|",
+              // Shutdown, missing authentication, a full disk, and a bad sender (RFC 3463)
+              "^(421|530|\\d{3} (4\\.3\\.1|5\\.1\\.[78]))\\b",
+              // Microsoft. Submission uses the sender's mailbox, and delivery the recipient's.
+              "^\\d{3} 5\\.(1\\.90|7\\.(57|60|64|23[236]|50[123]|70[58]|750))\\b",
+              "STOREDRV\\.(ClientSubmit|Submission(?!.*InvalidRecipients))",
+              "Submission ?Quota ?Exceeded|SendAsDenied|Concurrent connections limit|Unable to"
+                  + " relay",
+              // Google
+              "^\\d{3} 5\\.4\\.5\\b|(relay|sending) (limit|quota|denied)|credentials for relay",
+              // Amazon SES
+              "Throttling failure|Sending (paused|suspended)|not authorized to perform",
+              // Exim, also as hosting panels configure it
+              "Sender verify failed|relay not permitted|authentication required",
+              "sending too many|max emails per hour",
+              // Postfix
+              "(Sender address|Client host|Helo command|SASL login name) rejected",
+              "Client host \\S+ blocked|Relay access denied"),
+          Pattern.CASE_INSENSITIVE);
+
+  /** Amazon SES lists the sender or, in its sandbox, the recipient after this. */
+  private static final String UNVERIFIED = "identities failed the check";
 
   MailException of(Exception failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
@@ -56,7 +80,7 @@ record SmtpFailures(MailSettings settings, Mail mail) {
   }
 
   private MailException ofReply(int code, String reply) {
-    if (AFFECTS_ALL.matcher(redact(reply)).find()) {
+    if (affectsAll(reply)) {
       return ofAllMails(reply);
     }
     if (UNKNOWN_MAILBOX.matcher(reply).find()) {
@@ -67,10 +91,23 @@ record SmtpFailures(MailSettings settings, Mail mail) {
         : error(Kind.REJECTED, "rejects the mail (%s)", reply);
   }
 
+  private boolean affectsAll(String reply) {
+    // Postfix quotes the recipient's server after "said:", and Google wraps its sentences.
+    String own =
+        redact(reply)
+            .replaceFirst("(?s) said: .*", "")
+            .replaceFirst("^(\\d{3})-", "$1 ")
+            .replaceAll("\\s*\\n\\d{3}[ -](\\d\\.\\d+\\.\\d+ +)?", " ");
+    return AFFECTS_ALL.matcher(own).find()
+        || (own.contains(UNVERIFIED)
+            && Ascii.toLowerCase(own).contains(MailAddress.key(settings.fromAddress())));
+  }
+
   private MailException ofAllMails(String reply) {
     return error(
         Kind.UNAVAILABLE,
-        "accepts no mail now (%s): check mail.from, mail.user and mail.per.hour",
+        "accepts no mail now (%s): check mail.from, mail.user, mail.per.hour, and that account's"
+            + " quota and mailbox",
         reply);
   }
 

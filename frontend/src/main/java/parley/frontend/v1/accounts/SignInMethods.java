@@ -3,6 +3,7 @@ package parley.frontend.v1.accounts;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.List;
+import parley.common.InvitationCode;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InvalidInput;
@@ -207,7 +208,7 @@ public record SignInMethods(Passwords passwords) {
       // Check the link first, because hashing is slow. The log checks it again.
       CommunityView view = CommunityReader.readAsHost(call, code);
       if (!CommunityReader.isLinkFor(user.name(), view)) {
-        throw CallError.linkRefused(code);
+        throw linkRefused(call, code);
       }
       isHandover = !view.ofLink().orElseThrow().by().equals(Deed.MAIL_RESET);
     } else if (call.caller() != Principal.OPERATOR) {
@@ -236,13 +237,25 @@ public record SignInMethods(Passwords passwords) {
     call.submitAs(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY, set)
         .failWith(
             new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
-        .failWith(CallError.linkRefused(code), Outcome.NOT_INVITED)
+        .failWith(linkRefused(call, code), Outcome.NOT_INVITED)
         .failWith(LINKED, Outcome.ALREADY_LINKED)
         .failWith(WRONG, Outcome.OUT_OF_SEQUENCE)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.
     return SetPasswordResponse.getDefaultInstance();
+  }
+
+  /** Nobody has sent a link that the member has requested, so the error says how to get another. */
+  private static ApiError linkRefused(Call call, String code) {
+    if (!call.services().sendsMail() || InvitationCode.looksMistyped(code)) {
+      return CallError.linkRefused(code);
+    }
+    return new ApiError(
+            ErrorReason.INVITATION_ENDED,
+            "This link no longer works. Request a new one at /forgot-password, or ask an"
+                + " administrator.")
+        .at("invitation");
   }
 
   /**

@@ -26,6 +26,9 @@ import parley.proto.records.StoredEmail;
 public final class AccountMails {
   private static final Text IGNORE = Text.of("If you didn’t ask for this, ignore this email.");
 
+  /** Lets the page offer a new link after this one has ended, when hosts no longer know its use. */
+  private static final String RESET_MARK = "#reset";
+
   private final HostSteps host;
   private final String user;
   private final MailJob job;
@@ -100,7 +103,7 @@ public final class AccountMails {
         subject,
         List.of(
             Text.of("Open this link to choose a new password. It works once, for one hour."),
-            Text.verbatim(origin + "/invite/" + job.getCode()),
+            Text.verbatim(origin + "/invite/" + job.getCode() + RESET_MARK),
             IGNORE));
   }
 

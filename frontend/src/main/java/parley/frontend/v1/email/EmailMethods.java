@@ -10,6 +10,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
+import parley.frontend.mail.Verifications;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.v1.accounts.Passwords;
 import parley.frontend.v1.email.state.EmailRecords;
@@ -23,6 +24,7 @@ import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
+import parley.proto.v1.CancelEmailCodeRequest;
 import parley.proto.v1.DeleteEmailRequest;
 import parley.proto.v1.Email;
 import parley.proto.v1.ErrorReason;
@@ -46,6 +48,11 @@ public final class EmailMethods {
                   ParleyGrpc.getSendEmailCodeMethod(),
                   "POST /v1/users/{user}/email/verification",
                   EmailMethods::sendCode)
+              .since(EntryCodec.MAIL_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getCancelEmailCodeMethod(),
+                  "DELETE /v1/users/{user}/email/verification",
+                  EmailMethods::cancelCode)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getVerifyEmailMethod(),
@@ -127,6 +134,12 @@ public final class EmailMethods {
     return requests.clearVerificationMs().addAllVerificationMs(timesMs);
   }
 
+  private Email cancelCode(Call call, CancelEmailCodeRequest request) {
+    EmailRecords records = open(call, request.getUser());
+    endVerification(records);
+    return encode(records);
+  }
+
   private Email verify(Call call, VerifyEmailRequest request) {
     EmailRecords records = open(call, request.getUser());
     // People paste spaces, and some keyboards have other digits.
@@ -146,6 +159,7 @@ public final class EmailMethods {
       throw wrongCode();
     }
     AddressChange.set(records, pending.getAddress(), false);
+    records.update(MailRequests.Builder::clearSuggestedAddress);
     endVerification(records);
     return encode(records);
   }
@@ -160,13 +174,15 @@ public final class EmailMethods {
   }
 
   private static boolean awaitsCode(Call call, MailRequests requests) {
-    return requests.getAttempts() < ATTEMPTS_MAX
-        && requests.getPending().getCluster() == call.cluster()
-        && call.services().time().nowMs() < requests.getPending().getUntilMs();
+    return requests.getAttempts() < ATTEMPTS_MAX && isLive(call, requests);
+  }
+
+  private static boolean isLive(Call call, MailRequests requests) {
+    return Verifications.isLive(requests, call.cluster(), call.services().time().nowMs());
   }
 
   private static void endVerification(EmailRecords records) {
-    records.update(requests -> requests.clearPending().clearAttempts().clearSuggestedAddress());
+    records.update(requests -> requests.clearPending().clearAttempts());
     records.write(MailJobs.cancel(records.user(), VERIFICATION_JOB)).check(Outcome.NOT_FOLLOWING);
   }
 
@@ -206,6 +222,7 @@ public final class EmailMethods {
   private Email delete(Call call, DeleteEmailRequest request) {
     EmailRecords records = open(call, request.getUser());
     AddressChange.remove(records);
+    records.update(MailRequests.Builder::clearSuggestedAddress);
     endVerification(records);
     return Email.getDefaultInstance();
   }
@@ -239,14 +256,16 @@ public final class EmailMethods {
     }
     StoredEmail email = records.email();
     MailRequests requests = records.requests();
-    String pending = requests.getPending().getAddress();
+    String pending = isLive(records.call(), requests) ? requests.getPending().getAddress() : "";
+    boolean awaitsCode = awaitsCode(records.call(), requests);
     return Email.newBuilder()
         .setAddress(email.getAddress())
         .setAnnouncements(email.getAnnouncements())
         .setMessages(email.getMessages())
         .setMentions(email.getMentions())
         .setPaused(email.getPaused())
-        .setPendingAddress(awaitsCode(records.call(), requests) ? pending : "")
+        .setPendingAddress(awaitsCode ? pending : "")
+        .setCodeEnded(requests.hasPending() && !awaitsCode)
         .setSuggestedAddress(pending.isEmpty() ? requests.getSuggestedAddress() : pending)
         .build();
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.InvitationCode;
@@ -16,7 +17,7 @@ import parley.frontend.call.OpenCalls;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
-import parley.frontend.mail.smtp.MailAddress;
+import parley.frontend.mail.Verifications;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.community.CommunityReader;
@@ -64,12 +65,16 @@ final class PasswordResets {
     }
   }
 
+  /**
+   * {@code uma@talk.example.org} is both a username and an address. Preferring the address would
+   * tell the user uma whether somebody has it.
+   */
   private List<String> find(String nameOrAddress) {
-    if (MailAddress.isValid(nameOrAddress)) {
-      return host.await(
-          owners -> addresses.whenCurrent(book -> owners.complete(book.owners(nameOrAddress))));
-    }
-    return host.named(UserHandle.name(nameOrAddress)).map(PublicProfile::name).stream().toList();
+    List<String> owners =
+        host.await(
+            found -> addresses.whenCurrent(book -> found.complete(book.owners(nameOrAddress))));
+    Optional<String> named = host.named(UserHandle.name(nameOrAddress)).map(PublicProfile::name);
+    return Stream.concat(owners.stream(), named.stream()).distinct().toList();
   }
 
   private void reset(String user) {
@@ -95,7 +100,7 @@ final class PasswordResets {
   private boolean count(String user) {
     while (true) {
       Optional<UserRecord> stored =
-          host.record(user, RecordKind.MAIL_STATE, EmailRecords.REQUESTS_KEY);
+          host.record(user, RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY);
       MailRequests old = EmailRecords.decode(stored);
       if (MailLimits.waitMs(old.getResetMsList(), host.nowMs()) > 0) {
         return false;

@@ -147,7 +147,6 @@ public record NotificationMethods(
       PrivateAccount account,
       Stretch stretch,
       ObjLongConsumer<List<Notification>> then) {
-    Stretch uncleared = stretch.after(account.clearedIndex());
     BiConsumer<TalkNews.Page, NotificationRules> read =
         (news, rules) -> {
           PostingPage.Selection all =
@@ -157,15 +156,13 @@ public record NotificationMethods(
           PostingPage.Receiver found =
               (postings, next) ->
                   then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
-          new PostingPage(services, call::isPending, all, found)
-              .with(postings(news))
-              .read(uncleared);
+          new PostingPage(services, call::isPending, all, found).with(postings(news)).read(stretch);
         };
     talkNews.read(
         call,
         new NamedUser("user", user),
         account,
-        uncleared,
+        stretch,
         FOR_PHONES_AT_ONCE,
         news ->
             personal.read(

@@ -17,6 +17,10 @@ public record NewsItem(Kind kind, long index, long timeMs, Text title, String te
     GROUP_ANNOUNCEMENT,
     MESSAGE,
     /** Also a reply. */
-    MENTION
+    MENTION;
+
+    public boolean isAnnouncement() {
+      return this == COMMUNITY_ANNOUNCEMENT || this == GROUP_ANNOUNCEMENT;
+    }
   }
 }

@@ -7,7 +7,10 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.pages.Stretch;
 import parley.proto.v1.Notification;
 
-/** Reads notifications as ListNotifications does with messages, but without counts. */
+/**
+ * Reads notifications as ListNotifications does with messages, but with cleared ones and without
+ * counts.
+ */
 public interface NotificationPages {
   /**
    * Reads one page. Ends the call instead, unless it has a token of this user.

@@ -132,7 +132,7 @@ final class Round implements PendingCall {
         announcements -> {
           announcements.forEach(ring -> announced.add(ring.index()));
           offer(announcements);
-          read(reader, behind, upTo);
+          read(reader, Math.max(behind, account.account().clearedIndex()), upTo);
         };
     if (announcedIndex > behind) {
       reader.announcements(

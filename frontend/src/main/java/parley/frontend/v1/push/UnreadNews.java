@@ -127,7 +127,8 @@ public record UnreadNews(
 
     private void addAnnouncement(Posting posting, Ring ring) {
       Post post = posting.post().orElseThrow();
-      if (isUnread(posting.index()) && !posting.user().equals(query.user)) {
+      // Seeing or clearing the list of notifications does not mark an announcement as read.
+      if (!dismissed.contains(posting.index()) && !posting.user().equals(query.user)) {
         add(
             posting.group().isNone() ? Kind.COMMUNITY_ANNOUNCEMENT : Kind.GROUP_ANNOUNCEMENT,
             ring,
@@ -142,13 +143,10 @@ public record UnreadNews(
       if (kind == Notification.Kind.MESSAGE && unreadTalks.contains(one.getMessage().getTalk())) {
         add(Kind.MESSAGE, ring, timeMs, "");
       } else if ((kind == Notification.Kind.MENTION || kind == Notification.Kind.REPLY)
-          && isUnread(one.getIndex())) {
+          && one.getIndex() > seenIndex
+          && !dismissed.contains(one.getIndex())) {
         add(Kind.MENTION, ring, timeMs, "");
       }
-    }
-
-    private boolean isUnread(long index) {
-      return index > seenIndex && !dismissed.contains(index);
     }
 
     private void add(Kind kind, Ring ring, long timeMs, String text) {

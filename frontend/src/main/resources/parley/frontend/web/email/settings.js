@@ -1,6 +1,6 @@
 /** The settings for the reader's email address, and for what is mailed to it. */
 import { community, communityKnown, refreshCommunity } from '../community.js';
-import { ask, choice, field, form, h, say, wrong } from '../dom.js';
+import { actionButton, ask, choice, field, form, h, say, wrong } from '../dom.js';
 import { explained } from '../entrance.js';
 import { language, rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -11,6 +11,7 @@ import { me } from '../session.js';
  * @property {string} [address]
  * @property {string} [pendingAddress]
  * @property {string} [suggestedAddress]
+ * @property {boolean} [codeEnded]
  * @property {boolean} [paused]
  * @property {boolean} [announcements]
  * @property {boolean} [messages]
@@ -105,10 +106,12 @@ function switches(email) {
 
 /** @param {Email} email @param {boolean} needsPassword @param {Changed} changed */
 function content(email, needsPassword, changed) {
-  const { address, pendingAddress, paused } = email;
+  const { address, pendingAddress, codeEnded, paused } = email;
+  const isChanging = pendingAddress || codeEnded;
   const change = { 'data-action': 'change-email', onclick: () => askForAddress(email, needsPassword, changed) };
   const remove = { 'data-action': 'remove-email', onclick: () => askToRemove(changed) };
-  const changeLabel = pendingAddress ? t('Send a new code') : address ? t('Change address') : t('Add address');
+  const cancel = async () => changed(await call('DELETE', `${resource()}/verification`));
+  const changeLabel = isChanging ? t('Send a new code') : address ? t('Change address') : t('Add address');
   return [
     address && h('p', {}, h('strong', {}, addressElement(address))),
     h(
@@ -122,12 +125,19 @@ function content(email, needsPassword, changed) {
         { class: 'notice' },
         t('Emails are paused, because this mailbox wasn’t found. Change the address, or confirm it again.'),
       ),
+    codeEnded &&
+      h(
+        'p',
+        { class: 'notice' },
+        t('Your new address wasn’t confirmed, because the code expired or was wrong too often.'),
+      ),
     pendingAddress && codeForm(pendingAddress, changed),
     h(
       'div',
       { class: 'buttons start' },
       community.sendsEmail && h('button', change, changeLabel),
-      (address || pendingAddress) && h('button', remove, t('Remove')),
+      isChanging && actionButton('cancel-email', t('Cancel the change'), cancel),
+      address && h('button', remove, t('Remove')),
     ),
     address && community.sendsEmail && switches(email),
   ].filter(Boolean);

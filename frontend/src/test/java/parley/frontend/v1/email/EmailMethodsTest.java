@@ -8,6 +8,7 @@ import static io.grpc.Status.Code.UNAUTHENTICATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
+import static parley.proto.v1.ParleyGrpc.getCancelEmailCodeMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteEmailMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetEmailMethod;
@@ -24,6 +25,7 @@ import static parley.proto.v1.ParleyGrpc.getVerifyEmailMethod;
 
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -36,6 +38,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeMailServer;
@@ -46,6 +50,7 @@ import parley.frontend.mail.smtp.Mail;
 import parley.frontend.mail.smtp.MailException;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.v1.Community;
 import parley.proto.v1.Email;
@@ -119,7 +124,7 @@ class EmailMethodsTest {
 
   private String resetLink(String account) {
     requestReset(account);
-    return findInNewMail("^" + FakeMailServer.ORIGIN + "/invite/(\\S+)$");
+    return findInNewMail("^" + FakeMailServer.ORIGIN + "/invite/(\\w+)#reset$");
   }
 
   private boolean works(String link) {
@@ -185,10 +190,78 @@ class EmailMethodsTest {
       assertRefused(INVALID_ARGUMENT, "wrong", () -> verify("ann", wrong));
     }
     assertRefused(FAILED_PRECONDITION, "too often", () -> verify("ann", code));
+    assertThat(call("ann", getGetEmailMethod(), "").getCodeEnded()).isTrue();
 
     String late = sendCode("ann", HOME);
     pass(Duration.ofMinutes(61));
     assertRefused(FAILED_PRECONDITION, "expired", () -> verify("ann", late));
+  }
+
+  @Test
+  void cancellingAChangeKeepsTheVerifiedAddressAndItsLinks() {
+    Email before = setAddress("ann", HOME);
+    String link = resetLink("ann");
+    String code = sendCode("ann", WORK);
+
+    assertThat(call("ann", getCancelEmailCodeMethod(), "")).isEqualTo(before);
+    assertThat(call("ann", getCancelEmailCodeMethod(), "")).isEqualTo(before);
+    assertRefused(FAILED_PRECONDITION, "request a new one", () -> verify("ann", code));
+    assertThat(storedRequests()).doesNotContain(WORK, code);
+    assertThat(newMails()).isEmpty();
+    assertThat(works(link)).isTrue();
+  }
+
+  @Test
+  void cancellingAChangeWithdrawsItsQueuedMail() {
+    server.fail(MailException.Kind.UNAVAILABLE);
+    call(
+        "ann",
+        getSendEmailCodeMethod(),
+        "address: '%s' password: '%s'".formatted(WORK, FakeStore.PASSWORD));
+    call("ann", getCancelEmailCodeMethod(), "");
+    server.heal();
+    Simulation.advance(Duration.ofSeconds(30));
+
+    assertThat(newMails()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void expiredVerificationIsErasedWithoutItsOwner(boolean failsOver) {
+    Email before = setAddress("ann", HOME);
+    String code = sendCode("ann", WORK);
+    assertThat(storedRequests()).contains(WORK, code);
+    if (failsOver) {
+      cluster.stop(1);
+      store.changePrimary(2);
+    }
+
+    pass(Duration.ofMinutes(61));
+    Simulation.platform().skip(Duration.ofMinutes(61));
+    Simulation.runUntil(() -> !storedRequests().contains(WORK));
+
+    assertThat(storedRequests()).doesNotContain(code);
+    assertThat(call("ann", getGetEmailMethod(), ""))
+        .isEqualTo(before.toBuilder().setCodeEnded(true).build());
+    assertThat(call("ann", getCancelEmailCodeMethod(), "")).isEqualTo(before);
+  }
+
+  @Test
+  void verificationThatExpiresDuringASuspensionIsErasedAfterIt() {
+    sendCode("ann", WORK);
+    store.setStanding("ann", Standing.SUSPENDED);
+    pass(Duration.ofMinutes(61));
+    Simulation.platform().skip(Duration.ofMinutes(61));
+    Simulation.advance(Duration.ofSeconds(10));
+
+    store.setStanding("ann", Standing.MEMBER);
+    Simulation.advance(Duration.ofSeconds(10));
+
+    assertThat(storedRequests()).doesNotContain(WORK);
+  }
+
+  private String storedRequests() {
+    return ByteString.copyFrom(store.records("ann", RecordKind.MAIL_STATE)).toStringUtf8();
   }
 
   @Test
@@ -235,6 +308,8 @@ class EmailMethodsTest {
     String expired = resetLink("ann");
     pass(Duration.ofMinutes(61));
     assertThat(works(expired)).isFalse();
+    assertRefused(
+        PERMISSION_DENIED, "/forgot-password", () -> setPasswordAndSignIn("ann", expired));
     String first = resetLink(" @Ann ");
     String second = resetLink("Home@Example.org");
     assertThat(works(second)).isTrue();
@@ -244,6 +319,34 @@ class EmailMethodsTest {
     assertThat(List.of(first, second)).noneMatch(this::works);
     assertThat(members.get("head").call(getListDeedsMethod(), "").getDeeds(0).getBy())
         .isEqualTo(Deed.MAIL_RESET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ann@talk.example.org",
+        "@Ann@talk.example.org",
+        "ANN@localhost",
+        "ａｎｎ＠talk.example.org"
+      })
+  void everyNameThatSignsInGetsALink(String typed) {
+    setAddress("ann", HOME);
+    stranger.call(
+        getSignInMethod(), "name: '%s' password: '%s'".formatted(typed, FakeStore.PASSWORD));
+
+    assertThat(works(resetLink(typed))).isTrue();
+  }
+
+  @Test
+  void textThatIsANameAndAnAddressMailsEachAccountOnce() {
+    setAddress("ann", HOME);
+    setAddress("bob", "ann@example.org");
+    setAddress("head", "head@example.org");
+
+    requestReset("ann@example.org");
+    assertThat(newMails()).extracting(Mail::to).containsExactlyInAnyOrder(HOME, "ann@example.org");
+    requestReset("head@example.org");
+    assertThat(newMails()).hasSize(1);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package parley.frontend.v1.email.state;
 
+import static parley.frontend.mail.Verifications.REQUESTS_KEY;
+
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
+import parley.frontend.mail.Verifications;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.pages.PostMapping;
@@ -30,9 +33,6 @@ import parley.proto.v1.Community;
  * users must not read their verification code: sync and authorize the caller first.
  */
 public record EmailRecords(Call call, String user) {
-  /** The key of {@link MailRequests} among the records of its kind. */
-  public static final long REQUESTS_KEY = 1;
-
   private static final OwnRecords.Type<MailRequests> REQUESTS =
       new OwnRecords.Type<>(RecordKind.MAIL_STATE, MailRequests.parser(), "email requests");
 
@@ -50,7 +50,7 @@ public record EmailRecords(Call call, String user) {
     return decode(read(RecordKind.MAIL_STATE, REQUESTS_KEY));
   }
 
-  /** Decodes the record under {@link #REQUESTS_KEY}. A missing one has no fields. */
+  /** Decodes the record under {@link Verifications#REQUESTS_KEY}. A missing one has no fields. */
   public static MailRequests decode(Optional<UserRecord> stored) {
     return REQUESTS.decode(stored.map(UserRecord::value).orElse(ByteString.EMPTY));
   }

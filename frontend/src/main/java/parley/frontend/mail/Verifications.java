@@ -1,0 +1,54 @@
+package parley.frontend.mail;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.Optional;
+import parley.frontend.background.HostSteps;
+import parley.frontend.replicas.UserRecord;
+import parley.log.RecordKind;
+import parley.proto.records.MailJob;
+import parley.proto.records.MailRequests;
+
+/** Erases the address and the code of a pending verification when it expires. */
+public final class Verifications {
+  /** The key of {@link MailRequests} among the records of {@link RecordKind#MAIL_STATE}. */
+  public static final long REQUESTS_KEY = 1;
+
+  private Verifications() {}
+
+  /** Returns whether a verification is pending, and has neither expired nor been restored. */
+  public static boolean isLive(MailRequests requests, long cluster, long nowMs) {
+    return requests.getPending().getCluster() == cluster
+        && nowMs < requests.getPending().getUntilMs();
+  }
+
+  /**
+   * Erases a user's verification if it has expired, or else returns the milliseconds until it does.
+   * The log refuses the write if the record has changed or the user is suspended, so call this
+   * again after each change of either. Blocks.
+   */
+  static Optional<Long> expire(HostSteps host, String user) {
+    Optional<UserRecord> stored = host.record(user, RecordKind.MAIL_STATE, REQUESTS_KEY);
+    MailRequests requests =
+        stored.map(Verifications::decode).orElse(MailRequests.getDefaultInstance());
+    if (requests.getPending().getAddress().isEmpty()) {
+      return Optional.empty();
+    }
+    long nowMs = host.nowMs();
+    if (isLive(requests, host.cluster(), nowMs)) {
+      return Optional.of(requests.getPending().getUntilMs() - nowMs);
+    }
+    MailRequests erased = requests.toBuilder().setPending(MailJob.getDefaultInstance()).build();
+    host.submit(
+        RecordKind.MAIL_STATE.put(
+            user, REQUESTS_KEY, erased.toByteString(), stored.orElseThrow().index()));
+    return Optional.empty();
+  }
+
+  private static MailRequests decode(UserRecord stored) {
+    try {
+      return MailRequests.parseFrom(stored.value());
+    } catch (InvalidProtocolBufferException partlyErased) {
+      return MailRequests.getDefaultInstance();
+    }
+  }
+}
