@@ -38,8 +38,17 @@ if [[ $action == release ]]; then
 fi
 
 command -v arping >/dev/null || die "arping is missing; install iputils-arping"
-read -r subnet _ device rest <<<"$(ip -o -4 route show match "$address" proto kernel scope link)"
-[[ -n $device && $rest != *linkdown* ]] \
+# Finds the smallest subnet without a gateway, whether the kernel or a DHCP client has added its route. Tunnels have no ARP.
+subnet=/0
+device=
+while read -r prefix word candidate rest; do
+  if [[ $word == dev && $prefix == */* && $rest != *linkdown* ]] && ((${prefix#*/} > ${subnet#*/})) \
+    && [[ $(ip -o link show dev "$candidate") != *NOARP* ]]; then
+    subnet=$prefix
+    device=$candidate
+  fi
+done <<<"$(ip -o -4 route show match "$address")"
+[[ -n $device ]] \
   || die "it is in no subnet of a connected interface; choose an address in the hosts' subnet, or use service.command"
 [[ ${subnet%/*} != "$address" && -z $(ip -4 route show table local type broadcast "$address") ]] \
   || die "it is the network or broadcast address of $subnet; choose another one"

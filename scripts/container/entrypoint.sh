@@ -9,7 +9,7 @@ volume=/var/lib/parley
 
 # Containers cannot see each other's processes, so a restore would take a running host for stopped.
 exec {lock}>>"$volume/container.lock"
-flock --nonblock "$lock" || die "another container uses this volume; stop it first, or run the command in it with podman exec"
+flock --nonblock "$lock" || die "another container uses this volume; stop it first, or run the command in it with podman exec or docker exec"
 
 mkdir -p "$volume"/{zk-conf,data,cache}
 for file in zoo.cfg parley.conf; do

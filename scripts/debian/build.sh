@@ -16,11 +16,11 @@ chmod 755 "$root"
 umask 022
 
 share=$root/usr/share/parley
-mkdir -p "$share/defaults" "$root"/{DEBIAN,etc/parley,usr/bin,usr/share/doc/parley,lib/systemd/system}
+mkdir -p "$share/defaults" "$root"/{DEBIAN,etc/parley,etc/sudoers.d,usr/bin,usr/share/doc/parley,lib/systemd/system}
 cp -r "$home/lib" "$home/scripts" "$share"
 rm -rf "$share"/scripts/{container,debian,install_tools.sh,run_local.sh,start_host?.sh}
-# parley setup edits these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
-cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$share/defaults"
+# parley setup and operators edit these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
+cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$here/sudoers" "$share/defaults"
 cp -r "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
 cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
@@ -29,7 +29,6 @@ ln -s /var/lib/parley "$share/data"
 ln -s /var/cache/parley "$share/cache"
 ln -s /var/cache/parley/public.conf "$root/etc/parley/public.conf"
 chmod -R u=rwX,go=rX "$root"
-install -D -m 0440 "$here/sudoers" "$root/etc/sudoers.d/parley"
 
 cp "$here"/{preinst,postinst,prerm,postrm} "$root/DEBIAN"
 chmod 755 "$root"/DEBIAN/*

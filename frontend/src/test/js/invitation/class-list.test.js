@@ -3,12 +3,21 @@ import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
 const tab = new Browser().open();
-Object.assign(tab.window, { TextDecoder, TextEncoder });
+/** Unless it streams, Node 20 decodes Windows-1252 as Latin-1. */
+class BrowserDecoder extends TextDecoder {
+  decode(bytes) {
+    return super.decode(bytes, { stream: true }) + super.decode();
+  }
+}
+Object.assign(tab.window, { TextDecoder: BrowserDecoder, TextEncoder });
 const { inBatches, readClassList } = await tab.load('invitation/class-list.js');
-const { readText } = await tab.load('my-data/csv.js');
+const { readDecodings } = await tab.load('my-data/csv.js');
+const { garbledWords } = await tab.load('my-data/encoding.js');
+const readText = async file => (await readDecodings(file))[0].text;
 
 const GROUPS = [{ name: '2031b', displayName: 'Klasse 4b' }, { name: 'choir' }];
-const read = (text, groups = GROUPS) => readClassList(text, groups, ['en', 'de', 'tr', 'ar']);
+const read = (text, groups = GROUPS, answers = {}) => readClassList(text, groups, ['en', 'de', 'tr', 'ar'], answers);
+const asked = text => Array.from(read(text).questions, ({ topic, columns }) => `${topic} ${columns.map(c => c.index)}`);
 const people = (...input) => Array.from(read(...input).rows, ({ invitee }) => Object.values(invitee).join('|'));
 
 const CLEAN = 'Email,Name,Group,Language\njo@a.test,Jörg Berg,2031b,de\neva@a.test,Eva Ay,choir,tr\n';
@@ -33,6 +42,89 @@ for (const [form, content] of Object.entries({
     ]);
   });
 }
+
+for (const [own, previous, teacher] of [
+  ['Class', 'Previous class', 'Class teacher'],
+  ['Tutor group', 'Class 2025', 'Class tutor'],
+  ['Klasse', 'Vorherige Klasse', 'Lehrerin der Klasse'],
+  ['Classe', 'Classe précédente', 'Professeur de la classe'],
+  ['Curso', 'Curso anterior', 'Tutora del curso'],
+  ['Sınıfı', 'Önceki sınıf', 'SINIF ÖĞRETMENİ'],
+  ['الصف', 'الصف السابق', 'معلمة الصف'],
+]) {
+  test(`asks whether ${own} or ${previous} is the group, and ignores ${teacher}`, () => {
+    const text = `Email;${teacher};${previous};${own}\njo@a.test;Weber;choir;2031b`;
+    assert.deepEqual(asked(text), ['group 2,3']);
+    assert.deepEqual(people(text), ['jo@a.test|||']);
+    assert.deepEqual(people(text, GROUPS, { group: [3] }), ['jo@a.test||2031b|']);
+    assert.equal(read(text).ignored.join(), teacher);
+    assert.deepEqual(asked(`Email;${previous}\njo@a.test;choir`), ['group 1']);
+  });
+}
+
+test('asks about columns without headings, but not about pasted recipients or a plain list', () => {
+  assert.deepEqual(asked('Mia;a@a.test;t@a.test;2031b;choir'), ['address 1,2', 'group 3,4']);
+  assert.deepEqual(asked('a@a.test;b@a.test\nc@a.test;d@a.test'), []);
+  assert.deepEqual(asked('First name;Last name;Email;Class name\nMia;Berg;a@a.test;2031b'), []);
+});
+
+test('asks about several addresses, names and languages', () => {
+  const text =
+    'Name;Parent name;Student email;Parent email;Home language;Second language\nMia;Jo;m@a.test;j@a.test;tr;de';
+  assert.deepEqual(asked(text), ['address 2,3', 'name 0,1', 'language 4,5']);
+  assert.deepEqual(people(text), ['m@a.test|Mia||tr', 'j@a.test|Mia||tr']);
+  assert.deepEqual(people(text, GROUPS, { address: [3], name: [1], language: [5] }), ['j@a.test|Jo||de']);
+});
+
+test('invites teachers only from a list of teachers', () => {
+  for (const heading of ['Email', 'Contact']) {
+    const text = `Teacher name;Teacher email;Name;${heading}\nWeber;w@a.test;Mia;jo@a.test`;
+    assert.deepEqual(people(text), ['jo@a.test|Mia||']);
+  }
+  assert.deepEqual(people('Teacher name;Teacher email;Class\nWeber;w@a.test;2031b'), ['w@a.test|Weber|2031b|']);
+});
+
+test('leaves a language that is not shipped to the default', () => {
+  const { rows } = read('Email;Home language\na@a.test;Polish\nb@a.test;Polish, German\nc@a.test;de_AT\nd@a.test;');
+  assert.deepEqual(
+    Array.from(rows, row => `${row.invitee.language}|${row.unknownLanguage ?? ''}`),
+    ['|Polish', 'de|', 'de|', '|'],
+  );
+});
+
+test('fills the gaps of merged cells only on request', () => {
+  const text = 'Class;Name;Email\n2031b;Tom;\n;Mia;a@a.test\nchoir;Eva;b@a.test\n;Udo;c@a.test';
+  const groups = answers => Array.from(read(text, GROUPS, answers).rows, row => row.invitee.groups.join());
+  assert.ok(read(text).hasGaps);
+  assert.deepEqual(groups({}), ['2031b', '', 'choir', '']);
+  assert.deepEqual(groups({ fillsGaps: true }), ['2031b', '2031b', 'choir', 'choir']);
+  assert.ok(!read(CLEAN).hasGaps);
+});
+
+for (const [name, encoding, bytes] of [
+  ['Jörg Müller', 'macintosh', 'J\x9arg M\x9fller'],
+  ['Jörg', 'macintosh', 'J\x9arg'],
+  ['José Muñoz', 'macintosh', 'Jos\x8e Mu\x96oz'],
+  ['María', 'macintosh', 'Mar\x92a'],
+  ['Jörg Müller', 'ibm850', 'J\x94rg M\x81ller'],
+  ['Hélène François', 'ibm850', 'H\x82l\x8ane Fran\x87ois'],
+  ['Özdemir Weiß', 'ibm850', '\x99zdemir Wei\xe1'],
+  ['Miloš Šimon O’Neil', 'windows-1252', 'Milo\x9a \x8aimon O\x92Neil'],
+  ['Zoë d’Arc, Nº 3 “Süß”', 'windows-1252', 'Zo\xeb d\x92Arc, N\xba 3 \x93S\xfc\xdf\x94'],
+]) {
+  test(`finds ${name} in ${encoding}`, async () => {
+    const [best] = await readDecodings(new Blob([Buffer.from(`${bytes};jo@a.test`, 'latin1')]));
+    assert.deepEqual({ ...best }, { encoding, text: `${name};jo@a.test`, isUsual: encoding === 'windows-1252' });
+  });
+}
+
+test('recognizes garbled names in pasted text, and accepts real ones', () => {
+  assert.equal(garbledWords('Jšrg MŸller;JÃ¶rg;Mar’a;M\ufffdller').length, 5);
+  assert.equal(
+    garbledWords('Küçük Çağrı;ÖZGÜR;Anna\xa0von Berg;ليلى، حداد;Nguyễn;Łódź;Иван;李Li;Mia’s;Jo😀').join(),
+    '',
+  );
+});
 
 test('reads the recipients of a mail program', () => {
   for (const text of [

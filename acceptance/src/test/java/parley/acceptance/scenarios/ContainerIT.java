@@ -22,11 +22,13 @@ import parley.acceptance.cluster.Network;
 @InLaboratory
 @Tag("operations")
 class ContainerIT {
+  /** Without Podman's implicit tmpfs mounts, which Docker lacks. */
   private static final String RUN =
       """
       nsenter --net=/run/netns/$(%1$s) \
-      podman run --detach --name %2$s --network host --cap-drop ALL --cap-add NET_BIND_SERVICE \
-        --read-only --volume %2$s:/var/lib/parley --stop-timeout 60 --restart always \
+      podman run --detach --name %2$s --network host --cap-drop ALL %7$s \
+        --read-only --read-only-tmpfs=false --tmpfs /tmp:exec,mode=1777 \
+        --volume %2$s:/var/lib/parley --stop-timeout 60 --restart always \
         --add-host %3$s:%4$s --volume '%5$s:%5$s:ro' --env 'PARLEY_JAVA_OPTIONS=%6$s' localhost/parley
       """;
 
@@ -90,6 +92,13 @@ class ContainerIT {
   private Container start(Network network, int host, Pebble authority) throws Exception {
     Container container = new Container("parley" + host, network.address(host));
     String namespace = String.join(" ", network.onHost(host, List.of("ip netns identify")));
+    // The first host opens its ports as under Docker, and the others by Podman's alternative.
+    String capability = host == 1 ? "" : "--cap-add NET_BIND_SERVICE";
+    if (capability.isEmpty()) {
+      Podman.run(
+          "nsenter --net=/run/netns/$(%s) sysctl net.ipv4.ip_unprivileged_port_start=80"
+              .formatted(namespace));
+    }
     Podman.run(
         RUN.formatted(
             namespace,
@@ -97,7 +106,8 @@ class ContainerIT {
             DOMAIN,
             network.address(1),
             folder.resolve("pebble.p12"),
-            authority.javaOptions()));
+            authority.javaOptions(),
+            capability));
     PATIENCE.await(
         "the volume is prepared",
         () -> container.run("ls zk-conf/ || true").contains("parley.conf"));

@@ -28,6 +28,7 @@ import parley.testing.Release;
 @Tag("system")
 class DebianPackageIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
+  private static final Release FIRST_WITH_SUDO_RULE = new Release("1.0", "a237e8f2", 17);
 
   /** Packages without libraries: parley 1 and 2, and one whose file parley 3 has, too. */
   private static final String PACKAGES =
@@ -39,7 +40,9 @@ class DebianPackageIT {
       touch home/lib/a.jar other/usr/share/parley/lib/b.jar
       '%1$s/scripts/debian/build.sh' home 1 1.deb
       echo '# new in 2' | tee -a home/zk-conf/{zoo.cfg,parley.conf}
-      '%1$s/scripts/debian/build.sh' home 2 2.deb
+      echo '# new in 2' >>home/scripts/debian/sudoers
+      ln -s '%1$s/design' home/design
+      home/scripts/debian/build.sh home 2 2.deb
       touch home/lib/b.jar
       '%1$s/scripts/debian/build.sh' home 3 3.deb
       printf '%%s\\n' 'Package: other' 'Version: 1' 'Architecture: all' 'Maintainer: me' 'Description: x' >other/DEBIAN/control
@@ -104,6 +107,8 @@ class DebianPackageIT {
       }
       kept() { md5sum --quiet --check /sums && echo "kept by $1"; }
       calls() { grep -oE '(start|restart|try-restart|stop|enable) .*' /calls; rm -f /calls; }
+      rule=/etc/sudoers.d/parley
+      rm -f $rule
       link=/etc/systemd/system/multi-user.target.wants/parley.service
       %s
       END
@@ -151,8 +156,6 @@ class DebianPackageIT {
     assertThat(modes).contains("/usr/share/doc/parley/design/page/pictures.png");
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)
-        // visudo demands this mode.
-        .filteredOn(line -> !line.matches("-r--r----- root/root .*/etc/sudoers.d/parley"))
         .allMatch(line -> line.matches("(-rw-r--r--|-rwxr-xr-x|drwxr-xr-x|lrwxrwxrwx) .*"));
   }
 
@@ -230,6 +233,47 @@ class DebianPackageIT {
         dpkg --purge parley >/dev/null && ls
         """;
     assertThat(on(steps)).isEqualTo("mine\nroot:adm 660\ndeleted\nown.pem\n");
+  }
+
+  /** Release 1.0 had the rule among its files, which dpkg replaces or deletes without asking. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "1.0"})
+  void upgradeReplacesOnlyAnUnchangedSudoRule(String version) throws Exception {
+    if (version.equals(FIRST_WITH_SUDO_RULE.number())) {
+      buildPackage(FIRST_WITH_SUDO_RULE);
+    }
+    String steps =
+        """
+        for change in : 'rm $rule' 'echo "# mine" >>$rule' 'ln -sf /dev/null $rule'; do
+          install %s.deb && eval "$change" && install 2.deb && install 2.deb || exit
+          dpkg --remove parley >/dev/null && install 2.deb || exit
+          if [ -f $rule ]; then echo $(stat -c '%%U:%%G %%a' $rule; tail -n 1 $rule); else readlink $rule || echo none; fi
+          dpkg --purge parley >/dev/null
+          ls -d $rule* /var/lib/misc/parley* 2>/dev/null
+        done
+        true
+        """;
+    assertThat(on(steps.formatted(version)).lines())
+        .containsExactly("root:root 440 # new in 2", "none", "root:root 440 # mine", "/dev/null");
+  }
+
+  @Test
+  void failedUpgradeLeavesNoCopyOfTheSudoRule() throws Exception {
+    buildPackage(FIRST_WITH_SUDO_RULE);
+    String steps =
+        """
+        install 1.0.deb other.deb
+        install 3.deb || ls -d $rule* /var/lib/misc/parley* 2>/dev/null
+        rm $rule
+        install 2.deb && test ! -e $rule && echo deleted
+        """;
+    assertThat(on(steps)).isEqualTo("/etc/sudoers.d/parley\ndeleted\n");
+  }
+
+  @Test
+  void upgradeFromAReleaseWithoutTheSudoRuleAddsIt() throws Exception {
+    buildPackage(Release.of("0.4"));
+    assertThat(on("install 0.4.deb && install 2.deb && tail -n 1 $rule")).isEqualTo("# new in 2\n");
   }
 
   /** The package of 0.1 stops its host before any script of the new package runs. */

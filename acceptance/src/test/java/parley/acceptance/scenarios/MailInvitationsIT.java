@@ -73,6 +73,7 @@ class MailInvitationsIT implements Operated {
             importList(office, parent.username(), "ليلى حداد", "windows-1256");
           }
           join(office, parent);
+          resolveDoubts(office, parent);
         }
       }
       assertThat(server.mails()).hasSize(2);
@@ -136,6 +137,42 @@ class MailInvitationsIT implements Operated {
     parent.tap("[name=ownAddress][value=yes]").submit().has("[data-welcome]");
     office.act("invite-by-mail").fill("[name=invitees]", address).tap("dialog .primary");
     office.has("[data-status=MEMBER]");
+  }
+
+  /** Previews a list from a Mac with two class columns, merged cells and a former member. */
+  private void resolveDoubts(Phone office, Phone parent) throws Exception {
+    String standing = "/v1/users/" + parent.username() + "/standing";
+    operate("PUT", standing, "{'standing': 'SUSPENDED', 'membershipEnded': true}");
+    Path file = folder.resolve("mac.csv");
+    String list =
+        """
+        Name;Email;Class;Previous class;Class teacher;Home language
+        Jörg Müller;%s@example.org;Klasse 4b;3b;Weber;
+        Ola Nowak;ola@example.org;;;Weber;Polish
+        """;
+    Files.writeString(file, list.formatted(parent.username()), Charset.forName("x-MacRoman"));
+    office.load("/community?show=links").act("invite-by-mail");
+    office.reader().await("[name=classList]").sendKeys(file.toString());
+    office.shows("[name=encoding]", "Jörg Müller (macintosh)").check("mail-encoding");
+    office
+        .tap("dialog .primary")
+        .shows("[data-encoding]", "Jörg Müller")
+        .shows("dialog .caution", "Class teacher")
+        .tap("dialog:has(.invitees) .primary")
+        .says("[data-question] + .problem", "Choose the columns with the groups first.")
+        .check("mail-question")
+        .tap("[data-question=group] [value='2']")
+        .says("[data-without-group]", "Rows without a group: {count}.", Map.of("count", 1))
+        .shows("[data-row='3'][data-status=INVITED]", "Polish")
+        .tap("[name=fillsGaps]")
+        .shows("[data-row='3']", "Klasse 4b")
+        .has("[data-row='2'][data-status=FORMER_MEMBER]")
+        .check("mail-former-member");
+    if (parent.username().endsWith("de")) {
+      office.act("invite-anyway").has("[data-row='2'][data-status=INVITED]");
+    } else {
+      office.act("readmit").tap("dialog:last-of-type .primary").has("[data-status=MEMBER]");
+    }
   }
 
   private static Phone fillSignUp(Phone person, String link) {

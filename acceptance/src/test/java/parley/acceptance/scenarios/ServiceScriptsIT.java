@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.RealHosts;
 
@@ -60,6 +62,38 @@ class ServiceScriptsIT {
             "CAP_NET_RAW is missing",
             "expired")
         .doesNotContain("free 10.9.0.51");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kernel", "dhcp", "static"})
+  void findsTheSubnetWhoeverAddedItsRoute(String protocol) throws Exception {
+    assumeThatCode(() -> run("type ip arping")).doesNotThrowAnyException();
+    String output =
+        run(
+            """
+            ip link add v0 type veth peer name v1
+            ip link add tunnel arp off type veth peer name remote
+            ip link add unplugged type veth peer name socket
+            ip address add 10.9.0.1/24 dev v0 noprefixroute
+            for device in v0 v1 tunnel remote unplugged; do ip link set $device up; done
+            ip route add 10.9.0.0/24 dev v0 proto %s src 10.9.0.1 metric 1002
+            ip route add 10.9.0.0/24 dev unplugged
+            ip route add 10.9.0.50 dev v1
+            ip route add 10.0.0.0/8 dev tunnel
+            ip route add 10.9.0.0/16 dev v1
+            ip route add 10.7.0.0/24 via 10.9.0.254 dev v0 onlink
+            ip route add default dev v1
+            while ip route | grep -v unplugged | grep -q linkdown; do sleep 0.1; done
+            for address in 10.9.0.0 10.9.0.255 10.8.0.1 10.7.0.1 192.0.2.1 10.9.0.50; do
+              "$scripts/service_address.sh" hold $address 2>&1 | cut -d';' -f1
+            done
+            ip -o address show to 10.9.0.50 | cut -d' ' -f2
+            """
+                .formatted(protocol));
+    String reserved = "it is the network or broadcast address of 10.9.0.0/24";
+    String foreign = "it is in no subnet of a connected interface";
+    assertThat(output.lines())
+        .containsExactly(reserved, reserved, foreign, foreign, foreign, "free 10.9.0.50", "v0");
   }
 
   @Test

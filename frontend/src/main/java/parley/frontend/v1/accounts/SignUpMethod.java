@@ -11,6 +11,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.community.EarlierLinks;
 import parley.frontend.v1.community.InvitationJobs;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.steps.Call;
@@ -70,10 +71,8 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     Command.Profile profile = new Command.Profile(request.getDisplayName(), request.getAbout());
     ByteString link = CommunityReader.digest(call, request.getInvitation());
     String hash = passwords.hash(call, request.getPassword());
-    Optional<Job> mail =
-        request.getUseInvitedAddress() && !request.getPassword().isEmpty()
-            ? InvitationJobs.ofLink(call, request.getInvitation())
-            : Optional.empty();
+    Optional<Job> mail = InvitationJobs.ofLink(call, request.getInvitation());
+    Principal newUser = SignInMethods.userNamed(user.name());
     CommandResult sent =
         call.submitIfFits(
             "about", new Command.CreateUser(user.name(), profile, hash, link, told, 0));
@@ -81,12 +80,15 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
       useLink(call, user, request);
     } else if (sent.outcome() != Outcome.DONE) {
       throw refusal(sent.outcome(), user, request);
-    } else if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
-      // Every outcome is fine: the log keeps the reason only if the user waits.
-      call.submitAs(SignInMethods.userNamed(user.name()), joinReason(request));
+    } else {
+      if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+        // Every outcome is fine: the log keeps the reason only if the user waits.
+        call.submitAs(newUser, joinReason(request));
+      }
+      EarlierLinks.of(call, mail).use(call, newUser, user.name());
     }
-    mail.ifPresent(
-        job -> InvitationJobs.adopt(call, SignInMethods.userNamed(user.name()), user.name(), job));
+    mail.filter(job -> request.getUseInvitedAddress() && !request.getPassword().isEmpty())
+        .ifPresent(job -> InvitationJobs.adopt(call, newUser, user.name(), job));
     return Profiles.created(call, user);
   }
 
@@ -148,12 +150,14 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     ByteString link = CommunityReader.digest(call, request.getInvitation());
     call.sync();
     List<String> told = CommunityReader.withManagers(call, request.getInvitation(), List.of());
-    call.submitAs(
-            SignInMethods.userNamed(user.name()), new Command.UseLink(user.name(), link, told, 0))
+    Optional<Job> mail = InvitationJobs.ofLink(call, request.getInvitation());
+    Principal holder = SignInMethods.userNamed(user.name());
+    call.submitAs(holder, new Command.UseLink(user.name(), link, told, 0))
         .failWith(notInvited(request), Outcome.NOT_INVITED)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .failWith(taken(user), Outcome.NOT_PROVEN)
         .check(Outcome.ALREADY_FOLLOWING);
+    EarlierLinks.of(call, mail).use(call, holder, user.name());
   }
 
   private ApiError refusal(Outcome outcome, NamedUser user, CreateUserRequest request) {

@@ -1,12 +1,14 @@
 package parley.frontend.v1.community;
 
 import java.util.List;
+import java.util.Optional;
 import parley.common.InvitationCode;
 import parley.frontend.call.Audience;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
+import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.pages.Profiles;
@@ -76,11 +78,14 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     if (!community.hasInvitation()) {
       return community;
     }
-    Invitation.Builder invitation =
-        CommunityReader.withDisplayNames(call, community.getInvitation()).toBuilder();
-    InvitationJobs.ofLink(call, code)
-        .ifPresent(job -> invitation.setEmailAddress(job.value().getAddress()));
-    return community.toBuilder().setInvitation(invitation).build();
+    Invitation.Builder invitation = community.getInvitation().toBuilder();
+    Optional<Job> mail = InvitationJobs.ofLink(call, code);
+    mail.ifPresent(job -> invitation.setEmailAddress(job.value().getAddress()));
+    List<String> groups = EarlierLinks.of(call, mail).groupsAfter(invitation.getGroupsList());
+    invitation.clearGroups().addAllGroups(groups);
+    return community.toBuilder()
+        .setInvitation(CommunityReader.withDisplayNames(call, invitation.build()))
+        .build();
   }
 
   private static Community withAccountChanges(Call call, Community community) {

@@ -41,7 +41,7 @@ public final class InvitationJobs {
 
   /** Finds the job of a link that works. The holder of the code may learn its address. */
   public static Optional<Job> ofLink(Call call, String code) {
-    if (!call.services().sendsMail()) {
+    if (code.isEmpty() || !call.services().sendsMail()) {
       return Optional.empty();
     }
     long key = key(call, code);
@@ -61,13 +61,18 @@ public final class InvitationJobs {
     Map<Job, CommunityView.Invitation> working = new HashMap<>();
     for (Job job : jobs) {
       for (var invitation : byIndex.computeIfAbsent(job.value().getInvitation(), read)) {
-        CommunityView.Link link = invitation.singleLinks().get(job.value().getLink() - 1);
-        if (!invitation.finished() && !link.usedUp() && !link.withdrawn()) {
+        if (works(invitation, job.value().getLink())) {
           working.put(job, invitation);
         }
       }
     }
     return working;
+  }
+
+  /** Tests the link with a number, from 1. */
+  static boolean works(CommunityView.Invitation invitation, int number) {
+    CommunityView.Link link = invitation.singleLinks().get(number - 1);
+    return !invitation.finished() && !link.usedUp() && !link.withdrawn();
   }
 
   /** Gives a new user the address and the language of the mail whose link they have used. */

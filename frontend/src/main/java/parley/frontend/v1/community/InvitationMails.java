@@ -36,7 +36,9 @@ public final class InvitationMails implements JobComposer {
     Language language = Language.accepted(job.getLanguage());
     String inviter = host.named(invitation.by()).map(user -> user.own().displayName()).orElse("");
     String groups =
-        host.groups(invitation.groups()).stream()
+        host
+            .groups(EarlierLinks.of(job, host::invitation).groupsAfter(invitation.groups()))
+            .stream()
             .map(group -> orElse(group.displayName(), group.ref().name()))
             .collect(Collectors.joining(", "));
     List<Text> paragraphs = new ArrayList<>();

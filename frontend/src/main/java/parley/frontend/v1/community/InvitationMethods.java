@@ -16,6 +16,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
@@ -340,8 +341,12 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
   /** Includes finished invitations. A replica of an older release returns all that work instead. */
   static List<CommunityView.Invitation> stored(Call call, long only) {
+    return stored(call, call.reader(), only);
+  }
+
+  static List<CommunityView.Invitation> stored(Call call, Reader reader, long only) {
     CommunityView view =
-        call.ask(call.reader(), (replica, then) -> replica.invitations(only, call.asOf(), then));
+        call.ask(reader, (replica, then) -> replica.invitations(only, call.asOf(), then));
     return view.invitations();
   }
 

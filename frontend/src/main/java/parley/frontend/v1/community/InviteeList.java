@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.frontend.i18n.Language;
 import parley.frontend.mail.smtp.MailAddress;
+import parley.frontend.replicas.PublicProfile;
 import parley.log.Command;
 import parley.proto.v1.Invitee;
 import parley.proto.v1.InviteeResult;
@@ -21,8 +22,10 @@ import parley.proto.v1.InviteeResult.Status;
 
 /** Validates the rows of an import, and merges those with the same address. */
 final class InviteeList {
+  private static final int FORMER_MEMBERS_MAX = 20;
+
   private final Map<String, String> exactGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-  private final Predicate<String> isMember;
+  private final Function<String, List<PublicProfile>> owners;
   private final Map<String, Set<String>> invitedGroups;
   private final Map<String, Recipient> recipients = new LinkedHashMap<>();
 
@@ -45,13 +48,15 @@ final class InviteeList {
    * Creates an empty list.
    *
    * @param groups the exact names of existing groups
-   * @param isMember tests an address
+   * @param owners finds the accounts that have an address
    * @param invitedGroups the groups of the links that work, by {@link MailAddress#key}
    */
   InviteeList(
-      List<String> groups, Predicate<String> isMember, Map<String, Set<String>> invitedGroups) {
+      List<String> groups,
+      Function<String, List<PublicProfile>> owners,
+      Map<String, Set<String>> invitedGroups) {
     groups.forEach(name -> exactGroups.put(name, name));
-    this.isMember = isMember;
+    this.owners = owners;
     this.invitedGroups = invitedGroups;
   }
 
@@ -68,6 +73,11 @@ final class InviteeList {
     } else {
       result.setStatus(language.map(known -> merge(row, known)).orElse(Status.UNKNOWN_LANGUAGE));
     }
+    if (result.getStatus() == Status.FORMER_MEMBER) {
+      owners.apply(row.getAddress()).stream()
+          .limit(FORMER_MEMBERS_MAX)
+          .forEach(owner -> result.addFormerMembers(owner.name()));
+    }
     return result.build();
   }
 
@@ -75,10 +85,13 @@ final class InviteeList {
     String key = MailAddress.key(row.getAddress());
     Set<String> groups =
         row.getGroupsList().stream().map(exactGroups::get).collect(Collectors.toSet());
-    if (isMember.test(key)) {
+    List<PublicProfile> accounts = owners.apply(key);
+    if (!accounts.stream().allMatch(PublicProfile::membershipEnded)) {
       return Status.MEMBER;
     } else if (invitedGroups.containsKey(key) && invitedGroups.get(key).containsAll(groups)) {
       return Status.ALREADY_INVITED;
+    } else if (!accounts.isEmpty() && !row.getEvenIfFormerMember()) {
+      return Status.FORMER_MEMBER;
     }
     Recipient recipient =
         recipients.getOrDefault(

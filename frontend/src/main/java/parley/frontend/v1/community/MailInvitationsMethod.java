@@ -1,5 +1,8 @@
 package parley.frontend.v1.community;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Table;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -18,6 +23,8 @@ import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.community.InviteeList.Recipient;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
@@ -52,6 +59,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
   private static final int ROWS_MAX = 1_000;
   private static final int GROUPS_MAX = 1_000;
   private static final int CELL_CHARS_MAX = 1_000;
+  private static final int PROFILES_AT_ONCE = 100;
 
   private static final ApiError MANY_JOBS =
       new ApiError(
@@ -70,14 +78,11 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
     call.requireMail();
     call.sync();
     List<Job> jobs = new ArrayList<>();
-    call.community().administrators().forEach(name -> jobs.addAll(InvitationJobs.of(call, name)));
+    inviters(call).forEach(name -> jobs.addAll(InvitationJobs.of(call, name)));
     var working = InvitationJobs.working(jobs, index -> InvitationMethods.stored(call, index));
-    AddressBook book = call.await(addresses::whenCurrent);
     InviteeList list =
         new InviteeList(
-            existingGroups(call, request),
-            address -> !book.owners(address).isEmpty(),
-            invitedGroups(working));
+            existingGroups(call, request), owners(call, request), invitedGroups(working));
     MailInvitationsResponse.Builder response = MailInvitationsResponse.newBuilder();
     request.getInviteesList().forEach(row -> response.addResults(list.add(row)));
 
@@ -89,11 +94,46 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
     if (!request.getValidateOnly()) {
       call.submitAll(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList(), 0)
           .forEach(result -> result.check(Outcome.NOT_FOLLOWING));
+      Table<String, Job, CommunityView.Invitation> byAddress = HashBasedTable.create();
+      working.forEach(
+          (job, invitation) ->
+              byAddress.put(MailAddress.key(job.value().getAddress()), job, invitation));
       list.byGroups()
           .forEach(
-              (groups, people) -> queue(call, addLinks(call, request, groups, people), people));
+              (groups, people) ->
+                  queue(call, addLinks(call, request, groups, people), people, byAddress));
     }
     return response.build();
+  }
+
+  /** A former administrator who is staff may still have mailed links that work. */
+  private static Set<String> inviters(Call call) {
+    CommunityView community = call.community();
+    Set<String> names = new TreeSet<>(community.administrators());
+    community.invitations().stream()
+        .filter(invitation -> !invitation.groups().isEmpty())
+        .forEach(invitation -> names.add(invitation.by()));
+    return names;
+  }
+
+  /** Reads the accounts that have the request's addresses. */
+  private Function<String, List<PublicProfile>> owners(Call call, MailInvitationsRequest request) {
+    AddressBook book = call.await(addresses::whenCurrent);
+    Map<String, List<String>> byAddress = new HashMap<>();
+    request
+        .getInviteesList()
+        .forEach(
+            row -> byAddress.put(MailAddress.key(row.getAddress()), book.owners(row.getAddress())));
+    List<String> names = byAddress.values().stream().flatMap(List::stream).toList();
+    Map<String, PublicProfile> profiles = new HashMap<>();
+    for (List<String> part : Lists.partition(names, PROFILES_AT_ONCE)) {
+      call.profiles(Reader.HOST, part, List.of(), "").forEach(one -> profiles.put(one.name(), one));
+    }
+    return address ->
+        byAddress.get(MailAddress.key(address)).stream()
+            .filter(profiles::containsKey)
+            .map(profiles::get)
+            .toList();
   }
 
   private static void checkSizes(List<Invitee> rows) {
@@ -147,20 +187,28 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
     return invitations.add(call, links.build());
   }
 
-  private static void queue(Call call, AddInvitationsResponse links, List<Recipient> people) {
+  private static void queue(
+      Call call,
+      AddInvitationsResponse links,
+      List<Recipient> people,
+      Table<String, Job, CommunityView.Invitation> working) {
     Invitation invitation = links.getInvitation();
     Timestamp end = invitation.getEndTime();
     List<Command> commands = new ArrayList<>();
     for (int i = 0; i < people.size(); i++) {
+      Recipient person = people.get(i);
       MailJob.Builder job =
           MailJob.newBuilder()
               .setKind(MailJob.Kind.INVITATION)
-              .setAddress(people.get(i).address())
-              .setLanguage(people.get(i).language().tag())
+              .setAddress(person.address())
+              .setLanguage(person.language().tag())
               .setCode(links.getCodes(i))
               .setUntilMs(Instant.ofEpochSecond(end.getSeconds(), end.getNanos()).toEpochMilli())
               .setInvitation(invitation.getIndex())
-              .setLink(i + 1);
+              .setLink(i + 1)
+              .addAllEarlierLinks(
+                  EarlierLinks.select(
+                      working.row(MailAddress.key(person.address())), person.groups()));
       commands.add(
           MailJobs.queue(
               call.cluster(), invitation.getBy(), InvitationJobs.key(call, job.getCode()), job));

@@ -13,6 +13,8 @@ import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.community.EarlierLinks;
+import parley.frontend.v1.community.InvitationJobs;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.Profiles;
@@ -70,6 +72,8 @@ public record MemberMethods(Pages pages) {
     String user = GroupAccess.requireUser(call, request.getUser());
     if (!group.isMember()) {
       call.requireRoom("members to groups");
+      // First, because this group may use the link up. It may also be a group of an earlier link.
+      EarlierLinks.of(call, InvitationJobs.ofLink(call, code)).use(call, call.caller(), user);
       // An open group does not use the link up.
       ByteString link = CommunityReader.digest(call, group.closed() ? code : "");
       GroupRole role = group.closed() && code.isEmpty() ? GroupRole.REQUESTED : GroupRole.MEMBER;

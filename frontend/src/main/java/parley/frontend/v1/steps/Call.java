@@ -291,6 +291,16 @@ public final class Call implements PendingCall {
         .get(0);
   }
 
+  /** Does the same for a command that may act in a group. */
+  public CommandResult submitAs(Principal principal, Destination to, Command command) {
+    return outcomes(
+            1,
+            listener ->
+                FrontendServices.submit(
+                    unary, services.commands(principal, "", to, listener), List.of(command)))
+        .get(0);
+  }
+
   /** Sends a command with an operator's rights. The audit log attributes it to {@code by}. */
   public CommandResult submitAsHost(String by, Command command) {
     return outcomes(

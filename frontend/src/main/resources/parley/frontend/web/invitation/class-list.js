@@ -7,8 +7,16 @@ import { bytes } from '../text.js';
  * @typedef {import('../my-data/csv.js').CsvRecord} CsvRecord
  * @typedef {{name: string, displayName?: string}} Group
  * @typedef {'address' | 'firstName' | 'name' | 'group' | 'language'} Role
- * @typedef {{address: string, name: string, groups: string[], language: string}} Invitee
- * @typedef {{line: number, invitee: Invitee}} Row
+ * @typedef {{address: string, name: string, groups: string[], language: string, evenIfFormerMember?: boolean}} Invitee
+ * @typedef {{line: number, invitee: Invitee, unknownLanguage?: string}} Row
+ * @typedef {{index: number, heading: string, sample: string, role?: Role}} Column
+ * @typedef {{topic: Exclude<Role, 'firstName'>, columns: Column[], suggested: number[]}} Question
+ * @typedef {Partial<Record<Question['topic'], number[]>> & {fillsGaps?: boolean}} Answers the indexes of chosen columns
+ * @typedef {object} ClassList
+ * @property {Row[]} rows
+ * @property {string[]} ignored the columns that were not understood
+ * @property {Question[]} questions
+ * @property {boolean} hasGaps whether rows lack a group below one that has it, as merged cells leave them
  */
 
 const ROWS_MAX = 1_000;
@@ -20,10 +28,16 @@ const CELL_CHARS_MAX = 300;
 const SEPARATORS = ['\t', ';', '|', ','];
 const BARE = '[^\\s,;|<>"@]+@[^\\s,;|<>"@/]+';
 const MAILBOX = new RegExp(`(?:("[^"]*"|[^;|\\t<>"@]*|${BARE}) ?< ?(${BARE}) ?>|(${BARE}))(?:[ ,;/]+|$)`, 'gy');
+const LIST_SEPARATOR = / ?[,;،/+] ?/;
+const GROUP =
+  / (groupe?s?|class(es?)?|gruppen?|klassen?|grupos?|clase|curso|gru[pb]u?|s[ıi]n[ıi]f[ıi]?|(ال)?(مجموعة|صف|فصل)) /;
+/** A "tutor" alone may be a parent, and a "tutor group" is a class. */
+const TEACHER =
+  /teacher|(class|form|group) tutor|lehr(er|kr|person)|leit(ung|er)|enseignant|profess?(eu|o)r|ma[iî]tre|titulaire|institut(eur|rice)|maestr[oa]|docente|tutora? del? (la )?(clase|curso|grupo)|öğretmen|معلم|مدرّ?س(?!ة)|مربي|أستاذ/;
 /** The first match counts, so "Group name" is a group. @type {[Role, RegExp][]} */
 const HEADINGS = [
   ['address', / (e?mails?|e?mail(adresse|address)|courriel|correo|e ?posta|(ال)?بريد) /],
-  ['group', / (groupe?s?|class(es?)?|gruppen?|klassen?|grupos?|clase|curso|grup|s[ıi]n[ıi]f|(ال)?(مجموعة|صف|فصل)) /],
+  ['group', GROUP],
   ['language', / (language|locale|sprache|langue|idioma|dil|(ال)?لغة) /],
   ['firstName', / ((first|given) ?name|vorname|prénom|nombre|ad[ıi]?|الاسم الأول) /],
   ['name', / ((sur|last|full|nach|familien)?name|family|familie|nom|apellidos?|soyad[ıi]?|isim|(ال)?اسم) /],
@@ -40,6 +54,13 @@ const hasAddress = (cell = '') => cell.indexOf('@') > 0;
 /** A mistyped address, such as `anna.mail.org`, is no heading. */
 const roleOf = (cell = '') =>
   /@|\w\.\w/.test(cell) ? undefined : HEADINGS.find(([, words]) => words.test(wordsOf(fold(cell))))?.[0];
+
+/** Holds for "Class" and "Group name", and for a column without a heading. @param {string} heading */
+const isPlainGroup = heading =>
+  !/\d/.test(heading) &&
+  wordsOf(fold(heading))
+    .split(' ')
+    .every(word => GROUP.test(` ${word} `) || /^(|s|name|nom|nombre|del?|du|la|ad[ıi]|اسم)$/.test(word));
 
 /** Returns nothing unless the whole cell consists of addresses, each with or without a name. @param {string} cell */
 function mailboxes(cell) {
@@ -64,13 +85,15 @@ function groupFinder(groups) {
   return (text = '') => names.get(fold(text));
 }
 
-/** Maps the names of languages, in each of these languages, to their tags. @param {string[]} tags */
-const languageTags = tags =>
-  new Map(
+/** Finds a language by a tag such as `de_AT`, or by its name in any of these languages. @param {string[]} tags */
+function languageFinder(tags) {
+  const byName = new Map(
     tags
       .map(tag => new Intl.DisplayNames(tag, { type: 'language' }))
       .flatMap(names => tags.map(tag => /** @type {const} */ ([fold(names.of(tag) ?? tag), tag]))),
   );
+  return (text = '') => byName.get(fold(text)) ?? tags.find(tag => tag === fold(text).split(/[-_]/)[0]);
+}
 
 /** Finds the row with the most headings above the first address. @param {CsvRecord[]} above */
 function findHeader(above) {
@@ -79,24 +102,35 @@ function findHeader(above) {
   return above[counts.lastIndexOf(most)];
 }
 
-/** @param {string[][]} columns @param {string[]} headings @returns {(Role | undefined)[]} */
+/**
+ * Returns the role that each column could have. A column about the teacher has none, unless all addresses are teachers'.
+ *
+ * @param {string[][]} columns
+ * @param {string[]} headings
+ * @returns {(Role | undefined)[]}
+ */
 function rolesByHeading(columns, headings) {
-  const roles = columns.map((_, i) => roleOf(headings[i]));
   const withAddresses = columns.map(cells => cells.some(hasAddress));
-  const isNamed = roles.some((role, i) => role === 'address' && withAddresses[i]);
+  const teachers = columns.map((_, i) => TEACHER.test(wordsOf(fold(headings[i] ?? ''))));
+  const listsTeachers = withAddresses.every((has, i) => !has || teachers[i]);
+  const roles = columns.map((_, i) => roleOf(headings[i]));
+  const isNamed = roles.some((role, i) => role === 'address' && withAddresses[i] && (listsTeachers || !teachers[i]));
   return roles.map((role, i) => {
-    if (withAddresses[i] && (role === 'address' || !isNamed || !headings[i])) {
-      return 'address';
+    if ((!columns[i].length && role !== 'group') || (teachers[i] && !listsTeachers)) {
+      return undefined;
     }
-    return role === 'group' || (role !== 'address' && roles.indexOf(role) === i) ? role : undefined;
+    if (withAddresses[i]) {
+      return role === 'address' || !isNamed || !headings[i] ? 'address' : undefined;
+    }
+    return role === 'address' || (role === 'group' && teachers[i]) ? undefined : role;
   });
 }
 
 /** @param {string[][]} columns @param {(text: string) => unknown} isGroup @returns {(Role | undefined)[]} */
 function rolesByPosition(columns, isGroup) {
-  const groups = columns.findIndex(cells => cells.filter(isGroup).length > cells.length / 2);
+  const groups = columns.map(cells => cells.filter(isGroup).length > cells.length / 2);
   /** @type {Role[]} */
-  const rest = groups < 0 ? ['name', 'group', 'language'] : ['name', 'language'];
+  const rest = groups.includes(true) ? ['name', 'language'] : ['name', 'group', 'language'];
   if (columns.some(cells => cells.length && cells.every(cell => mailboxes(cell)[0]?.name))) {
     rest.shift();
   }
@@ -105,11 +139,11 @@ function rolesByPosition(columns, isGroup) {
       return 'address';
     }
     const isNumbering = i === 0 && cells.every(cell => /^\d+\.?$/.test(cell));
-    return i === groups ? 'group' : cells.length && !isNumbering ? rest.shift() : undefined;
+    return groups[i] ? 'group' : cells.length && !isNumbering ? rest.shift() : undefined;
   });
 }
 
-/** Separates the header from the rows, and gives each column its role. @param {string} text @param {(text: string) => unknown} isGroup */
+/** Separates the header from the rows, and gives each column its possible role. @param {string} text @param {(text: string) => unknown} isGroup */
 function readTable(text, isGroup) {
   const rate = (/** @type {string[]} */ cells) =>
     cells.some(hasAddress) ? 2 * Number(cells.some(cell => mailboxes(cell).length)) : cells.filter(roleOf).length;
@@ -134,10 +168,42 @@ function readTable(text, isGroup) {
   const header = findHeader(records.slice(0, records.indexOf(people[0])).filter(isHeader));
   const roles = header ? rolesByHeading(columns, header.cells) : rolesByPosition(columns, isGroup);
   return {
-    roles,
+    columns: columns.map((cells, index) => ({
+      index,
+      heading: header?.cells[index] ?? '',
+      sample: cells[0]?.slice(0, CELL_CHARS_MAX) ?? '',
+      role: roles[index],
+    })),
     body: records.filter(({ line, cells }) => !header || (line > header.line && cells.join() !== header.cells.join())),
-    ignored: columns.flatMap((cells, i) => (cells.length && !roles[i] ? [header?.cells[i] || `${i + 1}`] : [])),
   };
+}
+
+/**
+ * Asks wherever several columns could have one role. It also asks about a group such as "Previous class", whose heading
+ * says more than its role. A wrong group would read another class's posts, so none is chosen in advance.
+ *
+ * @param {Column[]} columns
+ * @returns {Question[]}
+ */
+function questionsAbout(columns) {
+  /** @type {[Question['topic'], Role[]][]} */
+  const topics = [
+    ['address', ['address']],
+    ['group', ['group']],
+    ['name', ['firstName', 'name']],
+    ['language', ['language']],
+  ];
+  // Pasted recipients also split into columns.
+  const isTable = columns.some(({ heading, role }) => heading || (role && role !== 'address'));
+  return topics.flatMap(([topic, roles]) => {
+    const candidates = columns.filter(({ role }) => role && roles.includes(role));
+    const isFirst = (/** @type {Column} */ column) => column === candidates.find(({ role }) => role === column.role);
+    const isQualified = topic === 'group' && candidates.some(({ heading }) => !isPlainGroup(heading));
+    const suggested = topic === 'group' ? [] : candidates.filter(column => topic === 'address' || isFirst(column));
+    return isTable && (isQualified || !candidates.every(isFirst))
+      ? [{ topic, columns: candidates, suggested: suggested.map(({ index }) => index) }]
+      : [];
+  });
 }
 
 /**
@@ -147,34 +213,48 @@ function readTable(text, isGroup) {
  * @param {string} text
  * @param {Group[]} groups
  * @param {string[]} languages the tags of the shipped languages
- * @returns {{rows: Row[], ignored: string[]}} `ignored` names the columns that were not understood
+ * @param {Answers} [answers] to the questions of an earlier call
+ * @returns {ClassList}
  */
-export function readClassList(text, groups, languages) {
+export function readClassList(text, groups, languages, answers = {}) {
   const findGroup = groupFinder(groups);
-  const tags = languageTags(languages);
-  const { roles, body, ignored } = readTable(text, findGroup);
+  const findLanguage = languageFinder(languages);
+  const { columns, body } = readTable(text, findGroup);
+  const questions = questionsAbout(columns);
+  const roles = columns.map(({ index, role }) => {
+    const question = questions.find(({ columns }) => columns.some(column => column.index === index));
+    return !question || (answers[question.topic] ?? question.suggested).includes(index) ? role : undefined;
+  });
+  /** @type {string[]} */
+  let groupsAbove = [];
+  let hasGaps = false;
   const rows = body.flatMap(({ line, cells }) => {
     const all = (/** @type {Role} */ role) => cells.filter((cell, i) => cell && roles[i] === role);
     const cut = (/** @type {Role} */ role) => all(role).map(cell => cell.slice(0, CELL_CHARS_MAX));
-    const [language = ''] = cut('language');
-    const shared = {
-      groups: cut('group')
-        .flatMap(cell => (findGroup(cell) ? [cell] : cell.split(/ ?[,;،/+] ?/).filter(Boolean)))
-        .map(group => findGroup(group) ?? group),
-      language: tags.get(fold(language)) ?? language.replace('_', '-'),
-    };
+    const ownGroups = cut('group')
+      .flatMap(cell => (findGroup(cell) ? [cell] : cell.split(LIST_SEPARATOR).filter(Boolean)))
+      .map(group => findGroup(group) ?? group);
+    hasGaps ||= !ownGroups.length && groupsAbove.length > 0 && all('address').length > 0;
+    groupsAbove = ownGroups.length ? ownGroups : groupsAbove;
+    const language = cut('language')
+      .flatMap(cell => cell.split(LIST_SEPARATOR))
+      .map(findLanguage)
+      .find(Boolean);
+    const shared = { groups: answers.fillsGaps ? groupsAbove : ownGroups, language: language ?? '' };
     const rowName = [...cut('firstName'), ...cut('name')].join(' ');
     return (all('address').length ? all('address') : [''])
       .flatMap(cell => (mailboxes(cell).length ? mailboxes(cell) : [{ name: '', address: cell }]))
       .map(({ name, address }) => ({
         line,
         invitee: { address: address.slice(0, CELL_CHARS_MAX), name: name || rowName, ...shared },
+        unknownLanguage: language ? undefined : cut('language')[0],
       }));
   });
   if (rows.length > ROWS_MAX) {
     throw new Error(t('This list has more than {limit} rows. Split it into smaller lists.', { limit: ROWS_MAX }));
   }
-  return { rows, ignored };
+  const ignored = columns.filter(({ role, sample }) => sample && !role);
+  return { rows, ignored: ignored.map(({ heading, index }) => heading || `${index + 1}`), questions, hasGaps };
 }
 
 /** Splits rows so that each part fits into a request. Rows with one address stay together. @param {Row[]} rows */

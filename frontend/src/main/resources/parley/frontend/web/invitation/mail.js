@@ -1,96 +1,16 @@
-/** The dialogs in which an administrator invites a list of people by email. */
-import { ask, field, h, say, wrong } from '../dom.js';
-import { fullName } from '../group/labels.js';
-import { language, list, t } from '../i18n/translate.js';
-import { readText } from '../my-data/csv.js';
-import { call } from '../net.js';
-import { inBatches, readClassList } from './class-list.js';
+/** The dialog in which an administrator enters a list of people to invite by email. */
+import { ask, field, h, wrong } from '../dom.js';
+import { language, t } from '../i18n/translate.js';
+import { readDecodings } from '../my-data/csv.js';
+import { garbledWords, sampleOf } from '../my-data/encoding.js';
+import { readClassList } from './class-list.js';
 import { allGroups } from './groups.js';
+import { preview } from './preview.js';
 import { daysField } from './sheet.js';
 
-/**
- * @typedef {import('../group/memberships.js').Group} Group
- * @typedef {import('./class-list.js').Row} Row
- * @typedef {Row & {status: string, group?: string}} CheckedRow see InviteeResult in parley.proto
- */
+/** @typedef {import('../group/memberships.js').Group} Group */
 
 const LANGUAGES = (document.documentElement.dataset.languages ?? 'en').split(',');
-
-/** Repeating this is safe, because hosts skip people who are invited. @param {Row[]} rows @param {object} options */
-async function submit(rows, options) {
-  /** @type {CheckedRow[]} */
-  const checked = [];
-  for (const batch of inBatches(rows)) {
-    const body = { invitees: batch.map(row => row.invitee), ...options };
-    const { results } = await call('POST', '/v1/mail/invitations', { body, limited: true });
-    checked.push(...batch.map((row, i) => ({ ...row, ...results[i] })));
-  }
-  return checked.sort((a, b) => a.line - b.line);
-}
-
-/** Returns why a row is skipped, if it is. @param {CheckedRow} row */
-const skipReason = ({ status, group = '', invitee }) =>
-  ({
-    INVALID_ADDRESS: t('The email address is missing or invalid.'),
-    UNKNOWN_GROUP: t('No single group is called “{group}”. Use the name that follows its @.', { group }),
-    TOO_MANY_GROUPS: t('This address has too many groups.'),
-    UNKNOWN_LANGUAGE: t('The language “{language}” isn’t available. Leave it out.', { language: invitee.language }),
-    ALREADY_INVITED: t('Already invited.'),
-    MEMBER: t('A member has this address. Add them to their groups yourself.'),
-  })[status];
-
-/** @param {CheckedRow} row @param {Group[]} groups */
-function previewRow(row, groups) {
-  const { line, status, invitee } = row;
-  const reason = skipReason(row);
-  const details = () => [
-    ...groups.filter(group => invitee.groups.includes(group.name)).map(fullName),
-    new Intl.DisplayNames(language, { type: 'language' }).of(invitee.language.slice(0, 2)),
-  ];
-  return h(
-    'li',
-    { 'data-row': line, 'data-status': status },
-    h('div', {}, h('strong', {}, t('Row {number}', { number: line })), ' ', h('bdi', {}, invitee.name)),
-    h('bdi', { dir: 'ltr' }, invitee.address),
-    reason
-      ? h('small', { class: status !== 'ALREADY_INVITED' && 'problem' }, reason)
-      : h(
-          'small',
-          {},
-          details().flatMap((words, i) => [i > 0 && ' · ', h('bdi', {}, words)]),
-        ),
-    status === 'MERGED' && h('small', {}, t('Shares one invitation with an earlier row.')),
-  );
-}
-
-/** Resolves with whether the mails are queued. @param {Row[]} rows @param {string[]} ignored @param {Group[]} groups @param {number} days */
-async function preview(rows, ignored, groups, days) {
-  const checked = await submit(rows, { days, validateOnly: true });
-  const count = checked.filter(row => row.status === 'INVITED').length;
-  const skipped = checked.filter(skipReason);
-  const title = t('Check the list');
-  const content = [
-    h(
-      'p',
-      { 'data-totals': true },
-      t('Emails to send: {count}. Skipped: {skipped}.', { count, skipped: skipped.length }),
-    ),
-    ignored.length > 0 &&
-      h('p', { class: 'caution' }, t('Ignored columns: {columns}', { columns: list(ignored).join('') })),
-    h(
-      'ul',
-      { class: 'import-rows invitees', tabindex: '0', 'aria-label': title },
-      [...new Set([...skipped, ...checked])].map(row => previewRow(row, groups)),
-    ),
-  ];
-  const send = async () => {
-    if (count) {
-      await submit(rows, { days });
-      say(t('The invitations are queued. Each link shows whether its email was sent.'));
-    }
-  };
-  return ask(title, content, count ? t('Send invitations') : t('Close'), send, 'primary');
-}
 
 /** Resolves when the dialogs are closed. @param {Group} [group] for the rows that name none */
 export async function inviteByMail(group) {
@@ -98,33 +18,56 @@ export async function inviteByMail(group) {
   const people = h('textarea', { name: 'invitees', rows: '6', dir: 'ltr', wrap: 'off', spellcheck: 'false' });
   const problem = h('p', { class: 'problem', role: 'alert' });
   const file = h('input', { type: 'file', name: 'classList', onchange: openFile });
+  const encoding = h('select', { name: 'encoding', onchange: chooseEncoding });
+  const encodingField = field(t('Encoding'), encoding, t('Choose the entry that is spelled correctly.'));
+  encodingField.hidden = true;
+  /** @type {import('../my-data/encoding.js').Decoding[]} */
+  let decodings = [];
+  /** Words of a file in an unusual encoding that the reader has not chosen. */
+  let guessedWords = '';
   async function openFile() {
     people.removeAttribute('aria-invalid');
     for (const outdated of people.form.querySelectorAll('.problem')) {
       outdated.replaceChildren();
     }
+    if (!file.files.length) {
+      return;
+    }
     try {
-      people.value = file.files.length ? await readText(file.files[0]) : people.value;
+      decodings = await readDecodings(file.files[0]);
     } catch (error) {
-      people.value = '';
+      decodings = [];
       problem.append(/** @type {Error} */ (error).message);
     }
+    encoding.replaceChildren(
+      ...decodings.map(({ encoding, text }, value) => h('option', { value }, `${sampleOf(text)} (${encoding})`)),
+    );
+    encodingField.hidden = decodings.length < 2;
+    people.value = decodings[0]?.text ?? '';
+    guessedWords = decodings[0]?.isUsual ? '' : sampleOf(people.value);
   }
-  function read() {
+  function chooseEncoding() {
+    people.value = decodings[encoding.value].text;
+    guessedWords = '';
+  }
+  /** @param {import('./class-list.js').Answers} answers */
+  function read(answers) {
     try {
-      return readClassList(people.value, groups, LANGUAGES);
+      const list = readClassList(people.value, groups, LANGUAGES, answers);
+      for (const { invitee } of list.rows) {
+        invitee.language ||= language;
+        invitee.groups = group && !invitee.groups.length ? [group.name] : invitee.groups;
+      }
+      return list;
     } catch (error) {
       throw wrong('invitees', /** @type {Error} */ (error).message);
     }
   }
   /** @param {Record<string, string>} values */
   async function check({ days }) {
-    const { rows, ignored } = read();
-    for (const { invitee } of rows) {
-      invitee.language ||= language;
-      invitee.groups = group && !invitee.groups.length ? [group.name] : invitee.groups;
-    }
-    if (!(await preview(rows, ignored, groups, Number(days)))) {
+    const isStillThere = guessedWords === sampleOf(people.value);
+    const doubtfulWords = sampleOf(garbledWords(people.value).join(' ')) || (isStillThere ? guessedWords : '');
+    if (!(await preview(read, { groups, days: Number(days), doubtfulWords }))) {
       throw new Error(''); // keeps this dialog open for corrections
     }
   }
@@ -133,6 +76,7 @@ export async function inviteByMail(group) {
     field(t('Email addresses'), people, hint),
     field(t('Or open a CSV file'), file),
     problem,
+    encodingField,
     daysField(),
   ];
   await ask(t('Invite by email'), fields, t('Check the list'), check, 'primary');

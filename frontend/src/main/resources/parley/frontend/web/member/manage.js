@@ -130,7 +130,7 @@ async function askToEnd(user) {
 }
 
 /** @param {Member} user */
-function readmit(user) {
+export function readmit(user) {
   const effect = h('p', {}, t('They can sign in and post again.'));
   return ask(nameLabel(user.name), [effect], t('Restore membership'), () => setStanding(user, 'MEMBER'), 'primary');
 }

@@ -1,5 +1,6 @@
 /** Reads Mastodon's CSV files, also after a spreadsheet or an editor has saved them. */
-import { language, t } from '../i18n/translate.js';
+import { t } from '../i18n/translate.js';
+import { decodings } from './encoding.js';
 
 /**
  * @typedef {'follows' | 'lists' | 'mutes' | 'blocks'} Kind
@@ -33,34 +34,6 @@ const HINTS = [
   ['blocks', / block(s|ed|ing|list)? /],
   ['follows', / (show boosts|notify on new posts|follow(s|ings?)) /],
 ];
-/** The encodings in which Excel saves CSV files, where that is not Windows-1252. */
-const CODE_PAGES = new Map(
-  Object.entries({
-    'windows-1250': 'cs hr hu pl ro sk sl',
-    'windows-1251': 'be bg ru uk',
-    'windows-1253': 'el',
-    'windows-1254': 'az tr',
-    'windows-1255': 'he',
-    'windows-1256': 'ar fa ur',
-    'windows-1257': 'et lt lv',
-  }).flatMap(([encoding, languages]) => languages.split(' ').map(code => [code, encoding])),
-);
-
-/** @param {Uint8Array} bytes */
-function decode(bytes) {
-  if (bytes[0] === 0xff || bytes[1] === 0) {
-    return new TextDecoder('utf-16le').decode(bytes);
-  }
-  if (bytes[0] === 0xfe || bytes[0] === 0) {
-    return new TextDecoder('utf-16be').decode(bytes);
-  }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    const encoding = CODE_PAGES.get(language) ?? CODE_PAGES.get(navigator.language.split('-')[0]);
-    return new TextDecoder(encoding ?? 'windows-1252').decode(bytes);
-  }
-}
 
 /** Turns line breaks in quoted cells into spaces, because a list's title cannot have one. @param {string} text */
 const splitRows = text => text.replace(QUOTED_CELL, cell => cell.replace(/[\r\n]+/g, ' ')).split(LINE_END);
@@ -141,22 +114,22 @@ function columns(records, kind) {
   return [address, title ?? beside, address + 2];
 }
 
-/** Decodes a file. Throws an error for the reader if it is too large or binary. @param {Blob} file */
-export async function readText(file) {
+/** Returns a file's {@link decodings}. Throws an error for the reader if it is too large or binary. @param {Blob} file */
+export async function readDecodings(file) {
   const bytesMax = MEGABYTES_MAX << 20;
-  const text = decode(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()));
-  if (text.includes('\0')) {
+  const all = decodings(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()));
+  if (all[0].text.includes('\0')) {
     throw new Error(t('This isn’t a CSV file. Unpack a ZIP archive first, or save a spreadsheet as CSV.'));
   }
   if (file.size > bytesMax) {
     throw new Error(t('This file is larger than {limit} MB. Split it into smaller files.', { limit: MEGABYTES_MAX }));
   }
-  return text;
+  return all;
 }
 
 /** Reads a list of accounts. Throws an error for the reader if it is unreadable or empty. @param {Blob} file */
 export async function readCsv(file) {
-  const text = await readText(file);
+  const [{ text }] = await readDecodings(file);
   const records = parseCsv(text, cells => Number(cells.some(isFullAddress)) + Number(cells.some(parseAddress)));
   if (records.every(isHeader)) {
     throw new Error(t('This file lists no accounts.'));

@@ -118,6 +118,31 @@ class MailInvitationsTest {
   }
 
   @Test
+  void aFormerMemberIsNamedAndInvitedOnlyOnRequest() {
+    invite(office, JO);
+    signUp("jo", true);
+    setStanding("jo", "SUSPENDED");
+    assertThat(invite(office, SIBLING)).containsExactly(Status.MEMBER);
+
+    setStanding("jo", "SUSPENDED membership_ended: true");
+    assertThat(office.call(ParleyGrpc.getMailInvitationsMethod(), SIBLING).getResultsList())
+        .extracting(InviteeResult::getStatus, InviteeResult::getFormerMembersList)
+        .containsExactly(tuple(Status.FORMER_MEMBER, List.of("jo")));
+    assertThat(invitations()).hasSize(1);
+
+    String anyway = SIBLING.replace("}", "even_if_former_member: true }");
+    assertThat(invite(office, anyway)).containsExactly(Status.INVITED);
+    assertThat(invite(office, SIBLING)).containsExactly(Status.ALREADY_INVITED);
+    setStanding("jo", "MEMBER");
+    assertThat(invite(office, anyway)).containsExactly(Status.MEMBER);
+  }
+
+  private void setStanding(String name, String standing) {
+    office.call(
+        ParleyGrpc.getSetStandingMethod(), "name: '%s' standing: %s".formatted(name, standing));
+  }
+
+  @Test
   void aLongNameIsCutBetweenCharacters() {
     invite(
         office, "invitees { address: 'a@example.org' name: 'a\\nb%s' }".formatted("😀".repeat(60)));
