@@ -218,7 +218,7 @@ class ArchitectureTest {
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|AddressBook|MailJobs"
+                  + "|AddressBook|MailJobs|ReactionMethods"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|PersonalRulesCache.*|GroupDeletion|PollEndTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -250,7 +250,7 @@ class ArchitectureTest {
               // The caller's token and header, or the user's own notifications.
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount|UnreadNews.*"
                   // These read as the host, and check the caller's rights themselves.
-                  + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
+                  + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask|PinMethods)")
           .should()

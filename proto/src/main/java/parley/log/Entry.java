@@ -9,7 +9,7 @@ package parley.log;
  * @param authenticated whether the caller has proved with a password or a token to be the acting
  *     user, or the sender of the deed. An operator's key proves this for any name
  * @param group the group in which the command acts. Edits, reactions and deletions repeat that of
- *     their post
+ *     their post, except the end of a reaction to a post that its user can no longer read
  */
 public record Entry(
     long producerId,

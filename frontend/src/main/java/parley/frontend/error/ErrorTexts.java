@@ -144,6 +144,10 @@ public final class ErrorTexts {
           Text.of("The server has no room for this. Tell an administrator.");
       case USER_BLOCKED ->
           Text.of("You have blocked {name}. Unblock this person first.", value.apply("name"));
+      case RECIPIENT_UNREACHABLE ->
+          value.apply("name").isEmpty()
+              ? Text.of("One of these people can’t get your messages.")
+              : Text.of("{name} can’t get your messages.", value.apply("name"));
       case NO_RECIPIENTS_LEFT ->
           Text.of("Nobody else in this conversation can get your messages any more.");
       case LAST_GROUP_MANAGER ->

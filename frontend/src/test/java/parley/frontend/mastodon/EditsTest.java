@@ -208,8 +208,8 @@ class EditsTest extends MastodonTest {
       assertEdits(stranger, "Hot water", "Black #tea");
       assertEdits(all, "Hot water", "Black #tea");
       assertEdits(tea, "Black #tea");
-      json(alice, "DELETE" + STATUSES + plain);
-      assertThat(next(muting, "delete")).isEqualTo(plain);
+      String marker = post(bob, "Marker");
+      assertThat(fields(JsonParser.parseString(next(muting, "update")), "id")).isEqualTo(marker);
     }
   }
 

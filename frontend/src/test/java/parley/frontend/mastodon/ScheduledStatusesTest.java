@@ -10,7 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.log.Command;
+import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 
 /** Apps schedule statuses, and learn when polls end. */
 class ScheduledStatusesTest extends MastodonTest {
@@ -121,5 +126,123 @@ class ScheduledStatusesTest extends MastodonTest {
 
     assertThat(fields(edited, "params.media_ids")).contains(picture);
     assertThat(json(alice, "GET " + LIST).getAsJsonArray()).containsExactly(edited);
+  }
+
+  private String scheduleOnTheWeb(String post) {
+    String time = "publish_time { seconds: %d }".formatted(Instant.parse(NOON).getEpochSecond());
+    return Long.toString(
+        cluster
+            .groupClient(1, "Bearer " + alice)
+            .call(
+                ParleyGrpc.getSchedulePostMethod(),
+                "post { author: 'alice' request_id: 'web' text: 'tirp' %s } %s"
+                    .formatted(post, time))
+            .getId());
+  }
+
+  private Post published() {
+    return cluster
+        .groupClient(1, "Bearer " + alice)
+        .call(ParleyGrpc.getListPostsMethod(), "author: 'alice'")
+        .getPosts(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void aResentAnnouncementKeepsItsFlagAndFiles(boolean cancelsFirst, boolean postsNow)
+      throws Exception {
+    cluster.store().setStanding("alice", Standing.ADMINISTRATOR);
+    long picture = cluster.store().addPicture("alice", "");
+    long document = cluster.store().addDocument("alice", "PDF").upload();
+    String one =
+        LIST
+            + "/"
+            + scheduleOnTheWeb(
+                "announce: true pictures { id: %d description: 'a bus' } documents { id: %d name: 'Form [1].pdf' }"
+                    .formatted(picture, document));
+    cluster.store().setTime(cluster.store().timeMs() + 1_000);
+    String text =
+        fields(json(alice, "GET " + one), "params.text").replace("tirp", "trip") + "\nBring boots";
+
+    if (cancelsFirst) {
+      json(alice, "DELETE " + one);
+    }
+    json(alice, CREATE, "status", text, "media_ids[]", "" + picture, AT, postsNow ? "" : NOON);
+    if (!cancelsFirst) {
+      json(alice, "DELETE " + one);
+    }
+    pass("12:01");
+
+    Post post = published();
+    assertThat(post.getText()).isEqualTo("trip\nBring boots");
+    assertThat(post.getAnnouncement()).isTrue();
+    assertThat(post.getPictures(0).getDescription()).isEqualTo("a bus");
+    assertThat(post.getDocuments(0).getName()).isEqualTo("Form [1].pdf");
+    assertThat(as(bob, "GET /v1/posts/" + post.getIndex() + "/documents/0").statusCode())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void theLinesForAFlagOrADocumentGrantNothing() throws Exception {
+    long alices = cluster.store().addDocument("alice", "PDF").upload();
+
+    assertThat(as(bob, CREATE, "status", "hi\n[parley:announcement]").statusCode()).isEqualTo(403);
+    assertThat(as(bob, CREATE, "status", "[parley:document " + alices + " a.pdf]").statusCode())
+        .isEqualTo(404);
+  }
+
+  @Test
+  void aPictureIsDescribedUntilItsPostAppears() throws Exception {
+    long picture = cluster.store().addPicture("alice", "a car");
+    String one =
+        LIST
+            + "/"
+            + scheduleOnTheWeb("pictures { id: %d description: 'a bus' }".formatted(picture));
+    String describe = "PUT /api/v1/media/" + picture;
+
+    json(alice, describe, "description", "a car");
+    assertThat(json(alice, "GET " + one).toString()).contains("a car").doesNotContain("a bus");
+    pass("12:01");
+
+    assertThat(published().getPictures(0).getDescription()).isEqualTo("a car");
+    assertThat(as(alice, describe, "description", "a van").statusCode()).isEqualTo(422);
+  }
+
+  @Test
+  void aDraftWaitsWithoutHoldingUpOtherPosts() throws Exception {
+    String far = "9999-01-03T00:00:00.000Z";
+    JsonElement draft =
+        json(
+            alice,
+            CREATE,
+            "status",
+            "draft",
+            AT,
+            far,
+            "poll[options][]",
+            "a",
+            "poll[options][]",
+            "b",
+            "poll[expires_in]",
+            "600");
+    String one = LIST + "/" + fields(draft, "id");
+    schedule("soon", "public");
+    pass("12:01");
+
+    assertThat(fields(draft, AT, "params.poll.expires_in")).isEqualTo(far + " 600");
+    assertThat(json(alice, "GET " + LIST).getAsJsonArray()).containsExactly(draft);
+    assertThat(as(alice, "GET /v1/users/alice/scheduled").body()).contains("9999-01-03T00:10:00");
+    assertThat(refusal(as(alice, "PUT " + one, AT, "9999-12-31T23:59:00Z")))
+        .startsWith("422 The poll would end after the year 9999");
+    assertThat(refusal(as(alice, "PUT " + one, AT, "+999999999-01-01T00:00:00Z")))
+        .contains("before the year 10000");
+
+    json(alice, "PUT " + one, AT, "2027-01-16T13:00:00Z");
+    pass("13:01");
+    assertThat(cluster.store().posts("alice")).containsExactly("soon", "draft");
+    assertThat(
+            published().getPoll().getEndTime().getSeconds()
+                - published().getCreateTime().getSeconds())
+        .isBetween(600L, 603L);
   }
 }

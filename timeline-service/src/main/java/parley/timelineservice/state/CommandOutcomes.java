@@ -11,6 +11,7 @@ import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.log.WriteRule;
 
 /**
  * Decides which outcome each command has in the present state, and so whether it takes effect. The
@@ -82,12 +83,12 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   /** Judges the key first, so that a retry finds a post from before posts were reserved. */
   private Outcome ofPost(String author, Command.PostKey key, long parent) {
     Outcome byKey = posted(author, key);
-    boolean isReserved =
-        community.settings().settings().onlyStaffStartPosts()
-            && parent == 0
-            && (entry.group().isNone() || entry.group().isFollowers());
-    return byKey == Outcome.DONE && isReserved && !community.isOfficial(author)
-        ? Outcome.NOT_STAFF
+    return byKey == Outcome.DONE
+        ? WriteRule.inCommunity(
+            community.settings().settings(),
+            entry.group(),
+            parent != 0,
+            community.isOfficial(author))
         : byKey;
   }
 

@@ -7,6 +7,7 @@ import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.ReadRule;
+import parley.log.WriteRule;
 
 /** Decides who takes part in followers-only threads, as of now. Any thread may call it. */
 record FollowerAccess(SocialGraph graph) {
@@ -69,12 +70,13 @@ record FollowerAccess(SocialGraph graph) {
       return Outcome.NOT_PROVEN;
     }
     int sender = graph.id(command.user());
-    boolean isAllowed =
-        audience.thread() == 0
-            ? entry.isPost()
-                && sender == audience.id()
-                && graph.community().locks().isLocked(command.user())
-            : readsThreadsAfter(sender, audience.id()) < audience.thread();
-    return isAllowed ? Outcome.DONE : Outcome.NOT_IN_GROUP;
+    if (audience.thread() == 0) {
+      return entry.isPost() && sender == audience.id()
+          ? WriteRule.toOwnFollowers(graph.community().locks().isLocked(command.user()))
+          : Outcome.NOT_IN_GROUP;
+    }
+    return readsThreadsAfter(sender, audience.id()) < audience.thread()
+        ? Outcome.DONE
+        : Outcome.NOT_IN_GROUP;
   }
 }

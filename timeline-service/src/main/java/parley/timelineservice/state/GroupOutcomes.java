@@ -8,6 +8,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.log.WriteRule;
 
 /**
  * Decides what the sender's role allows in the group of one entry. {@link Permissions} has allowed
@@ -54,10 +55,12 @@ final class GroupOutcomes {
   }
 
   private Outcome judge(Command command, int format) {
-    if (entry.isPost() && group.settings().deleting() && asManager() == Outcome.DONE) {
-      return Outcome.NO_SUCH_GROUP;
-    } else if (entry.isPost() || command instanceof Command.EditPost) {
-      return group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
+    if (entry.isPost() || command instanceof Command.EditPost) {
+      return WriteRule.inGroup(
+          senderRole,
+          group.settings().managersOnly(),
+          entry.isPost() && group.settings().deleting(),
+          entry.isAnnouncement());
     } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
         || command instanceof Command.Vote) {
       return asMember();

@@ -28,8 +28,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
 
   /** Reads a new post. */
   static CreatePostRequest.Builder post(AppRequest request, String text) {
-    Draft draft = of(request, EMPTY_POST, text, Post.getDefaultInstance());
-    CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
+    CreatePostRequest.Builder post = ScheduledText.parse(text);
+    Post.Builder kept = Post.newBuilder();
+    post.getDocumentsList().forEach(document -> kept.addDocumentsBuilder().setId(document.getId()));
+    Draft draft = of(request, EMPTY_POST, post.getText(), kept.build());
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
     }

@@ -11,7 +11,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 import parley.proto.v1.UpdatePictureRequest;
 
-/** Uploads and describes pictures for posts that do not exist yet. */
+/** Uploads and describes pictures for posts that are not published yet. */
 final class MediaEndpoints {
   static final String FILE = "file";
   private static final String DESCRIPTION = "description";

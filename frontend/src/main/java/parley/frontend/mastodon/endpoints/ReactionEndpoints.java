@@ -1,6 +1,7 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
+import java.util.List;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -52,19 +53,41 @@ final class ReactionEndpoints {
   }
 
   private static Response removeFromPost(AppRequest request, Reaction reaction) {
-    Post post = request.post(request.id());
-    remove(request, reaction, post);
-    return StatusEndpoints.answer(request, request.post(post.getIndex()));
+    long index =
+        request.findPosts(List.of(request.id())).stream()
+            .map(Post::getIndex)
+            .findFirst()
+            .orElse(request.id());
+    boolean changed = remove(request, reaction, index);
+    Post post =
+        request.findPosts(List.of(index)).stream()
+            .findFirst()
+            .orElseGet(() -> changed ? placeholder(request, index) : request.post(index));
+    return StatusEndpoints.answer(request, post);
+  }
+
+  /**
+   * Stands for a post that the user can no longer read. After an error, apps would show the
+   * reaction again.
+   */
+  private static Post placeholder(AppRequest request, long index) {
+    return Post.newBuilder().setIndex(index).setAuthor(request.self()).build();
   }
 
   static void remove(AppRequest request, Reaction reaction, Post post) {
-    request.call(
-        ParleyGrpc.getRemoveReactionMethod(),
-        RemoveReactionRequest.newBuilder()
-            .setUser(request.self())
-            .setReaction(reaction)
-            .setIndex(post.getIndex())
-            .build());
+    remove(request, reaction, post.getIndex());
+  }
+
+  private static boolean remove(AppRequest request, Reaction reaction, long index) {
+    return request
+        .call(
+            ParleyGrpc.getRemoveReactionMethod(),
+            RemoveReactionRequest.newBuilder()
+                .setUser(request.self())
+                .setReaction(reaction)
+                .setIndex(index)
+                .build())
+        .getChanged();
   }
 
   /** Lists the posts to which the app's user has reacted. */

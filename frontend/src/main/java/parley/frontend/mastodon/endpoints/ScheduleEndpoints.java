@@ -87,7 +87,7 @@ final class ScheduleEndpoints {
         entity(request, request.call(ParleyGrpc.getMoveScheduledPostMethod(), move.build())));
   }
 
-  /** Keeps the pictures, because apps edit a scheduled status by deleting and resending it. */
+  /** Keeps the files, because apps edit a scheduled status by deleting and resending it. */
   static Response cancel(AppRequest request) {
     request.call(
         ParleyGrpc.getCancelScheduledPostMethod(),
@@ -137,12 +137,12 @@ final class ScheduleEndpoints {
             scheduled.getPost().getPicturesList(), request.entities().media()::attachment));
   }
 
-  /** Apps edit a scheduled status by sending these again, so the text must address its group. */
+  /** Apps edit a scheduled status by sending these again. */
   private static JsonObject parameters(ScheduledPost scheduled) {
     Post post = scheduled.getPost();
     return Json.object(
         "text",
-        post.getGroup().isEmpty() ? post.getText() : "@" + post.getGroup() + " " + post.getText(),
+        ScheduledText.of(post),
         "poll",
         post.hasPoll() ? poll(post.getPoll(), scheduled.getPublishTime()) : null,
         "media_ids",

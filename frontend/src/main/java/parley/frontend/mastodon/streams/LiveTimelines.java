@@ -285,7 +285,23 @@ final class LiveTimelines {
   private CompletionStage<String> onEvent(WatchHomeTimelineResponse event) {
     return announcements
         .onEvent(event, (name, payload) -> tellEach(name, payload, List.of(HOME)))
+        .thenCompose(done -> tellPublicRemoval(event.getRemoved().getIndex()))
         .thenCompose(done -> onHomeEvent(event));
+  }
+
+  /** Sends a deletion to the public streams that may have had the post; 0 for none. */
+  private CompletionStage<?> tellPublicRemoval(long index) {
+    if (index == 0 || client == null) {
+      return CompletableFuture.completedStage(null);
+    }
+    return CompletableFuture.allOf(
+        publicStreams.entrySet().stream()
+            .map(
+                each ->
+                    each.getValue()
+                        .ifItMayHaveHad(
+                            index, () -> tell("delete", new JsonPrimitive(index), each.getKey())))
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   /**
@@ -306,7 +322,7 @@ final class LiveTimelines {
     }
     long removed = event.getRemoved().getIndex();
     if (removed != 0 && client != null) {
-      publicStreams.keySet().forEach(name -> tell("delete", new JsonPrimitive(removed), name));
+
       lists.forEach(id -> tell("delete", new JsonPrimitive(removed), name(LIST, id)));
     }
     if (event.getFiltersChanged() && streams.contains(HOME)) {
@@ -446,7 +462,7 @@ final class LiveTimelines {
             lists.stream().filter(id -> mayBeInList(post, id)).map(id -> name(LIST, id)));
     return Stream.concat(
         mayBeHome ? own : Stream.empty(),
-        publicStreams.keySet().stream().filter(name -> publicStreams.get(name).brings(post)));
+        publicStreams.keySet().stream().filter(name -> publicStreams.get(name).takeEdit(post)));
   }
 
   private static boolean mayBeInList(Post post, String id) {

@@ -2,18 +2,18 @@ package parley.frontend.mastodon.streams;
 
 import com.google.gson.JsonElement;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.log.TextLinks;
 import parley.proto.v1.ListPublicTimelineRequest;
-import parley.proto.v1.ListPublicTimelineResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.SearchPostsRequest;
-import parley.proto.v1.SearchPostsResponse;
 
 /**
  * Reads the new posts of one public stream, because {@code parley.v1} has no live timeline of
@@ -38,7 +38,12 @@ final class PublicStream {
   /** The app needs no post up to this index. */
   private long known = UNKNOWN;
 
-  private boolean reading;
+  private final RecentPosts recent = new RecentPosts();
+
+  /** The newest read. It never fails. */
+  private CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
+
+  private record Page(List<Post> posts, String nextToken) {}
 
   /**
    * @param name one that {@link #has} knows
@@ -61,35 +66,77 @@ final class PublicStream {
   }
 
   /**
-   * Reads new posts. The first time, it only finds the newest index.
+   * Reads new posts. The first time, it only notes the newest ones, which the app may have loaded.
    *
    * @param then takes the posts, the oldest first
    */
   void read(Consumer<JsonElement> then) {
-    if (reading) {
+    if (!reading.isDone()) {
       return;
     }
-    reading = true;
     boolean begins = known == UNKNOWN;
-    posts(begins ? 1 : POSTS_AT_ONCE, Range.newBuilder().setAfter(begins ? 0 : known).build())
-        .thenCompose(
-            found ->
-                request
-                    .statusesAsync(
-                        begins ? List.of() : found.stream().filter(this::isWanted).toList())
-                    .thenAccept(
-                        statuses -> {
-                          known = found.isEmpty() ? Math.max(0, known) : found.get(0).getIndex();
-                          for (int i = statuses.size() - 1; i >= 0; i--) {
-                            then.accept(statuses.get(i));
-                          }
-                        }))
-        // After a failure, the next call reads the same posts again.
-        .whenComplete((done, why) -> reading = false);
+    reading =
+        posts(Range.newBuilder().setAfter(begins ? 0 : known).build())
+            .thenCompose(
+                page ->
+                    request
+                        .statusesAsync(begins ? List.of() : wanted(page))
+                        .thenAccept(
+                            statuses -> {
+                              remember(page);
+                              for (int i = statuses.size() - 1; i >= 0; i--) {
+                                then.accept(statuses.get(i));
+                              }
+                            }))
+            // After a failure, the next call reads the same posts again.
+            .handle((done, why) -> done)
+            .toCompletableFuture();
+  }
+
+  private List<Post> wanted(Page page) {
+    return page.posts().stream().filter(this::isWanted).toList();
+  }
+
+  private void remember(Page page) {
+    List<Post> posts = page.posts();
+    known = posts.isEmpty() ? Math.max(0, known) : posts.get(0).getIndex();
+    recent.add(wanted(page).stream().mapToLong(Post::getIndex));
+    if (!posts.isEmpty() && !page.nextToken().isEmpty()) {
+      recent.skipBelow(posts.get(posts.size() - 1).getIndex());
+    }
+  }
+
+  /**
+   * Runs a task if the timeline may have had a post that is now deleted. It waits for a read under
+   * way, which may still bring that post.
+   */
+  CompletableFuture<?> ifItMayHaveHad(long index, Runnable then) {
+    boolean isUnknown = known == UNKNOWN;
+    return reading.thenRun(
+        () -> {
+          if (isUnknown || recent.mayHave(index)) {
+            then.run();
+          }
+        });
+  }
+
+  /**
+   * Returns whether the timeline had a post before its edit, or has it now. If so, it remembers the
+   * post.
+   */
+  boolean takeEdit(Post post) {
+    long index = post.getIndex();
+    // Otherwise the replica's choice stands: while posts are reserved, it omits most replies.
+    boolean mayBeNew = isAlbum || !tag.isEmpty() || index > known;
+    if (brings(post) && (mayBeNew || recent.mayHave(index))) {
+      recent.add(LongStream.of(index));
+      return true;
+    }
+    return recent.has(index);
   }
 
   /** Returns whether this stream would bring a post, apart from mutes. */
-  boolean brings(Post post) {
+  private boolean brings(Post post) {
     return !post.getUnlisted()
         && post.getFollowersOf().isEmpty()
         && (post.getGroup().isEmpty() || !tag.isEmpty())
@@ -101,26 +148,26 @@ final class PublicStream {
     return !isAlbum || post.getPicturesCount() > 0;
   }
 
-  private CompletionStage<List<Post>> posts(int size, Range range) {
+  private CompletionStage<Page> posts(Range range) {
     return tag.isEmpty()
         ? request
             .callAsync(
                 ParleyGrpc.getListPublicTimelineMethod(),
                 ListPublicTimelineRequest.newBuilder()
-                    .setPageSize(size)
+                    .setPageSize(POSTS_AT_ONCE)
                     .setRange(range)
                     .setViewer(request.viewer())
                     .build())
-            .thenApply(ListPublicTimelineResponse::getPostsList)
+            .thenApply(page -> new Page(page.getPostsList(), page.getNextPageToken()))
         : request
             .callAsync(
                 ParleyGrpc.getSearchPostsMethod(),
                 SearchPostsRequest.newBuilder()
                     .setTag(tag)
-                    .setPageSize(size)
+                    .setPageSize(POSTS_AT_ONCE)
                     .setRange(range)
                     .setViewer(request.viewer())
                     .build())
-            .thenApply(SearchPostsResponse::getPostsList);
+            .thenApply(page -> new Page(page.getPostsList(), page.getNextPageToken()));
   }
 }

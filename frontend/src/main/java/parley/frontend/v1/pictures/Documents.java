@@ -61,6 +61,11 @@ public final class Documents {
     return file.withAbout(name);
   }
 
+  /** Replaces a document's file name by its type, because an upload keeps no name. */
+  static Picture asUploaded(Picture document) {
+    return document.withAbout(DocumentType.ofName(NAME, document.about()).name());
+  }
+
   private static ApiError missing(NamedUser user, long id) {
     return new ApiError(
             ErrorReason.DOCUMENT_NOT_FOUND,

@@ -13,6 +13,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PendingPost;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -89,14 +90,36 @@ public record PictureMethods(MessageReader messages) {
         UploadedPictures.findUsable(call, user, "id", List.of(id))
             .get(0)
             .withAbout(request.getDescription());
-    if (request.getUnlessPosted()) {
-      requireUnposted(call, user, picture.file());
-    }
+    do {
+      call.sync();
+      if (request.getUnlessPosted()) {
+        requireUnposted(call, user, picture.file());
+      }
+    } while (!describeInScheduledPosts(call, user, picture));
     call.submit(new Command.AddPicture(user.name(), picture, id))
         .failWith(CallError.noPicture("id", user.name(), id), Outcome.NO_SUCH_POST)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     return encode(picture);
+  }
+
+  /** Returns false if one of these posts has been published or changed meanwhile. */
+  private static boolean describeInScheduledPosts(
+      Call call, NamedUser user, parley.log.Picture picture) {
+    if (!call.caller().proves(user.name()) || !call.knows(EntryCodec.PROTECTED_FORMAT)) {
+      return true;
+    }
+    List<PendingPost> described =
+        PendingPost.read(call, user.name(), List.of()).stream()
+            .filter(pending -> pending.describesOtherwise(picture))
+            .map(pending -> pending.withDescription(picture))
+            .toList();
+    described.forEach(pending -> pending.checkSize(call, "description"));
+    return call.submitAll(described.stream().map(PendingPost::put).toList(), 0).stream()
+        .allMatch(
+            put ->
+                put.failWith(CallError.noUser(user), Outcome.INVALID_USER)
+                    .check(Outcome.OUT_OF_SEQUENCE));
   }
 
   private void requireUnposted(Call call, NamedUser user, ByteString file) {

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
@@ -21,6 +23,7 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PendingPost;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
 import parley.log.EntryCodec;
@@ -193,6 +196,18 @@ public final class UploadedPictures {
         : List.of();
   }
 
+  /**
+   * Does the same for a scheduled post. It keeps its documents, too, because nobody else has had
+   * them.
+   */
+  public static List<AddPicture> renewAll(PendingPost scheduled) {
+    More more = scheduled.more();
+    return Stream.concat(
+            more.pictures().stream(), more.documents().stream().map(Documents::asUploaded))
+        .map(file -> new AddPicture(scheduled.author(), file, file.upload()))
+        .toList();
+  }
+
   /** Reads a user's profile. It is empty if there is no such user. */
   public static Command.Profile readProfile(Call call, String user) {
     return call.profile(Reader.HOST, user, "")
@@ -201,12 +216,15 @@ public final class UploadedPictures {
   }
 
   /**
-   * Finds whether a post of a user shows this user's picture. The picture's list has an edit that
-   * added it, but no reader gets edits. So after such a use it searches the user's newest posts.
+   * Finds whether a published post of a user shows this user's picture. The picture's list has an
+   * edit that added it, but no reader gets edits. So after such a use it searches the user's newest
+   * posts.
    */
   static boolean isPosted(Call call, int user, ByteString file) {
     Predicate<Lookup.Found> showsIt =
-        found -> found.commands().values().stream().anyMatch(use -> isPostWith(use, file));
+        found ->
+            found.commands().values().stream()
+                .anyMatch(use -> use instanceof Command.Post && isPostWith(use, file));
     Lookup.Found uses = call.lookUp(host(call), call.newest(PostingKind.picture(file), USES));
     if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
       return showsIt.test(uses);
@@ -234,8 +252,17 @@ public final class UploadedPictures {
     // Hosts remove a picture two days after its last use. The second day leaves time for posts that
     // are still on their way.
     boolean isNew = call.services().time().nowMs() - newest.timeMs() < DAY_MS;
+    // An app that resends a scheduled post names only the picture's id, so that post's description
+    // counts.
+    Optional<Picture> scheduled =
+        uses.stream()
+            .takeWhile(use -> !use.equals(newest))
+            .filter(ScheduledPosts::isWrite)
+            .flatMap(use -> Picture.shownBy(use).stream())
+            .filter(shown -> shown.upload() == id && !first.picture().document())
+            .findFirst();
     return new Upload(
-        newest.picture().withUpload(id),
+        scheduled.orElse(newest.picture()).withUpload(id),
         isNew || uses.stream().anyMatch(use -> isPostWith(use, file)));
   }
 

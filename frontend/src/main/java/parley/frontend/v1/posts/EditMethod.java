@@ -9,7 +9,6 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PollResults;
@@ -22,6 +21,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PostSender;
+import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -29,7 +29,6 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
-import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -150,10 +149,8 @@ public record EditMethod(Pages pages, PostSender sender) {
 
   /** A former administrator or manager may still edit, but no longer notifies everybody. */
   private static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
-    return group.isNone()
-        ? call.actAs(author).standing() == Standing.ADMINISTRATOR
-        : call.groups(call.reader(), List.of(), List.of(group.id())).stream()
-            .anyMatch(GroupView::isManager);
+    return PostingRights.predict(call, author.name(), new Destination(group, true), false)
+        == Outcome.DONE;
   }
 
   private static void checkVersion(UpdatePostRequest request, Command.Post post) {

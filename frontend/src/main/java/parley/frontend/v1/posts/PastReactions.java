@@ -6,16 +6,15 @@ import parley.log.Command.React;
 import parley.log.Hash64;
 
 /**
- * The reactions of one kind that a user has had to one post. They decide how the next one begins or
- * ends.
+ * The reactions of one kind that a user has had to one post. They decide how the next one begins.
  *
  * @param userId the user's id
- * @param post {@link PostPlace#isNone} if it was removed
- * @param lasting the indexes of reactions that have not ended; almost always at most one
+ * @param post {@link PostPlace#isNone} if it was removed, or the user may not read it
+ * @param lasting the commands that would end the lasting reactions; almost always at most one
  * @param begun how many have begun, including ended ones
  */
 record PastReactions(
-    String user, int userId, React.Kind kind, PostPlace post, List<Long> lasting, int begun) {
+    String user, int userId, React.Kind kind, PostPlace post, List<React> lasting, int begun) {
 
   /**
    * Returns the command that begins the next reaction. Its key depends only on earlier reactions.
@@ -24,15 +23,6 @@ record PastReactions(
    */
   React next() {
     long key = Hash64.mix(kind.mine().mine(userId, post.index()) + begun);
-    return react(0, key == 0 ? 1 : key);
-  }
-
-  /** Returns the commands that end all lasting reactions. */
-  List<React> ends() {
-    return lasting.stream().map(index -> react(index, 0)).toList();
-  }
-
-  private React react(long ends, long writer) {
-    return new React(user, post.author(), post.index(), kind, ends, writer, 0);
+    return new React(user, post.author(), post.index(), kind, 0, key == 0 ? 1 : key, 0);
   }
 }

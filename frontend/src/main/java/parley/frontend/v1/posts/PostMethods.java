@@ -9,7 +9,6 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
-import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundPosts;
@@ -30,6 +29,7 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PostSender;
+import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
@@ -181,24 +181,13 @@ public record PostMethods(
 
   private void send(UnaryCall<?, Post> call, Destination to, Command.Post bare, More more) {
     Command.Post post = bare.with(more);
+    OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
+    Runnable send = () -> sender.send(call, to, post, answer);
     if (to.isDeed() && to.group().isNone()) {
-      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, to, post));
+      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, send);
     } else {
-      OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
-      readings.whenKnown(call, more.format(), () -> sender.send(call, to, post, answer));
+      readings.whenKnown(call, more.format(), send);
     }
-  }
-
-  private void announce(UnaryCall<?, Post> call, Destination to, Command.Post post) {
-    OutcomeListener answer =
-        (sent, outcome, index) -> {
-          if (outcome == Outcome.NOT_PROVEN) {
-            call.fail(mayNotAnnounce(call.caller(), post.author()));
-          } else {
-            onOutcome(call, to, sent, outcome, index);
-          }
-        };
-    sender.send(call, to, post, answer);
   }
 
   private void onOutcome(
@@ -207,16 +196,8 @@ public record PostMethods(
     Command.Post command = (Command.Post) sent;
     IndexedPost post =
         new IndexedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
-    if (outcome == Outcome.INVALID_USER) {
-      call.fail(CallError.noUser(new NamedUser("author", post.post().author())));
-    } else if (outcome == Outcome.NOT_PROVEN) {
-      call.fail(CallError.mayNotActAs(call.caller(), post.post().author()));
-    } else if (outcome == Outcome.NOT_STAFF) {
-      call.fail(Refusals.postReserved());
-    } else if (outcome == Outcome.NO_SUCH_POST) {
-      call.fail(CallError.noPostToAnswer("reply_to", post.post()));
-    } else if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {
-      call.fail(GroupAccess.refusal(group, outcome).orElseGet(() -> CallError.unexpected(outcome)));
+    if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {
+      call.fail(PostingRights.refusal(call.caller(), to, command, outcome));
     } else if (post.index() > 0) {
       call.reply(PostMapping.encode(post));
     } else {
@@ -236,18 +217,6 @@ public record PostMethods(
         post.key().writer(),
         () -> Long.MAX_VALUE,
         found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
-  }
-
-  private static ApiError mayNotAnnounce(Principal caller, String author) {
-    if (caller.mayActAs(author)) {
-      return new ApiError(
-          ErrorReason.ADMINISTRATORS_ONLY,
-          "only administrators can post announcements, and '{name}' is none",
-          author);
-    }
-    return caller.administers()
-        ? CallError.mayNotActAs(caller, author)
-        : CallError.notAdministrator(caller);
   }
 
   /** Reads the post before it removes it, because the state machine does not know who wrote it. */

@@ -1,7 +1,9 @@
 package parley.frontend.v1.posts;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -11,6 +13,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
@@ -92,7 +95,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
                     ErrorReason.GROUP_POST_NOT_BOOSTABLE,
                     "only the members of its group read this post, so it can't be boosted"));
           } else if (!past.lasting().isEmpty()) {
-            call.reply(added(false, past.lasting().get(0)));
+            call.reply(added(false, past.lasting().get(0).ends()));
           } else {
             begin(call, user, past, request.getIndex());
           }
@@ -123,14 +126,37 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     NamedUser user = new NamedUser("user", request.getUser());
     PastReactions past =
         call.await(then -> find(call, user, request.getReactionValue(), request.getIndex(), then));
+    List<React> ends = past.lasting();
+    if (ends.isEmpty()
+        && past.post().isNone()
+        && call.caller().proves(user.name())
+        && call.caller().readsGroups()) {
+      ends = hiddenEnds(call, past, request.getIndex());
+    }
     boolean changed = false;
-    for (CommandResult end : call.submitAll(Destination.of(past.post().group()), past.ends(), 0)) {
+    // The end of a reaction to a hidden post names no group, and so needs no role in one.
+    for (CommandResult end : call.submitAll(Destination.of(past.post().group()), ends, 0)) {
       changed =
           end.failWith(CallError.noUser(user), Outcome.INVALID_USER)
               .in(past.post().group())
               .check(Outcome.NO_SUCH_POST);
     }
     return RemoveReactionResponse.newBuilder().setChanged(changed).build();
+  }
+
+  /**
+   * Returns the ends of the user's reactions to a post that the user can no longer read. It
+   * includes those to a deleted post, so that the answer does not tell whether the post still
+   * exists.
+   */
+  private static List<React> hiddenEnds(Call call, PastReactions past, long post) {
+    long list = past.kind().mine().mine(past.userId(), post);
+    Lookup.Found found = call.lookUp(Reader.HOST.withGroups(), call.newest(list, LASTING_MAX));
+    Stream<React> ofDeleted =
+        found.lists().get(0).stream()
+            .filter(began -> !found.commands().containsKey(began))
+            .map(began -> new React(past.user(), "", post, past.kind(), began, 0, 0));
+    return Stream.concat(ends(found, past.user(), post).stream(), ofDeleted).toList();
   }
 
   private void find(
@@ -158,7 +184,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
         found -> {
           PostPlace post = found.post(index);
           if (post.isNone() || post.index() == index) {
-            List<Long> lasting = lasting(found, user, index);
+            List<React> lasting = ends(found, user, index);
             then.accept(new PastReactions(user, userId, kind, post, lasting, found.length(list)));
           } else {
             read(call, user, userId, kind, post.index(), then);
@@ -167,15 +193,20 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     services.replicas().as(call.readerAs(user)).lookup(lookup, call.callback(answer));
   }
 
-  /** Picks the user's reactions. Another user may share their list, because its key is a hash. */
-  private static List<Long> lasting(Lookup.Found found, String user, long post) {
-    return found.lists().get(0).stream()
-        .filter(
-            began ->
-                found.commands().get(began) instanceof React react
-                    && react.name().equals(user)
-                    && react.index() == post)
-        .toList();
+  /**
+   * Returns the ends of the user's reactions. Another user may share their list, because its key is
+   * a hash.
+   */
+  private static List<React> ends(Lookup.Found found, String user, long post) {
+    List<React> ends = new ArrayList<>();
+    for (long began : found.lists().get(0)) {
+      if (found.commands().get(began) instanceof React react
+          && react.name().equals(user)
+          && react.index() == post) {
+        ends.add(new React(user, react.author(), post, react.kind(), began, 0, 0));
+      }
+    }
+    return ends;
   }
 
   private static AddReactionResponse added(boolean changed, long index) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.Principal;
+import parley.frontend.v1.steps.PendingPost;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.v1.ScheduledPost.Failure;

@@ -2,7 +2,6 @@ package parley.frontend.v1.scheduled;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +11,8 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostReferences;
-import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRules;
@@ -28,13 +26,16 @@ import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.FollowersAudience;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PendingPost;
 import parley.frontend.v1.steps.PostSender;
+import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.proto.records.StoredPost;
@@ -77,7 +78,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
               .since(EntryCodec.PROTECTED_FORMAT));
 
   private static final RecordKind KIND = RecordKind.SCHEDULED_POST;
-  private static final Duration AHEAD_MAX = Duration.ofDays(366);
+  private static final long LAST_MS = Timestamps.toMillis(Timestamps.MAX_VALUE);
 
   private ScheduledPost schedule(Call call, SchedulePostRequest request) {
     if (!request.getGroup().isEmpty()) {
@@ -91,7 +92,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     long key = post.key().writer();
     long dueMs = dueMs(call, request.getPublishTime());
     Supplier<Optional<ScheduledPost>> stored =
-        () -> read(call, author, List.of(key)).stream().findFirst().map(PendingPost::encode);
+        () -> read(call, author, List.of(key)).stream().findFirst().map(ScheduleMethods::encode);
     return stored
         .get()
         .orElseGet(
@@ -101,7 +102,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
                   new PendingPost(author.name(), key, 0, value).movedTo(dueMs, call.cluster());
               long index = create(call, pending);
               // A concurrent retry may have won, or the timer may have published the post already.
-              return stored.get().orElse(pending.encode().toBuilder().setId(index).build());
+              return stored.get().orElse(encode(pending).toBuilder().setId(index).build());
             });
   }
 
@@ -128,42 +129,23 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
         .build();
   }
 
-  /** Catches common mistakes early. The log checks all rights when the post is due. */
   private static GroupRef audience(Call call, NamedUser author, SchedulePostRequest request) {
     if (request.getFollowersOnly()) {
       if (!request.getGroup().isEmpty()) {
         throw new InvalidInput("group", "a post is for a group or for followers: choose one");
       }
-      GroupRef followers = FollowersAudience.find(call, request.getPost());
-      if (followers.thread() == 0
-          && call.profile(call.reader(), author.name(), "")
-              .filter(own -> own.lock().locked())
-              .isEmpty()) {
-        throw FollowersAudience.refusal(followers);
-      }
-      return followers;
+      return FollowersAudience.find(call, request.getPost());
     }
-    boolean announces = request.getPost().getAnnounce();
     if (request.getGroup().isEmpty()) {
-      if (announces && !call.caller().administers()) {
-        throw CallError.notAdministrator(call.caller());
-      }
       return GroupRef.NONE;
     }
     GroupAccess.requireReader(call, author.name());
-    GroupView group = GroupAccess.find(call, request.getGroup());
-    if (!group.isMember()) {
-      throw GroupAccess.notMember(group.ref());
-    }
-    if (announces && !group.isManager()) {
-      throw GroupAccess.notManager(group.ref());
-    }
-    return group.ref();
+    return GroupAccess.find(call, request.getGroup()).ref();
   }
 
   private long create(Call call, PendingPost pending) {
-    checkSize(call, pending.largest());
-    checkReferences(call, pending);
+    pending.checkSize(call, "text");
+    checkPublishable(call, pending);
     call.requireRoom("scheduled posts");
     ApiError tooMany =
         new ApiError(
@@ -178,23 +160,25 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     return result.index();
   }
 
-  private static void checkSize(Call call, PendingPost pending) {
-    int bytes = pending.value().getSerializedSize();
-    if (bytes > KIND.valueBytesMax()) {
+  /** Refuses a post that could not be published now. The log checks again when it is due. */
+  private static void checkPublishable(Call call, PendingPost pending) {
+    Command.Post post = pending.post(pending.dueMs());
+    if (Poll.in(post).filter(poll -> poll.endsMs() > LAST_MS).isPresent()) {
       throw new InvalidInput(
-          "text",
-          ErrorReason.TOO_MANY_BYTES,
-          "this needs {size} bytes, and a scheduled post can have {limit}: shorten its texts",
-          bytes,
-          KIND.valueBytesMax());
+          "publish_time",
+          ErrorReason.INVALID_PUBLISH_TIME,
+          "the poll would end after the year 9999: choose a time before {}",
+          Instant.ofEpochMilli(LAST_MS).minus(Poll.DURATION_MAX));
     }
-    call.services().checkFits("text", call.caller(), pending.put());
-    call.services()
-        .checkFits("text", call.caller(), pending.destination(), pending.post(pending.dueMs()));
+    Destination to = pending.destination();
+    Outcome outcome = PostingRights.predict(call, pending.author(), to, pending.more().isReply());
+    if (outcome != Outcome.DONE) {
+      throw PostingRights.refusal(call.caller(), to, post, outcome);
+    }
+    checkReferences(call, pending, post);
   }
 
-  private static void checkReferences(Call call, PendingPost pending) {
-    Command.Post post = pending.post(pending.dueMs());
+  private static void checkReferences(Call call, PendingPost pending, Command.Post post) {
     var origin =
         new PostReferences.Origin(
             pending.value().getHost(), pending.destination().group(), call.caller()::proves);
@@ -213,7 +197,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private ListScheduledPostsResponse list(Call call, ListScheduledPostsRequest request) {
     List<PendingPost> all = read(call, call.user("user", request.getUser()), List.of());
     return ListScheduledPostsResponse.newBuilder()
-        .addAllScheduledPosts(all.stream().map(PendingPost::encode).toList())
+        .addAllScheduledPosts(all.stream().map(ScheduleMethods::encode).toList())
         .build();
   }
 
@@ -224,8 +208,9 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     PendingPost moved;
     do {
       moved = find(call, user, request.getId()).movedTo(dueMs, call.cluster());
+      checkPublishable(call, moved);
     } while (!maybeWrite(call, moved.put()));
-    return moved.encode();
+    return encode(moved);
   }
 
   private CancelScheduledPostResponse cancel(Call call, CancelScheduledPostRequest request) {
@@ -235,9 +220,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     do {
       PendingPost found = find(call, user, request.getId());
       List<Command.AddPicture> renewals =
-          request.getKeepPictures()
-              ? UploadedPictures.renewals(found.post(found.dueMs()))
-              : List.of();
+          request.getKeepPictures() ? UploadedPictures.renewAll(found) : List.of();
       call.submitAll(renewals, 0);
       drop = found.drop(!renewals.isEmpty());
     } while (!maybeWrite(call, drop));
@@ -252,15 +235,15 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private static long dueMs(Call call, Timestamp time) {
     // A frontend that has just started does not know the cluster's time yet.
     call.sync();
-    long nowMs = call.services().time().nowMs();
     long dueMs = Timestamps.isValid(time) ? Timestamps.toMillis(time) : 0;
-    if (dueMs <= nowMs || dueMs > nowMs + AHEAD_MAX.toMillis()) {
+    if (dueMs <= call.services().time().nowMs()) {
       throw new InvalidInput(
           "publish_time",
           ErrorReason.INVALID_PUBLISH_TIME,
-          "a post can't be scheduled for {}: choose a time within the next {} days",
-          Instant.ofEpochMilli(dueMs),
-          AHEAD_MAX.toDays());
+          "a post can't be scheduled for {}: choose a time in the future, before the year 10000",
+          Timestamps.isValid(time)
+              ? Instant.ofEpochMilli(dueMs)
+              : time.getSeconds() + " s after 1970");
     }
     return dueMs;
   }
@@ -282,13 +265,21 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private static List<PendingPost> read(Call call, NamedUser user, List<Long> keys) {
     call.sync();
     call.requireOwnToken(user, "schedule posts");
-    List<UserRecord> records =
-        call.ask(
-            call.reader(),
-            (replica, then) ->
-                replica.records(user.name(), List.of(KIND), keys, call.asOf(), then));
-    return PendingPost.of(user.name(), records).stream()
+    return PendingPost.read(call, user.name(), keys).stream()
         .filter(pending -> call.caller().readsGroups() || pending.destination().group().isNone())
         .toList();
+  }
+
+  private static ScheduledPost encode(PendingPost pending) {
+    Command.Post post = pending.post(pending.dueMs());
+    Destination to = pending.destination();
+    return ScheduledPost.newBuilder()
+        .setId(pending.id())
+        .setPublishTime(PostMapping.time(pending.dueMs()))
+        .setPost(
+            PostMapping.encode(
+                new IndexedPost(0, to.isDeed() ? post.asAnnouncement() : post, to.group())))
+        .setFailureValue(pending.value().getFailure())
+        .build();
   }
 }

@@ -142,6 +142,18 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       }
       long id = talk.map(FoundTalks.Talk::id).orElse(0L);
       List<String> others = talk.map(FoundTalks.Talk::others).orElse(people);
+      // A talk goes on while one of its people can read it. No error tells why the others cannot.
+      List<String> unreachable = talks.unreachable(call, others);
+      if (!unreachable.isEmpty() && id == 0) {
+        return originalOr(
+            new ApiError(
+                ErrorReason.RECIPIENT_UNREACHABLE,
+                "{name} can't get your messages.",
+                unreachable.get(0)));
+      }
+      if (id != 0 && unreachable.containsAll(others)) {
+        return originalOr(UNHEARD);
+      }
       CommandResult sent =
           sender.submit(
               call,

@@ -135,6 +135,17 @@ public final class TalkReader {
         : List.of();
   }
 
+  /**
+   * Returns those of some users who cannot sign in to read a message. It reads as the host, because
+   * a suspension is secret.
+   */
+  List<String> unreachable(Call call, List<String> names) {
+    return call.profiles(Reader.HOST, names, List.of(), "").stream()
+        .filter(user -> !user.standing().isMember())
+        .map(PublicProfile::name)
+        .toList();
+  }
+
   /** Reads the selected messages that the reader may read, by index. */
   Map<Long, Command.TalkMessage> messages(Call call, Reader reader, Lookup lookup) {
     return only(Command.TalkMessage.class, read(call, reader, lookup).commands());

@@ -111,7 +111,7 @@ export function explain(reason, metadata) {
     case 'SCHEDULED_POST_NOT_FOUND':
       return t('This post has already been published or deleted.');
     case 'INVALID_PUBLISH_TIME':
-      return t('Choose a time in the future, at most a year from now.');
+      return t('Choose a time in the future.');
     case 'TALK_NOT_FOUND':
       return t('This conversation is no longer available.');
     case 'MESSAGE_NOT_FOUND':
@@ -131,7 +131,7 @@ export function explain(reason, metadata) {
     case 'PUSH_NOT_FOUND':
       return t('Notifications are off on this device.');
     case 'RECIPIENT_UNREACHABLE':
-      return t('One of these people can’t get your messages.');
+      return name ? t('{name} can’t get your messages.', { name }) : t('One of these people can’t get your messages.');
     case 'LIST_NOT_FOUND':
       return t('This list no longer exists.');
     case 'FILTER_NOT_FOUND':

@@ -23,7 +23,7 @@ export function askTime(save, present) {
   const input = h('input', { type: 'datetime-local', name: 'publishTime', value });
   async function submit() {
     const time = new Date(input.value);
-    if (Number.isNaN(time.getTime())) {
+    if (Number.isNaN(time.getTime()) || time.getUTCFullYear() > 9999) {
       throw wrong(input.name, explain('INVALID_PUBLISH_TIME', {}));
     }
     const saved = await save(time.toISOString());

@@ -18,6 +18,9 @@ import { askTime } from './dialog.js';
  * @property {{options: {text: string}[]}} [poll]
  */
 
+/** Apps such as Moshidon store a draft as a post for this year or a later one. */
+const DRAFT_YEAR = 5000;
+
 /** @type {Record<string, string>} */
 const FAILURES = {
   NOT_ALLOWED: t('Not published: you weren’t allowed to post this at that time.'),
@@ -42,14 +45,15 @@ const preview = ({ text, warning, group, followersOf, pictures = [], documents =
 function row({ id, publishTime, post, failure = 'FAILURE_UNSPECIFIED' }) {
   const address = path`/v1/users/${me()}/scheduled/${id}`;
   const hasFailed = failure !== 'FAILURE_UNSPECIFIED';
-  const move = () =>
-    askTime(time => call('PATCH', address, { body: { publishTime: time } }), hasFailed ? undefined : publishTime);
+  const isDraft = new Date(publishTime).getUTCFullYear() >= DRAFT_YEAR;
+  const present = hasFailed || isDraft ? undefined : publishTime;
+  const move = () => askTime(time => call('PATCH', address, { body: { publishTime: time } }), present);
   const cancel = () =>
     ask(t('Delete this post?'), [], t('Delete'), () => call('DELETE', address).then(() => tell('redraw')));
   return h(
     'article',
     { class: 'scheduled', 'data-scheduled': id, tabindex: '-1' },
-    h('h2', {}, h('time', { datetime: publishTime }, until(publishTime))),
+    h('h2', {}, isDraft ? t('Draft') : h('time', { datetime: publishTime }, until(publishTime))),
     hasFailed && h('p', { class: 'problem' }, FAILURES[failure] ?? t('A scheduled post was not published')),
     ...preview(post),
     h(

@@ -257,7 +257,7 @@ class ScheduledPostsTest {
   @Test
   void mistakesAreRefusedAtOnce() {
     assertRefused(ErrorReason.INVALID_PUBLISH_TIME, () -> schedule("past", -1));
-    assertRefused(ErrorReason.INVALID_PUBLISH_TIME, () -> schedule("far", 367 * 24));
+    assertRefused(ErrorReason.INVALID_PUBLISH_TIME, () -> schedule("far", 8_000 * 366 * 24));
     assertRefused(ErrorReason.GROUP_NAMED_IN_TEXT, () -> schedule("for @class5b", 1));
     assertRefused(ErrorReason.POST_NOT_FOUND, () -> schedule("reply", 1, "reply_to: 1", ""));
     assertRefused(

@@ -22,11 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.Standing;
 import parley.proto.v1.TalkMessage;
 
 /** A message reaches the people who have a seat, once, or its author learns why not. */
@@ -147,6 +150,26 @@ class SendMessageTest {
     assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("1", two));
     assertThat(alice.write("Carol?", three).getPeopleList()).containsExactly("carol");
     assertThat(bob.texts(three)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMessageThatNobodyCouldReadIsRefusedWithoutTheReason(boolean membershipEnded) {
+    TalkMessage two = alice.write("Hi", "bob");
+    long three = alice.write("Hi all", "bob", "carol").getTalk();
+    store.signUp("dora");
+    store.commitDeed(new Command.SetStanding("bob", Standing.SUSPENDED, membershipEnded), 0);
+
+    assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("1", "bob"));
+    assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("1", two.getTalk()));
+    assertRefused(
+        Code.NOT_FOUND, "bob can't get your messages.", () -> alice.write("1", "dora", "bob"));
+    assertThat(alice.write("Hi", "bob")).as("a retry").isEqualTo(two);
+    alice.write("Carol?", three);
+    assertThat(carol.texts(three)).startsWith("Carol?");
+
+    store.setStanding("bob", Standing.MEMBER);
+    assertThat(alice.write("Welcome back", "bob").getTalk()).isEqualTo(two.getTalk());
   }
 
   @Test

@@ -1,0 +1,131 @@
+package parley.frontend.v1.steps;
+
+import java.util.Comparator;
+import java.util.List;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.replicas.UserRecord;
+import parley.log.Command;
+import parley.log.More;
+import parley.log.Picture;
+import parley.log.RecordKind;
+import parley.log.ScheduledPosts;
+import parley.proto.records.StoredPost;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ScheduledPost.Failure;
+
+/**
+ * One version of a scheduled post's record. Its commands take effect only if that version is still
+ * current.
+ *
+ * @param index the index of the version's Put; 0 for a new record
+ */
+public record PendingPost(String author, long key, long index, StoredPost value) {
+  private static final RecordKind KIND = RecordKind.SCHEDULED_POST;
+
+  /** Reads the records with these keys, or all for none. The caller has the author's token. */
+  public static List<PendingPost> read(Call call, String author, List<Long> keys) {
+    return of(
+        author,
+        call.ask(
+            call.reader(),
+            (replica, then) -> replica.records(author, List.of(KIND), keys, call.asOf(), then)));
+  }
+
+  /** Decodes records, the earliest post first. */
+  public static List<PendingPost> of(String author, List<UserRecord> records) {
+    return records.stream()
+        .flatMap(
+            stored ->
+                ScheduledPosts.decode(stored.value()).stream()
+                    .map(value -> new PendingPost(author, stored.key(), stored.index(), value)))
+        .sorted(Comparator.comparingLong(PendingPost::dueMs).thenComparingLong(PendingPost::id))
+        .toList();
+  }
+
+  public long id() {
+    return value.getId() == 0 ? index : value.getId();
+  }
+
+  public long dueMs() {
+    return value.getDueMs();
+  }
+
+  public Destination destination() {
+    return new Destination(ScheduledPosts.groupOf(value), value.getAnnounce());
+  }
+
+  public PendingPost movedTo(long dueMs, long cluster) {
+    return with(
+        value.toBuilder().setDueMs(dueMs).setCluster(cluster).clearFailure().clearFailureMs());
+  }
+
+  public PendingPost failed(Failure failure, long nowMs) {
+    return with(value.toBuilder().setFailure(failure.getNumber()).setFailureMs(nowMs));
+  }
+
+  /** Returns a version that is at least as large as any later one. */
+  private PendingPost largest() {
+    return new PendingPost(author, key, Long.MAX_VALUE, value)
+        .movedTo(-1, -1)
+        .failed(Failure.RESTORED, -1);
+  }
+
+  private PendingPost with(StoredPost.Builder changed) {
+    return new PendingPost(author, key, index, changed.setId(id()).build());
+  }
+
+  public Command.Put put() {
+    return KIND.put(author, key, value.toByteString(), index);
+  }
+
+  public Command.Drop drop(boolean keepsPictures) {
+    return new Command.Drop(author, KIND.number(), key, index, keepsPictures);
+  }
+
+  /** Returns the post that consumes the record. Its poll starts at this cluster time. */
+  public Command.Post post(long nowMs) {
+    More more = more();
+    return new Command.Post(
+            author, value.getText(), 0, 0, false, Command.PostKey.ofScheduled(key, index))
+        .with(more.poll().map(poll -> more.withPoll(poll.delayedBy(nowMs))).orElse(more));
+  }
+
+  /** Returns whether the post shows this upload with another description. */
+  public boolean describesOtherwise(Picture picture) {
+    return !withDescription(picture).more().equals(more());
+  }
+
+  /** Gives the post's picture the description of the same upload. */
+  public PendingPost withDescription(Picture picture) {
+    List<Picture> pictures =
+        more().pictures().stream()
+            .map(
+                shown ->
+                    shown.upload() == picture.upload() ? shown.withAbout(picture.about()) : shown)
+            .toList();
+    return with(value.toBuilder().setMore(more().withPictures(pictures).encode()));
+  }
+
+  public More more() {
+    return More.decode(value.getMore());
+  }
+
+  /**
+   * Fails if the post, or any later version of its record, is too large. The error names the field.
+   */
+  public void checkSize(Call call, String field) {
+    PendingPost largest = largest();
+    int bytes = largest.value.getSerializedSize();
+    if (bytes > KIND.valueBytesMax()) {
+      throw new InvalidInput(
+          field,
+          ErrorReason.TOO_MANY_BYTES,
+          "this needs {size} bytes, and a scheduled post can have {limit}: shorten its texts",
+          bytes,
+          KIND.valueBytesMax());
+    }
+    call.services().checkFits(field, call.caller(), largest.put());
+    call.services().checkFits(field, call.caller(), destination(), largest.post(largest.dueMs()));
+  }
+}

@@ -1,0 +1,76 @@
+package parley.frontend.v1.steps;
+
+import java.util.List;
+import parley.frontend.call.Destination;
+import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PublicProfile;
+import parley.log.Command;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.log.Standing;
+import parley.log.WriteRule;
+import parley.proto.v1.ErrorReason;
+
+/** Predicts whether the state machine would accept a post, and explains its refusals. */
+public final class PostingRights {
+  private PostingRights() {}
+
+  /**
+   * Applies {@link WriteRule} to the current state. The caller may act as the author. The right to
+   * reply is the right to read the answered post, which {@code PostReferences} checks.
+   */
+  public static Outcome predict(Call call, String author, Destination to, boolean isReply) {
+    GroupRef audience = to.group();
+    if (!audience.isNone() && !audience.isFollowers()) {
+      return call.groups(call.reader(), List.of(), List.of(audience.id())).stream()
+          .map(
+              it ->
+                  WriteRule.inGroup(it.own().role(), it.managersOnly(), it.deleting(), to.isDeed()))
+          .findFirst()
+          .orElse(Outcome.NO_SUCH_GROUP);
+    }
+    PublicProfile own =
+        call.profile(call.readerAs(author), author, "")
+            .orElseThrow(() -> CallError.noUser(new NamedUser("author", author)));
+    boolean administers = own.standing() == Standing.ADMINISTRATOR;
+    if (to.isDeed() && !administers) {
+      return Outcome.NOT_PROVEN;
+    }
+    Outcome outcome =
+        WriteRule.inCommunity(
+            call.services().settings(), audience, isReply, administers || own.staff());
+    return outcome == Outcome.DONE && audience.isFollowers() && !isReply
+        ? WriteRule.toOwnFollowers(own.lock().locked())
+        : outcome;
+  }
+
+  /** Returns the error for a post that has not taken effect, or would not. */
+  public static ApiError refusal(
+      Principal caller, Destination to, Command.Post post, Outcome outcome) {
+    return switch (outcome) {
+      case INVALID_USER -> CallError.noUser(new NamedUser("author", post.author()));
+      case NOT_PROVEN ->
+          to.isDeed() && to.group().isNone()
+              ? mayNotAnnounce(caller, post.author())
+              : CallError.mayNotActAs(caller, post.author());
+      case NOT_STAFF -> Refusals.postReserved();
+      case NO_SUCH_POST -> CallError.noPostToAnswer("reply_to", post);
+      default ->
+          GroupAccess.refusal(to.group(), outcome).orElseGet(() -> CallError.unexpected(outcome));
+    };
+  }
+
+  private static ApiError mayNotAnnounce(Principal caller, String author) {
+    if (caller.mayActAs(author)) {
+      return new ApiError(
+          ErrorReason.ADMINISTRATORS_ONLY,
+          "only administrators can post announcements, and '{name}' is none",
+          author);
+    }
+    return caller.administers()
+        ? CallError.mayNotActAs(caller, author)
+        : CallError.notAdministrator(caller);
+  }
+}
