@@ -81,3 +81,27 @@ test('a draft for followers keeps its audience after unlocking, and is no announ
   assert.equal(JSON.stringify(audience.chosen), '{"followersOf":"ann"}');
   assert.deepEqual([audience.picker.hidden, audience.line.textContent], [false, 'Only your followers can read this.']);
 });
+
+test('the default "followers only" overrides an earlier choice, and everybody holds for one post', async () => {
+  const before = await open({ locked: true }, []);
+  before.choose('');
+  const { audience, choose } = await open({ locked: true, followersOnlyDefault: true }, [], before.browser);
+  assert.equal(JSON.stringify(audience.chosen), '{"followersOf":"ann"}');
+  choose('');
+  audience.line.draw();
+  assert.deepEqual([audience.validate(), JSON.stringify(audience.chosen)], [true, '{"unlisted":false}']);
+  audience.show({});
+  assert.equal(audience.chosen.followersOf, 'ann');
+  const atOlderHost = await open({ locked: true }, [], before.browser);
+  assert.equal(atOlderHost.audience.validate(), false);
+});
+
+test('the default "followers only" outlasts the lock, and changes no group post or reply', async () => {
+  const { Audience, audience, choose } = await open({ followersOnlyDefault: true }, [CHOIR]);
+  assert.equal(audience.chosen.followersOf, 'ann');
+  choose('choir');
+  assert.equal(JSON.stringify(audience.chosen), '{"group":"choir"}');
+  const reply = new Audience(undefined, true);
+  reply.show({});
+  assert.equal(JSON.stringify(reply.chosen), '{}');
+});

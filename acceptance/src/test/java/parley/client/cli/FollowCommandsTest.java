@@ -2,6 +2,8 @@ package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,25 @@ class FollowCommandsTest extends ClusterCommandTest {
     assertThat(lines("unfollow alice bob --json"))
         .containsExactly("{\"follower\":\"alice\",\"followee\":\"bob\",\"changed\":false}");
     run("follow alice carl").assertSays(1, "'carl'");
+  }
+
+  @Test
+  void aLockedAccountNeedsTheOptionRequest() throws IOException {
+    for (String user : List.of("dora", "finn")) {
+      store.signUp(user);
+      signIn(user);
+    }
+    cluster.awaitCurrent();
+    lines("call --as dora SetLocked {\"user\":\"dora\",\"locked\":true}");
+
+    run("follow finn dora").assertSays(1, "parley follow --request finn dora");
+    assertThat(lines("follow --request finn dora"))
+        .containsExactly("finn has asked to follow dora");
+    assertThat(lines("follow --request finn dora --json"))
+        .containsExactly(
+            "{\"follower\":\"finn\",\"followee\":\"dora\",\"changed\":false,\"requested\":true}");
+    assertThat(lines("users --followers-of dora")).isEmpty();
+    assertThat(lines("follow --request finn bob")).containsExactly("finn now follows bob");
   }
 
   @Test

@@ -148,6 +148,18 @@ final class GrpcParleyClient implements ParleyClient {
   }
 
   @Override
+  public CompletableFuture<FollowResult> followOrRequest(String follower, String followee) {
+    return call(
+        ParleyGrpc.getFollowUserMethod(),
+        FollowUserRequest.newBuilder()
+            .setFollower(follower)
+            .setFollowee(followee)
+            .setAllowRequest(true)
+            .build(),
+        reply -> new FollowResult(reply.getChanged(), reply.getRequested()));
+  }
+
+  @Override
   public CompletableFuture<Boolean> unfollow(String follower, String followee) {
     return call(
         ParleyGrpc.getUnfollowUserMethod(),

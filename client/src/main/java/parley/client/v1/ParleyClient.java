@@ -66,9 +66,18 @@ public interface ParleyClient extends AutoCloseable {
 
   /**
    * Adds the followee's posts to the follower's home timeline. Returns false if they were there
-   * before, perhaps from an earlier attempt of this call.
+   * before, perhaps from an earlier attempt of this call. Fails with the reason {@code
+   * ACCOUNT_LOCKED} if the followee approves followers.
    */
   CompletableFuture<Boolean> follow(String follower, String followee);
+
+  /**
+   * Follows a user, or sends a follow request if the account is locked. {@link #unfollow} withdraws
+   * the request.
+   */
+  default CompletableFuture<FollowResult> followOrRequest(String follower, String followee) {
+    throw new UnsupportedOperationException("this client has no follow requests");
+  }
 
   /**
    * Removes the followee's posts from the follower's home timeline. Returns false if they were not

@@ -174,7 +174,9 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(GroupDeletion.CALLS, s -> new GroupDeletion()),
           new Feature<>(MemberMethods.CALLS, s -> new MemberMethods(s.pages)),
           new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
-          new Feature<>(CommunityMethods.CALLS, s -> new CommunityMethods(s.services, s.pushKeys)),
+          new Feature<>(
+              CommunityMethods.CALLS,
+              s -> new CommunityMethods(s.services, s.pushKeys, s.personal)),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(
               MailInvitationsMethod.CALLS,

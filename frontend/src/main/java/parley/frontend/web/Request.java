@@ -386,14 +386,15 @@ public final class Request {
    * known when the uploads have ended.
    *
    * @param fields the fields that may have a file
+   * @param readsAll whether to read the remaining fields before failing for a refused file
    * @param opening called when a file begins
    * @return the pictures by field
    */
   public CompletionStage<Map<String, Picture>> upload(
-      List<String> fields, Supplier<Opening> opening) {
+      List<String> fields, boolean readsAll, Supplier<Opening> opening) {
     return bodyStream == null
         ? CompletableFuture.completedStage(Map.of())
-        : UploadBody.upload(this, fields, opening);
+        : UploadBody.upload(this, fields, readsAll, opening);
   }
 
   /** Creates a parser for a form that arrives as a {@link #bodyStream}. */

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -35,6 +36,12 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   /** Stands for the field of a file that is the whole body. */
   private static final String WHOLE = "";
 
+  private static final int SKIPPED_BYTES_MAX = 64 << 20;
+
+  /** After these errors, the rest of the form could have no effect. */
+  private static final Set<Status.Code> FINAL_ERRORS =
+      Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.CANCELLED);
+
   /** A file, with its messages that are not sent yet. */
   private record Part<Q>(String field, Queue<Q> messages) {}
 
@@ -51,6 +58,12 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   /** Uploads the first of the {@link #parts}. */
   private ClientCall<Q, R> call;
+
+  /** Why a file was refused, while the rest of the form is read. */
+  private StatusRuntimeException refusal;
+
+  /** How much more of the form's files to discard after a refusal. */
+  private int skippableBytes;
 
   private boolean isHalfClosed;
   private boolean isOver;
@@ -92,8 +105,9 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   /** Implements {@link Request#upload}. The form's other fields become values of the request. */
   static CompletionStage<Map<String, Picture>> upload(
-      Request request, List<String> fields, Supplier<Opening> opening) {
+      Request request, List<String> fields, boolean readsAll, Supplier<Opening> opening) {
     UploadBody<AddPictureRequest, Picture> upload = picture(request, opening);
+    upload.skippableBytes = readsAll ? SKIPPED_BYTES_MAX : 0;
     upload.reader = request.formFile(fields, upload::add)::take;
     return upload.begin();
   }
@@ -122,6 +136,10 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   }
 
   private void add(String field, byte[] piece) {
+    if (refusal != null) {
+      skippableBytes -= piece.length;
+      return;
+    }
     if (parts.isEmpty() || !parts.getLast().field().equals(field)) {
       open(field);
     }
@@ -142,6 +160,9 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
           break;
         }
         reader.accept(bytes);
+      }
+      if (refusal != null && (skippableBytes <= 0 || body.isOver())) {
+        throw refusal;
       }
       if (parts.isEmpty() && body.isOver()) {
         answer.complete(replies);
@@ -175,7 +196,11 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   @Override
   public void onClose(Status status, Metadata details) {
-    if (!status.isOk()) {
+    if (!status.isOk() && skippableBytes > 0 && !FINAL_ERRORS.contains(status.getCode())) {
+      refusal = status.asRuntimeException(details);
+      parts.clear();
+      body.resume();
+    } else if (!status.isOk()) {
       isOver = true;
       answer.completeExceptionally(status.asRuntimeException(details));
     } else if (parts.size() == 1) {

@@ -102,7 +102,7 @@ class EditsTest extends MastodonTest {
                       "visibility",
                       visibility)))
           .startsWith("422")
-          .contains("a post cannot be %s. To write to a group".formatted(visibility));
+          .contains("This post is public, and an edit can't change that.");
     }
     assertThat(fields(json("", "GET" + STATUSES + id), "text")).isEqualTo("Tea");
   }

@@ -97,9 +97,9 @@ class LanguagesTest extends MastodonTest {
 
   @Test
   void theVisibilityInAnErrorIsTranslated() throws Exception {
-    assertThat(refusal(send("/api/v1/statuses", "status", "x", "visibility", "private")))
-        .contains("cannot be ⟦private⟧.");
-    assertThat(refusal(send("/api/v1/statuses", "status", "x", "visibility", "local")))
-        .contains("cannot be local.");
+    assertThat(refusal(send("/api/v1/statuses/1/reblog", "visibility", "private")))
+        .contains("be ⟦private⟧.");
+    assertThat(refusal(send("/api/v1/statuses", "status", "x", "visibility", "mutual")))
+        .contains("⟦", "visibility=mutual");
   }
 }

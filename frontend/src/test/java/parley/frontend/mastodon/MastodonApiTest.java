@@ -531,7 +531,7 @@ class MastodonApiTest extends MastodonTest {
       delimiter = '|',
       textBlock =
           """
-          POST /api/v1/statuses?status=x&visibility=private    | 422 | cannot be private
+          POST /api/v1/statuses?status=x&visibility=private    | 422 | lock your account first
           POST /api/v1/statuses?status=x&visibility=direct     | 422 | Begin with the names
           POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | A poll needs 2 to 10 options, not 1.
           POST /api/v1/statuses?status=x&quoted_status_id=1    | 422 | Posts can't be quoted here.
@@ -544,20 +544,17 @@ class MastodonApiTest extends MastodonTest {
           PATCH /api/v1/accounts/update_credentials?note=%00   | 422 | The field note has the character U+0000
           POST /api/v1/statuses?status=a&in_reply_to_id=999    | 404 | 999
           POST /api/v1/statuses/999/favourite                  | 404 | 999
-          POST /api/v1/statuses/1/reblog?visibility=private    | 422 | cannot be private
+          POST /api/v1/statuses/1/reblog?visibility=private    | 422 | A boost can't be private
           POST /api/v1/statuses/1/cheer                        | 404 | no POST /api/v1/statuses/1/cheer
           POST /api/v1/tags/tea/feature                        | 422 | Profiles can't feature hashtags here.
           POST /api/v1/lists?title=                            | 422 | The title is empty.
           POST /api/v1/accounts/1/block                        | 422 | This is your own account.
           POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon
-          POST /api/v1/accounts/2/mute?notifications=false     | 422 | A muted person sends no
           PUT /api/v1/statuses/1?status=new                    | 404 | no post at index 1
           GET /api/v1/notifications?account_id=2               | 422 | for one account_id
           POST /api/v1/accounts/1/follow                       | 422 | This is your own account.
-          POST /api/v1/accounts/2/follow?reblogs=0             | 422 | You can't hide the boosts of a person
-          POST /api/v1/accounts/2/follow?languages[]=de        | 422 | You can't choose the languages
           PATCH /api/v1/accounts/update_credentials?discoverable=False | 422 | Everyone can find every account here.
-          PATCH /api/v1/accounts/update_credentials?source[privacy]=private | 422 | Your posts are public
+          PATCH /api/v1/accounts/update_credentials?source[privacy]=direct | 422 | Choose public, unlisted or
           PATCH /api/v1/accounts/update_credentials?fields_attributes[7][value]=x | 422 | A profile field has no name
           PATCH /api/v1/accounts/update_credentials?avatar=data:image/png | 422 | Send the avatar as a file
           GET /api/v1/timelines/home?limit=all                 | 422 | Limit must be a number, not all

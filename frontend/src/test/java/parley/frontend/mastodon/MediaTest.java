@@ -194,6 +194,23 @@ class MediaTest extends MastodonTest {
     assertThat(fieldsOfEach(account.get("fields"), "name", "value")).containsExactly("Room 12");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {100, 30 << 20})
+  void aRefusedAvatarDoesNotLoseTheLockThatFollowsIt(int bytes) throws Exception {
+    Form form =
+        new Form()
+            .file("avatar", new byte[bytes])
+            .file("header", Photos.jpeg(600, 600))
+            .field("locked", "true")
+            .field("source[privacy]", "private");
+
+    assertThat(refusal(send("PATCH /api/v1/accounts/update_credentials", form))).startsWith("422");
+    assertThat(
+            fields(
+                json(alice, "GET /api/v1/accounts/verify_credentials"), "locked", "source.privacy"))
+        .isEqualTo("true private");
+  }
+
   @Test
   void fieldsForFilesMayStayUntouched() throws Exception {
     Form form = new Form().untouched("header").untouched("avatar").field("display_name", "Al");

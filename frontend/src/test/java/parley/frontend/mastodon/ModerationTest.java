@@ -247,8 +247,15 @@ class ModerationTest extends MastodonTest {
   }
 
   @Test
+  void aReportArrivesWithoutTheRulesThatAreGone() throws Exception {
+    JsonObject report = json(alice, REPORT, "rule_ids[]", "2", "rule_ids[]", "3").getAsJsonObject();
+    assertThat(report.get("rule_ids")).hasToString("[\"3\"]");
+    assertThat(fields(json(alice, REPORT, "rule_ids[]", "2"), "category")).isEqualTo("violation");
+    assertThat(ids(carol, NOTIFICATIONS)).hasSize(2);
+  }
+
+  @Test
   void aWrongReportIsRefusedWithAReason() throws Exception {
-    assertThat(refusal(as(alice, REPORT, "rule_ids[]", "2"))).isEqualTo("422 There is no rule 2.");
     assertThat(refusal(as(alice, REPORT, "category", "spam", "comment", "x".repeat(1_000))))
         .isEqualTo("422 The comment is too long: shorten it by 6 characters.");
     assertThat(as(alice, REPORT, "status_ids[]", post(carol, "not his")).statusCode())

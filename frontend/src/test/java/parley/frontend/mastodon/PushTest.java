@@ -52,7 +52,7 @@ class PushTest extends MastodonTest {
     String body =
         """
         {"subscription": {"endpoint": "%s", "keys": {"p256dh": "%s", "auth": "%s"}, "standard": true},
-         "data": {"alerts": {"mention": true, "follow": false, "admin.report": true, "quote": true}, "policy": "followed"}}
+         "data": {"alerts": {"mention": true, "follow": false, "admin.report": true, "quote": true, "pleroma:chat_mention": true}, "policy": "followed"}}
         """
             .formatted(phone.endpoint(), phone.p256dh(), phone.auth());
 

@@ -1,6 +1,7 @@
 package parley.client.cli.shared;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import parley.client.v1.Community;
 import parley.client.v1.Conversations;
@@ -24,6 +25,17 @@ public record Change(String user, String verb, String object, boolean ends, bool
     CompletableFuture<Boolean> changed =
         ends ? client.unfollow(user, followee) : client.follow(user, followee);
     return new Change(user, "follow", followee, ends, ParleyClient.await(changed));
+  }
+
+  /** Says how to send a follow request; empty unless the call failed for a locked account. */
+  public static Optional<String> lockAdvice(ParleyException why, String follower) {
+    return why.reason()
+        .filter("ACCOUNT_LOCKED"::equals)
+        .map(reason -> why.metadata().get("name"))
+        .map(
+            followee ->
+                "'%2$s' approves followers; to send a request: parley follow --request %1$s %2$s"
+                    .formatted(Printable.of(follower), Printable.of(followee)));
   }
 
   /** Mutes or unmutes another user. */

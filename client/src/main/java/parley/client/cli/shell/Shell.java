@@ -125,7 +125,7 @@ final class Shell {
     if (unreachable && !lineSource.canRepeat()) {
       throw UserError.unreachable(lineSource.position() + why.getMessage());
     }
-    report(why.getMessage(), why);
+    report(Change.lockAdvice(why, user).orElse(why.getMessage()), why);
   }
 
   private void report(String problem, ParleyException cause) throws UserError {

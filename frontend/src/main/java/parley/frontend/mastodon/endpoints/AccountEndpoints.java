@@ -25,6 +25,7 @@ import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse.Token;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
+import parley.proto.v1.Preferences;
 import parley.proto.v1.ProfileFields;
 import parley.proto.v1.Standing;
 import parley.proto.v1.UpdateUserRequest;
@@ -34,6 +35,7 @@ import parley.proto.v1.User;
 final class AccountEndpoints {
   static final int PAGE_MAX = 80;
 
+  private static final String LOCKED = "locked";
   private static final String AVATAR = "avatar";
   private static final String HEADER = "header";
   private static final String FIELDS = "fields_attributes";
@@ -74,27 +76,65 @@ final class AccountEndpoints {
         .orElseThrow(() -> AppErrors.unauthenticated("the access token is invalid or has expired"));
   }
 
+  /**
+   * Applies the settings that Parley supports, and answers with the true state of all. Apps send
+   * many at once, and some hide errors. So a failure must never leave the user less protected than
+   * intended: restrictions come first, and they are lifted last.
+   */
   static Response update(AppRequest request, Map<String, Picture> pictures) {
-    MissingFeatures.refuseSettings(request);
+    Preferences old = restrict(request);
+    PreferenceEndpoints.updateLanguage(request, old);
+    boolean hasProfile = !pictures.isEmpty() || hasProfileText(request);
+    if (hasProfile) {
+      updateProfile(request, Maps.transformValues(pictures, Picture::getId));
+    }
     for (String field : PICTURES) {
       if (request.has(field)) {
         throw AppErrors.impossible("Send the %s as a file, in a form.".formatted(field));
       }
     }
-    PreferenceEndpoints.update(request);
-    return updateProfile(request, Maps.transformValues(pictures, Picture::getId));
+    if (!hasProfile
+        && !request.has(LOCKED)
+        && !request.has(PreferenceEndpoints.LANGUAGE)
+        && !PreferenceEndpoints.hasVisibility(request)) {
+      MissingFeatures.refuseSettings(request);
+      PreferenceEndpoints.refuseUnknownVisibility(request);
+    }
+    PreferenceEndpoints.widenVisibility(request, old);
+    if (!request.flag(LOCKED, true)) {
+      FollowRequestEndpoints.setLocked(request, false);
+    }
+    return own(request);
+  }
+
+  /** Applies the settings that protect the user, and returns the earlier preferences. */
+  static Preferences restrict(AppRequest request) {
+    if (request.flag(LOCKED)) {
+      FollowRequestEndpoints.setLocked(request, true);
+    }
+    Preferences old = PreferenceEndpoints.read(request);
+    PreferenceEndpoints.narrowVisibility(request, old);
+    return old;
+  }
+
+  private static boolean hasProfileText(AppRequest request) {
+    return request.field("display_name").isPresent()
+        || request.field("note").isPresent()
+        || profileFields(request).isPresent();
   }
 
   static Response removeAvatar(AppRequest request) {
-    return updateProfile(request, Map.of(AVATAR, 0L));
+    updateProfile(request, Map.of(AVATAR, 0L));
+    return own(request);
   }
 
   static Response removeHeader(AppRequest request) {
-    return updateProfile(request, Map.of(HEADER, 0L));
+    updateProfile(request, Map.of(HEADER, 0L));
+    return own(request);
   }
 
   /** Changes the fields that the app has sent, and the pictures that have a new id. */
-  private static Response updateProfile(AppRequest request, Map<String, Long> pictures) {
+  private static void updateProfile(AppRequest request, Map<String, Long> pictures) {
     User user =
         request.call(
             ParleyGrpc.getGetUserMethod(),
@@ -108,8 +148,6 @@ final class AccountEndpoints {
     Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
     profileFields(request).ifPresent(change::setFields);
     request.call(ParleyGrpc.getUpdateUserMethod(), change.build());
-    FollowRequestEndpoints.updateLock(request, user);
-    return own(request);
   }
 
   /** Reads the profile fields, if the app has sent any. Apps remove one by sending it blank. */

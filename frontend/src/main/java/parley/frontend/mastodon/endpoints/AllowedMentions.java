@@ -27,7 +27,7 @@ final class AllowedMentions {
   /** Sends a post if all users whom its text mentions are allowed. */
   static Response forPost(AppRequest request, String text, Supplier<Response> send) {
     return request.hasList(FIELD)
-        ? forPeople(request, AddressedText.mentions(request, text), send)
+        ? ifAllowed(request, AddressedText.mentions(request, text), send)
         : send.get();
   }
 
@@ -42,8 +42,28 @@ final class AllowedMentions {
         .orElseGet(() -> forPost(request, post.getPost().getText(), send));
   }
 
-  /** Sends a status if all these people are allowed. The author always is. */
+  /**
+   * Sends a direct message if all its recipients are allowed. Pleroma's apps list them in {@code
+   * to}, and then expect that other names in the text reach nobody.
+   */
   static Response forPeople(AppRequest request, List<String> people, Supplier<Response> send) {
+    List<String> addressed =
+        request.all("to").stream()
+            .flatMap(name -> AddressedText.local(request, name.replaceFirst("^@", "")).stream())
+            .toList();
+    List<String> others =
+        people.stream()
+            .filter(name -> !name.equals(request.self()))
+            .filter(name -> addressed.stream().noneMatch(name::equalsIgnoreCase))
+            .toList();
+    return request.all("to").isEmpty() || others.isEmpty()
+        ? ifAllowed(request, people, send)
+        : refusal(request, request.users(BatchGetUsersRequest.newBuilder().addAllNames(others)));
+  }
+
+  /** Sends a status if all these people are allowed. The author always is. */
+  private static Response ifAllowed(
+      AppRequest request, List<String> people, Supplier<Response> send) {
     if (!request.hasList(FIELD) || people.isEmpty()) {
       return send.get();
     }

@@ -63,7 +63,8 @@ public final class EndpointRoutes {
     routes.addUpload(
         "PATCH /api/v1/accounts/update_credentials",
         AccountEndpoints.PICTURES,
-        AccountEndpoints::update);
+        AccountEndpoints::update,
+        AccountEndpoints::restrict);
     add("DELETE /api/v1/profile/avatar", AccountEndpoints::removeAvatar);
     add("DELETE /api/v1/profile/header", AccountEndpoints::removeHeader);
     add("GET /api/v1/accounts/relationships", RelationshipEndpoints::relationships);
@@ -147,7 +148,9 @@ public final class EndpointRoutes {
     routes.addUpload("POST /api/v2/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
     add("GET /api/v1/scheduled_statuses", ScheduleEndpoints::list);
     add("GET /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::one);
-    add("PUT /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::move);
+    add(
+        "PUT /api/v1/scheduled_statuses/{id}",
+        StatusAudience.keepingScheduled(ScheduleEndpoints::move));
     add("DELETE /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::cancel);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
     add("PUT /api/v1/media/{id}", MediaEndpoints::update);

@@ -195,9 +195,6 @@ final class FilterEndpoints {
   private static FilterChange.Builder change(AppRequest request) {
     FilterChange.Builder change = scopeChange(request);
     request.field("title").ifPresent(change::setTitle);
-    if (request.has("filter_action")) {
-      change.setAction(oneOf(ACTIONS, request.value("filter_action")));
-    }
     for (Map<String, String> fields : request.unevenObjects("keywords_attributes")) {
       String id = fields.getOrDefault("id", "");
       change.addKeywords(
@@ -205,6 +202,8 @@ final class FilterEndpoints {
               .setId(id.isEmpty() ? 0 : AppRequest.id(id))
               .setRemove(AppRequest.isTrue(fields.getOrDefault("_destroy", ""), false)));
     }
+    boolean hasOtherSettings = !change.build().equals(FilterChange.getDefaultInstance());
+    known(ACTIONS, request.all("filter_action"), hasOtherSettings).forEach(change::setAction);
     return change;
   }
 
@@ -218,7 +217,7 @@ final class FilterEndpoints {
 
   private static FilterChange.Builder scopeChange(AppRequest request) {
     FilterChange.Builder change = FilterChange.newBuilder();
-    request.all("context").forEach(name -> change.addContexts(oneOf(CONTEXTS, name)));
+    change.addAllContexts(known(CONTEXTS, request.all("context"), false));
     if (request.hasList("context") && change.getContextsCount() == 0) {
       throw AppErrors.impossible(Text.of("Choose at least one place where the filter applies."));
     }
@@ -237,14 +236,21 @@ final class FilterEndpoints {
     return change;
   }
 
-  private static <E extends Enum<E>> E oneOf(Set<E> values, String name) {
+  /**
+   * Returns the named options, without those of Mastodon's forks.
+   *
+   * @param isOptional whether all names may be unknown
+   */
+  private static <E extends Enum<E>> List<E> known(
+      Set<E> values, List<String> names, boolean isOptional) {
     Map<String, E> byName = Maps.uniqueIndex(values, FilterEntities::name);
-    if (!byName.containsKey(name)) {
+    List<E> known = names.stream().filter(byName::containsKey).map(byName::get).toList();
+    if (known.isEmpty() && !names.isEmpty() && !isOptional) {
       throw AppErrors.impossible(
           "a filter has no option %s; use one of %s"
-              .formatted(ApiError.quote(name), byName.keySet()));
+              .formatted(ApiError.quote(names.get(0)), byName.keySet()));
     }
-    return byName.get(name);
+    return known;
   }
 
   private static Filter filter(AppRequest request) {

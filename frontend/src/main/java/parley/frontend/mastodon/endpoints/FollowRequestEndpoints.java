@@ -7,26 +7,31 @@ import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
 import parley.proto.v1.AnswerFollowRequestRequest;
 import parley.proto.v1.AnswerFollowRequestResponse;
+import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListFollowRequestsRequest;
 import parley.proto.v1.ListFollowRequestsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SetLockedRequest;
-import parley.proto.v1.User;
 
 /** Locks the account of the app's user, and lists and answers its follow requests. */
 final class FollowRequestEndpoints {
   private FollowRequestEndpoints() {}
 
   /**
-   * Applies {@code locked}. Apps also send the present value, which must work during an upgrade.
+   * Locks or unlocks the account. Writes nothing for the present value, which apps also send during
+   * an upgrade.
    */
-  static void updateLock(AppRequest request, User self) {
-    boolean locked = request.flag("locked", self.getLocked());
-    if (locked != self.getLocked()) {
+  static void setLocked(AppRequest request, boolean locked) {
+    if (locked != isLocked(request)) {
       request.call(
           ParleyGrpc.getSetLockedMethod(),
-          SetLockedRequest.newBuilder().setUser(self.getName()).setLocked(locked).build());
+          SetLockedRequest.newBuilder().setUser(request.self()).setLocked(locked).build());
     }
+  }
+
+  static boolean isLocked(AppRequest request) {
+    GetUserRequest self = GetUserRequest.newBuilder().setName(request.self()).build();
+    return request.call(ParleyGrpc.getGetUserMethod(), self).getLocked();
   }
 
   static Response list(AppRequest request) {

@@ -120,16 +120,16 @@ final class ListEndpoints {
         .build();
   }
 
+  /** Reads the policy. It ignores an unknown one if the request has another setting. */
   private static UserList.RepliesPolicy policy(AppRequest request) {
     String policy = request.value("replies_policy");
-    return switch (policy) {
-      case "" -> UserList.RepliesPolicy.REPLIES_POLICY_UNSPECIFIED;
-      case "followed", "list", "none" ->
-          UserList.RepliesPolicy.valueOf(policy.toUpperCase(Locale.ROOT));
-      default ->
-          throw AppErrors.impossible(
-              "the replies_policy must be followed, list or none, not " + policy);
-    };
+    if (List.of("followed", "list", "none").contains(policy)) {
+      return UserList.RepliesPolicy.valueOf(policy.toUpperCase(Locale.ROOT));
+    }
+    if (policy.isEmpty() || request.has("title") || request.has("exclusive")) {
+      return UserList.RepliesPolicy.REPLIES_POLICY_UNSPECIFIED;
+    }
+    throw AppErrors.impossible("the replies_policy must be followed, list or none, not " + policy);
   }
 
   private static JsonObject entity(UserList list) {

@@ -72,9 +72,8 @@ final class MarkerEndpoints {
         marks.apply(MarkReadRequest.newBuilder().setUser(request.self())).build());
   }
 
-  /** Reads a marker; 0 if the app has sent none. */
+  /** Reads a marker; 0 if the app has sent none, or no id. The other marker still applies. */
   private static long lastRead(AppRequest request, String timeline) {
-    String id = request.value(timeline + "[last_read_id]");
-    return id.isEmpty() ? 0 : AppRequest.id(id);
+    return request.ids(timeline + "[last_read_id]").stream().findFirst().orElse(0L);
   }
 }

@@ -13,7 +13,8 @@ import parley.frontend.web.Response;
 
 /**
  * Answers apps that ask for something that Parley lacks. Lists are empty. A change fails, and the
- * app shows the reason. The opposite change succeeds, because its result holds anyway.
+ * app shows the reason. The opposite change succeeds, because its result holds anyway. {@link
+ * StatusAudience} handles what would limit the readers of a status.
  */
 final class MissingFeatures {
   private static final List<String> LISTS =
@@ -100,7 +101,6 @@ final class MissingFeatures {
       Map.of(
           "discoverable", Text.of("Everyone can find every account here."),
           "indexable", Text.of("Everyone can search all public posts here."),
-          "notifications", Text.of("A muted person sends no notifications either."),
           "reblogs",
               Text.of(
                   "You can't hide the boosts of a person whom you follow. You can mute people."));
@@ -109,9 +109,7 @@ final class MissingFeatures {
   private static final Map<String, Text> ALWAYS_EMPTY =
       Map.of(
           "attribution_domains", Text.of("Parley can't name you as the author of websites."),
-          "languages", Text.of("You can't choose the languages in which you read a person."),
-          "quoted_status_id",
-              Text.of("Posts can't be quoted here. Write the post's address into yours."));
+          "languages", Text.of("You can't choose the languages in which you read a person."));
 
   private MissingFeatures() {}
 
@@ -161,13 +159,21 @@ final class MissingFeatures {
   }
 
   /**
-   * Refuses a change with a setting that Parley would ignore. Otherwise people would rely on it.
-   * Apps may send what holds anyway.
+   * Refuses a setting that Parley lacks, unless its value holds anyway. Call this only for a
+   * request that asks for nothing else: apps hide errors, so the rest would be lost unnoticed.
    */
   static void refuseSettings(AppRequest request) {
     refuse(ALWAYS_OFF, request::flag);
     refuse(ALWAYS_ON, setting -> !request.flag(setting, true));
     refuse(ALWAYS_EMPTY, request::has);
+  }
+
+  /** Refuses a status with a quote, because its text would be published without its context. */
+  static void refuseQuote(AppRequest request) {
+    if (request.has("quoted_status_id")) {
+      throw AppErrors.impossible(
+          Text.of("Posts can't be quoted here. Write the post's address into yours."));
+    }
   }
 
   private static void refuse(Map<String, Text> settings, Predicate<String> isWanted) {

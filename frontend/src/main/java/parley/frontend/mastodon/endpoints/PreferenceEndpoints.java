@@ -6,9 +6,12 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.web.Response;
+import parley.log.More;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
@@ -16,6 +19,12 @@ import parley.proto.v1.UpdatePreferencesRequest;
 
 /** Reads and changes the default visibility and language of new posts. */
 final class PreferenceEndpoints {
+  private static final String PRIVACY = "source[privacy]";
+  static final String LANGUAGE = "source[language]";
+
+  /** The possible defaults, from the widest audience to the narrowest. */
+  private static final List<String> VISIBILITIES = List.of("public", "unlisted", Entities.PRIVATE);
+
   private PreferenceEndpoints() {}
 
   /** In an open community, a program without a token gets the defaults of a new user. */
@@ -25,7 +34,7 @@ final class PreferenceEndpoints {
     return Response.json(
         Json.object(
             "posting:default:visibility",
-            own.getUnlisted() ? "unlisted" : "public",
+            AccountEntities.defaultVisibility(own),
             "posting:default:sensitive",
             false,
             "posting:default:language",
@@ -42,30 +51,62 @@ final class PreferenceEndpoints {
         GetPreferencesRequest.newBuilder().setUser(request.self()).build());
   }
 
-  /**
-   * Stores the fields of {@code source} that differ. Apps also send unchanged ones, even before all
-   * hosts know records.
-   */
-  static void update(AppRequest request) {
-    String privacy = request.value("source[privacy]");
-    if (!List.of("", "public", "unlisted").contains(privacy)) {
+  /** Returns whether the app has sent a default visibility that Parley supports. */
+  static boolean hasVisibility(AppRequest request) {
+    return VISIBILITIES.contains(request.value(PRIVACY));
+  }
+
+  /** Refuses any other default visibility. */
+  static void refuseUnknownVisibility(AppRequest request) {
+    if (request.has(PRIVACY) && !hasVisibility(request)) {
       throw AppErrors.impossible(
-          Text.of("Your posts are public or unlisted here. Choose one of these as the default."));
+          Text.of("Choose public, unlisted or followers only as the default for your posts."));
     }
-    Preferences old = read(request);
-    UpdatePreferencesRequest.Builder change =
-        UpdatePreferencesRequest.newBuilder().setUser(request.self());
-    if (privacy.equals(old.getUnlisted() ? "public" : "unlisted")) {
-      change.setUnlisted(!old.getUnlisted());
+  }
+
+  /** Stores the default visibility if it has fewer readers than the old one. */
+  static void narrowVisibility(AppRequest request, Preferences old) {
+    if (hasVisibility(request) && narrowing(request, old) > 0) {
+      saveVisibility(request);
     }
+  }
+
+  /** Stores the default visibility if it has more readers than the old one. */
+  static void widenVisibility(AppRequest request, Preferences old) {
+    if (hasVisibility(request) && narrowing(request, old) < 0) {
+      saveVisibility(request);
+    }
+  }
+
+  private static int narrowing(AppRequest request, Preferences old) {
+    return VISIBILITIES.indexOf(request.value(PRIVACY))
+        - VISIBILITIES.indexOf(AccountEntities.defaultVisibility(old));
+  }
+
+  private static void saveVisibility(AppRequest request) {
+    String visibility = request.value(PRIVACY);
+    save(
+        request,
+        UpdatePreferencesRequest.newBuilder()
+            .setUnlisted(visibility.equals("unlisted"))
+            .setFollowersOnly(visibility.equals(Entities.PRIVATE)));
+  }
+
+  /**
+   * Stores the default language if it is valid and differs. Apps also send an unchanged one, even
+   * before all hosts know records.
+   */
+  static void updateLanguage(AppRequest request, Preferences old) {
     request
-        .field("source[language]")
+        .field(LANGUAGE)
         .map(code -> code.strip().replace('_', '-'))
+        .filter(code -> code.isEmpty() || More.isLanguage(code))
         .filter(code -> !code.equals(old.getLanguage()))
-        .ifPresent(change::setLanguage);
-    if (change.hasUnlisted() || change.hasLanguage()) {
-      request.call(ParleyGrpc.getUpdatePreferencesMethod(), change.build());
-    }
+        .ifPresent(code -> save(request, UpdatePreferencesRequest.newBuilder().setLanguage(code)));
+  }
+
+  private static void save(AppRequest request, UpdatePreferencesRequest.Builder change) {
+    request.call(ParleyGrpc.getUpdatePreferencesMethod(), change.setUser(request.self()).build());
   }
 
   /**
@@ -74,12 +115,8 @@ final class PreferenceEndpoints {
    */
   static void reportLanguage(AppRequest request) {
     try {
-      request.call(
-          ParleyGrpc.getUpdatePreferencesMethod(),
-          UpdatePreferencesRequest.newBuilder()
-              .setUser(request.self())
-              .setDeviceLocale(request.language().tag())
-              .build());
+      save(
+          request, UpdatePreferencesRequest.newBuilder().setDeviceLocale(request.language().tag()));
     } catch (StatusRuntimeException e) {
       if (!AppErrors.hasCode(e, Status.Code.FAILED_PRECONDITION)) {
         throw e;

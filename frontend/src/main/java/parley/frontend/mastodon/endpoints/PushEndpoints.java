@@ -30,7 +30,8 @@ final class PushEndpoints {
           "admin.sign_up",
           "admin.report");
 
-  private static final Pattern ALERT = Pattern.compile("data\\[alerts]\\[(?<name>[^\\[\\]]+)]");
+  /** Skips the alerts of forks, such as "pleroma:chat_mention", which SetPush would refuse. */
+  private static final Pattern ALERT = Pattern.compile("data\\[alerts]\\[(?<name>[\\w.-]{1,40})]");
 
   private PushEndpoints() {}
 

@@ -26,7 +26,9 @@ final class ReactionEndpoints {
 
   /** Answers with the post, or with the new boost. */
   static Response add(AppRequest request, Reaction reaction) {
-    StatusEndpoints.checkVisibility(request);
+    if (reaction == Reaction.BOOST) {
+      StatusAudience.checkBoost(request);
+    }
     AddReactionRequest wanted =
         AddReactionRequest.newBuilder()
             .setUser(request.self())

@@ -99,8 +99,9 @@ final class RelationshipEndpoints {
     return Response.json(entity(request, request.accountInPath(request.self())));
   }
 
+  /** Follows, or asks to. Apps repeat this request to change the settings of a follow. */
   static Response follow(AppRequest request) {
-    MissingFeatures.refuseSettings(request);
+    boolean wasFollowing = request.accountInPath(request.self()).getFollowedByViewer();
     Response followed =
         change(
             request,
@@ -116,6 +117,9 @@ final class RelationshipEndpoints {
     boolean differs =
         request.has("notify")
             && notify != entity(request, request.accountInPath()).get("notifying").getAsBoolean();
+    if (wasFollowing && !differs) {
+      MissingFeatures.refuseSettings(request);
+    }
     // An alert needs a follow. The answer tells the app that a pending request has none.
     return differs && !request.accountInPath(request.self()).getRequestedByViewer()
         ? update(request, UpdateRelationshipRequest.newBuilder().setNotify(notify))
@@ -139,7 +143,6 @@ final class RelationshipEndpoints {
   }
 
   static Response mute(AppRequest request) {
-    MissingFeatures.refuseSettings(request);
     long seconds = request.number("duration", 0);
     return change(
         request,

@@ -3,6 +3,7 @@ package parley.frontend.mastodon.endpoints;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.NotificationEntities;
@@ -11,7 +12,6 @@ import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.log.ReportText;
 import parley.proto.v1.AddReportRequest;
-import parley.proto.v1.Community;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Report;
 
@@ -32,32 +32,29 @@ final class ReportEndpoints {
     }
     request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
     long about = AppRequest.id(request.value("account_id"));
-    report.setAboutId(about).setText(text(request, request.community()));
+    List<String> rules = rules(request);
+    report.setAboutId(about).setText(text(request, rules));
     Report added = request.call(ParleyGrpc.getAddReportMethod(), report.build());
     return answer(
         request,
+        rules,
         new NotificationEntities(request.entities())
             .report(added, request.accountOrPlaceholder(about, "")));
   }
 
-  /** Returns the numbers of the rules that the app names. */
+  /** Returns the rules that the app names. Apps cache them, so it skips those that are gone. */
   private static List<String> rules(AppRequest request) {
-    return request.all("rule_ids").stream().distinct().toList();
+    Set<String> present = InstanceEndpoints.rulesById(request.community()).keySet();
+    return request.all("rule_ids").stream().distinct().filter(present::contains).toList();
   }
 
   /** Returns the category. As in Mastodon, rules make each report a violation. */
   private static String category(AppRequest request) {
-    String category = rules(request).isEmpty() ? request.value("category") : "violation";
+    String category = request.all("rule_ids").isEmpty() ? request.value("category") : "violation";
     return CATEGORIES.containsKey(category) ? category : "other";
   }
 
-  private static String text(AppRequest request, Community community) {
-    List<String> rules = rules(request);
-    for (String rule : rules) {
-      if (!InstanceEndpoints.rulesById(community).containsKey(rule)) {
-        throw AppErrors.impossible("there is no rule " + rule);
-      }
-    }
+  private static String text(AppRequest request, List<String> rules) {
     String comment = request.value("comment");
     String text =
         rules.isEmpty()
@@ -72,10 +69,10 @@ final class ReportEndpoints {
   }
 
   /** Answers with the report in the parts in which the app has sent it. */
-  private static Response answer(AppRequest request, JsonObject report) {
+  private static Response answer(AppRequest request, List<String> rules, JsonObject report) {
     report.addProperty("category", category(request));
     report.addProperty("comment", request.value("comment"));
-    report.add("rule_ids", rules(request).isEmpty() ? null : Json.array(rules(request)));
+    report.add("rule_ids", rules.isEmpty() ? null : Json.array(rules));
     return Response.json(report);
   }
 }

@@ -14,7 +14,6 @@ import parley.frontend.web.Response;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
-import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -106,46 +105,6 @@ final class StatusEndpoints {
     return statuses.get(0).getAsJsonObject();
   }
 
-  /**
-   * Refuses a visibility other than public and unlisted, because more people would see the post
-   * than the user wants.
-   */
-  static void checkVisibility(AppRequest request) {
-    String visibility = request.value("visibility");
-    if (!List.of("", "public", "unlisted").contains(visibility)) {
-      throw AppErrors.impossible(
-          Text.of(
-              "Outside a group, a post cannot be {visibility}. To write to a group, begin with its"
-                  + " name, as in @class5b.",
-              visibilityName(visibility)));
-    }
-  }
-
-  /** Refuses an edit with another visibility, because a post keeps its place in all lists. */
-  private static void checkSameVisibility(AppRequest request, Post old) {
-    if (!Entities.visibility(old).equals(Entities.PRIVATE)) {
-      checkVisibility(request);
-    }
-    String present = Entities.visibility(old);
-    if (!List.of("", present).contains(request.value("visibility"))) {
-      throw AppErrors.impossible(
-          Text.of(
-              "This post is {visibility}, and an edit can't change that. Delete it, and post it"
-                  + " again.",
-              visibilityName(present)));
-    }
-  }
-
-  private static Text visibilityName(String visibility) {
-    return switch (visibility) {
-      case "public" -> Text.of("visibility|public");
-      case "unlisted" -> Text.of("unlisted");
-      case "private" -> Text.of("visibility|private");
-      case "direct" -> Text.of("visibility|direct");
-      default -> Text.verbatim(visibility);
-    };
-  }
-
   /** Answers with the text as its author has written it. */
   static Response source(AppRequest request) {
     return Response.json(
@@ -184,14 +143,14 @@ final class StatusEndpoints {
   /** Edits a post of the app's user. Other users find no such post of their own. */
   static Response edit(AppRequest request) {
     request.self();
-    MissingFeatures.refuseSettings(request);
+    MissingFeatures.refuseQuote(request);
     long index = request.id();
     Post old =
         MessageEndpoints.refusingMessage(
             request,
             () -> request.post(index),
             Text.of("Messages can't be edited. You can delete yours, and write it anew."));
-    checkSameVisibility(request, old);
+    StatusAudience.checkUnchanged(request, old);
     String text = GroupAddress.within(request, old).text();
     request.call(
         ParleyGrpc.getUpdatePostMethod(), Draft.edit(request, text, old).setIndex(index).build());
@@ -205,7 +164,8 @@ final class StatusEndpoints {
    */
   static Response create(AppRequest request) {
     request.self();
-    MissingFeatures.refuseSettings(request);
+    MissingFeatures.refuseQuote(request);
+    StatusAudience.refuseUnknownLimits(request);
     String answered = request.value("in_reply_to_id");
     if (answered.isEmpty()) {
       return write(request, GroupAddress.ofNew(request), 0);
@@ -262,10 +222,16 @@ final class StatusEndpoints {
     if (request.value("visibility").equals(MessageEntities.DIRECT)) {
       return MessageEndpoints.write(request, address.text(), replyTo);
     }
-    if (request.value("visibility").equals(Entities.PRIVATE) && isLocked(request)) {
+    if (StatusAudience.isForFollowers(request)) {
+      if (replyTo == 0 && !FollowRequestEndpoints.isLocked(request)) {
+        throw AppErrors.impossible(
+            Text.of(
+                "To post to followers only, lock your account first. To write to a group, begin"
+                    + " with its name, as in @class5b."));
+      }
       return writeForFollowers(request, address.text(), replyTo);
     }
-    checkVisibility(request);
+    StatusAudience.checkLocalOnly(request);
     CreatePostRequest draft = Draft.post(request, address.text()).setReplyTo(replyTo).build();
     return AllowedMentions.forPost(
         request,
@@ -275,14 +241,6 @@ final class StatusEndpoints {
                 request,
                 SchedulePostRequest.newBuilder().setPost(draft),
                 () -> request.call(ParleyGrpc.getCreatePostMethod(), draft)));
-  }
-
-  private static boolean isLocked(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getGetUserMethod(),
-            GetUserRequest.newBuilder().setName(request.self()).build())
-        .getLocked();
   }
 
   private static Response writeForFollowers(AppRequest request, String text, long replyTo) {

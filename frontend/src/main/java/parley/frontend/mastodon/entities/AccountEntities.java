@@ -160,7 +160,7 @@ public record AccountEntities(String origin) {
 
   /**
    * Does the same for the app's own user. The source has no {@code indexable}: with it, the
-   * official Android app offers a switch, and hides that Parley refuses the change.
+   * official Android app offers a switch, which has no effect here.
    */
   public JsonObject ownAccount(User user, Preferences defaults) {
     JsonObject account = account(user);
@@ -168,7 +168,7 @@ public record AccountEntities(String origin) {
         "source",
         object(
             "privacy",
-            defaults.getUnlisted() ? "unlisted" : "public",
+            defaultVisibility(defaults),
             "sensitive",
             false,
             "language",
@@ -185,6 +185,13 @@ public record AccountEntities(String origin) {
             true));
     account.add("role", role(user));
     return account;
+  }
+
+  /** Returns the visibility of a new status that names none. */
+  public static String defaultVisibility(Preferences defaults) {
+    return defaults.getFollowersOnly()
+        ? Entities.PRIVATE
+        : defaults.getUnlisted() ? "unlisted" : "public";
   }
 
   /** Converts a user, as read for a viewer, into a Relationship. */

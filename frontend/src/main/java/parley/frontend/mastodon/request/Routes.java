@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import parley.frontend.mastodon.entities.StatusRenderer;
@@ -70,9 +71,33 @@ public final class Routes {
       BiFunction<AppRequest, Map<String, Picture>, Response> handler) {
     Function<AppRequest, CompletionStage<Response>> upload =
         request ->
-            uploadAsync(request, fields)
+            uploadAsync(request, fields, false)
                 .thenCompose(
                     pictures -> run(pools.writes(), request, own -> handler.apply(own, pictures)));
+    router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
+  }
+
+  /**
+   * Does the same for a form with fields that must take effect even if a picture is refused.
+   *
+   * @param despiteRefusal runs before the refusal is sent, with the whole form. It may block
+   */
+  public void addUpload(
+      String route,
+      List<String> fields,
+      BiFunction<AppRequest, Map<String, Picture>, Response> handler,
+      Consumer<AppRequest> despiteRefusal) {
+    Function<AppRequest, CompletionStage<Response>> upload =
+        request ->
+            uploadAsync(request, fields, true)
+                .<Handler>thenApply(pictures -> own -> handler.apply(own, pictures))
+                .exceptionally(
+                    why ->
+                        own -> {
+                          despiteRefusal.accept(own);
+                          return ErrorResponses.of(own, why, clusterMs.getAsLong());
+                        })
+                .thenCompose(next -> run(pools.writes(), request, next));
     router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
   }
 
@@ -101,12 +126,13 @@ public final class Routes {
 
   /** Uploads the pictures in some fields of the form, and returns them by field. */
   private static CompletionStage<Map<String, Picture>> uploadAsync(
-      AppRequest request, List<String> fields) {
+      AppRequest request, List<String> fields, boolean readsAll) {
     String self = request.self();
     return request
         .http()
         .upload(
             fields,
+            readsAll,
             () ->
                 Opening.newBuilder()
                     .setUser(self)

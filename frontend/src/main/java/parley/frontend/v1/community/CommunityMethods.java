@@ -13,6 +13,8 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -35,7 +37,8 @@ import parley.proto.v1.UpdateCommunityRequest;
 import parley.proto.v1.User;
 
 /** Answers GetCommunity, UpdateCommunity, SetStanding and SetStaff. */
-public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
+public record CommunityMethods(
+    FrontendServices services, PushKeys pushKeys, PersonalRulesCache personal) {
   public static final List<Rpc<CommunityMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getGetCommunityMethod(), "GET /v1/community", CommunityMethods::get)
@@ -69,7 +72,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     CommunityReader.checkCode(code);
     CommunityView view = current(call, code);
     Community community =
-        withAccountChanges(
+        withOwnSettings(
             call,
             encode(
                 pushKeys.maybeCreate(call, view) ? current(call, code) : view,
@@ -88,8 +91,12 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
         .build();
   }
 
-  private static Community withAccountChanges(Call call, Community community) {
+  private Community withOwnSettings(Call call, Community community) {
     Community.Builder result = community.toBuilder();
+    if (call.caller() instanceof Principal.SignedIn user) {
+      PersonalRules rules = call.await(then -> personal.read(user.name(), call::isPending, then));
+      result.setFollowersOnlyDefault(rules.defaults().getFollowersOnly());
+    }
     if (community.getSendsEmail()
         && call.caller() instanceof Principal.SignedIn user
         && (community.getStaff() || user.administers())) {

@@ -65,9 +65,17 @@ public record PreferenceMethods() {
     }
   }
 
+  /**
+   * Keeps {@code unlisted} set with {@code followers_only}. It is the narrowest default that
+   * CreatePost and hosts of release 1.0 can apply. Those hosts preserve the unknown field.
+   */
   private static Preferences changed(Preferences old, UpdatePreferencesRequest request) {
+    boolean followersOnly =
+        request.hasFollowersOnly() ? request.getFollowersOnly() : old.getFollowersOnly();
+    boolean unlisted = request.hasUnlisted() ? request.getUnlisted() : old.getUnlisted();
     return old.toBuilder()
-        .setUnlisted(request.hasUnlisted() ? request.getUnlisted() : old.getUnlisted())
+        .setFollowersOnly(followersOnly)
+        .setUnlisted(followersOnly || unlisted)
         .setLanguage(request.hasLanguage() ? request.getLanguage() : old.getLanguage())
         .setLocale(request.hasLocale() ? request.getLocale() : old.getLocale())
         .setDeviceLocale(

@@ -11,7 +11,7 @@ import { recall } from '../storage.js';
 import { fullName, groupAudience } from './labels.js';
 import { groupNamed, isManager, mayPost, myGroups } from './memberships.js';
 
-/** @typedef {{group?: string, followersOf?: string, announce?: boolean}} Chosen */
+/** @typedef {{group?: string, followersOf?: string, announce?: boolean, unlisted?: false}} Chosen */
 
 /** The picker's values that are no group. No group has these names. */
 const UNDECIDED = '?';
@@ -22,6 +22,9 @@ const everybodyKey = () => privateKey('posts-to-everybody');
 
 /** The value under that key for a locked account. Locking asks again, because people expect it to hide their posts. */
 const WHILE_LOCKED = 'locked';
+
+/** The choice of everybody while the default is followers only. It is not stored, so it holds for one post. */
+const THIS_POST = 'once';
 
 /** Returns the sentence that says who reads a post, unless everybody does. @param {Chosen} post */
 export function limitedAudience({ group, followersOf }) {
@@ -48,7 +51,7 @@ function everybody() {
  * A writer with groups or a locked account chooses an audience before the first post, and the browser remembers it.
  *
  * Only the writer changes the audience. It stays chosen even if the writer leaves the group or unlocks the account, so
- * that the cluster refuses the post instead of publishing it.
+ * that the cluster refuses the post instead of publishing it. The same holds for the default "followers only".
  */
 export class Audience {
   #isFixed;
@@ -80,7 +83,9 @@ export class Audience {
   /** @returns {Chosen} */
   get chosen() {
     const announce = (this.#mayAnnounce() && this.announceBox.firstChild.checked) || undefined;
-    return { group: this.group, followersOf: this.followersOf, announce };
+    // The default "followers only" would make a post for everybody unlisted.
+    const unlisted = this.#choseEverybody === THIS_POST ? false : undefined;
+    return { group: this.group, followersOf: this.followersOf, announce, unlisted };
   }
 
   /** @param {Chosen} draft */
@@ -109,14 +114,27 @@ export class Audience {
   #choose(value) {
     this.group = (value !== FOLLOWERS && value) || undefined;
     this.followersOf = value === FOLLOWERS ? me() : undefined;
-    this.#choseEverybody = !value && (community.locked ? WHILE_LOCKED : true);
-    rememberOwn(everybodyKey(), this.#choseEverybody || null);
+    const lasting = !value && !community.followersOnlyDefault && (community.locked ? WHILE_LOCKED : true);
+    this.#choseEverybody = lasting || (!value && THIS_POST);
+    rememberOwn(everybodyKey(), lasting || null);
     this.announceBox.firstChild.checked = false;
     this.#draw();
   }
 
+  /** Selects the followers if they are the default, and the writer has chosen nothing else for this post. */
+  #applyDefault() {
+    if (community.followersOnlyDefault && !this.#isFixed && this.#choseEverybody !== THIS_POST) {
+      this.#choseEverybody = false;
+      rememberOwn(everybodyKey(), null); // a host of an older release does not report the default
+      if (!this.group && mayPostToEveryone()) {
+        this.followersOf = me();
+      }
+    }
+  }
+
   #isDecided() {
-    const toEverybody = community.locked ? this.#choseEverybody === WHILE_LOCKED : this.#choseEverybody || !hasGroups;
+    const remembered = community.locked ? this.#choseEverybody === WHILE_LOCKED : this.#choseEverybody || !hasGroups;
+    const toEverybody = remembered || this.#choseEverybody === THIS_POST;
     return this.#isFixed || Boolean(this.group || this.followersOf || (mayPostToEveryone() && toEverybody));
   }
 
@@ -140,6 +158,7 @@ export class Audience {
   }
 
   #draw() {
+    this.#applyDefault();
     const { group = '' } = this;
     this.line.dataset.audience = group;
     this.line.replaceChildren(...this.#sentence());
@@ -155,7 +174,8 @@ export class Audience {
 
     const writable = myGroups().filter(mayPost);
     const names = this.#isFixed ? [] : [...new Set([...writable.map(each => each.name), group])].filter(Boolean);
-    const offersFollowers = this.followersOf || (community.locked && mayPostToEveryone());
+    const offersFollowers =
+      this.followersOf || ((community.locked || community.followersOnlyDefault) && mayPostToEveryone());
     const options = [
       h('option', { value: UNDECIDED, disabled: true }, t('Choose…')),
       ...names.map(name => h('option', { value: name, translate: 'no' }, fullName(groupNamed(name)))),

@@ -1,5 +1,5 @@
 /** The settings for the reader's new posts. */
-import { publicTitle } from '../community.js';
+import { publicTitle, refreshCommunity } from '../community.js';
 import { choice, field, form, h, say } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -23,18 +23,39 @@ function languageOptions(selected) {
 export function postingSettings() {
   const address = path`/v1/users/${me()}/preferences`;
   const section = h('section', { 'data-posting': true }, h('h2', {}, t('New posts')));
+  let savedFollowersOnly = false;
   /** @param {Record<string, string>} values */
-  async function save({ unlisted, language }) {
-    await call('PATCH', address, { body: { unlisted: Boolean(unlisted), language } });
+  async function save({ unlisted, followersOnly, language }) {
+    // Hosts of release 1.0 refuse this field, and do not report it, so it is sent only when it changes.
+    const change = Boolean(followersOnly) === savedFollowersOnly ? {} : { followersOnly: !savedFollowersOnly };
+    await call('PATCH', address, { body: { unlisted: Boolean(unlisted || followersOnly), language, ...change } });
+    savedFollowersOnly = Boolean(followersOnly);
+    await refreshCommunity();
     say(t('Your settings for new posts were saved.'));
   }
   call('GET', address).then(
-    ({ unlisted, language = '' }) => {
+    ({ unlisted, followersOnly = false, language = '' }) => {
+      savedFollowersOnly = followersOnly;
       const values = { timeline: publicTitle() };
       const effect = h('small', {}, t('Unlisted posts stay out of “{timeline}”, hashtags and search.', values));
+      const unlistedBox = choice(
+        { type: 'checkbox', name: 'unlisted', checked: unlisted },
+        t('Make new posts unlisted'),
+        effect,
+      );
+      /** @param {boolean} isImplied whether followers only is chosen, which includes unlisted */
+      const drawUnlisted = isImplied =>
+        Object.assign(unlistedBox.firstChild, { disabled: isImplied }, isImplied && { checked: true });
+      const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => drawUnlisted(target.checked);
+      drawUnlisted(followersOnly);
       const fields = [
         field(t('Language'), h('select', { name: 'language' }, languageOptions(language))),
-        choice({ type: 'checkbox', name: 'unlisted', checked: unlisted }, t('Make new posts unlisted'), effect),
+        unlistedBox,
+        choice(
+          { type: 'checkbox', name: 'followersOnly', checked: followersOnly, onchange },
+          t('Post to my followers by default'),
+          h('small', {}, t('This needs a locked account. You can choose another audience for each post.')),
+        ),
       ];
       section.append(form(fields, t('Save'), save));
     },

@@ -1,5 +1,5 @@
 /** The setting that locks the reader's account. */
-import { refreshCommunity } from '../community.js';
+import { community, refreshCommunity } from '../community.js';
 import { choice, h, say, sure } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -7,7 +7,14 @@ import { call, path } from '../net.js';
 const confirmUnlock = () =>
   sure(
     t('Unlock your account?'),
-    t('Anybody can then follow you without asking. They can’t read your earlier followers-only posts.'),
+    [
+      t('Anybody can then follow you without asking. They can’t read your earlier followers-only posts.'),
+      community.followersOnlyDefault
+        ? t('Your default stays “My followers”. Such posts are refused until you change it under “New posts”.')
+        : '',
+    ]
+      .join(' ')
+      .trim(),
     t('Unlock'),
   );
 
