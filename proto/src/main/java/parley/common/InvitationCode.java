@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * still work.
  */
 public final class InvitationCode {
+  /** Ends a mailed link for a password reset, which its owner can replace without help. */
+  public static final String RESET_MARK = "#reset";
+
   private static final int BYTES = 16;
 
   /** Leaves room for a mail filter that wraps the link in its own address. */
@@ -63,6 +66,9 @@ public final class InvitationCode {
 
   /** Explains a link that the cluster has refused. The message does not repeat the code. */
   public static String explainRefusal(String link) {
+    if (link.strip().endsWith(RESET_MARK) && !looksMistyped(link)) {
+      return "This link has expired or was used. Get a new one at /forgot-password.";
+    }
     return looksMistyped(link)
         ? "This link isn't valid. Check that it is complete and has no typos, or ask the person who"
             + " sent it for a new one."

@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 17;
+  public static final int FORMAT = 18;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -90,6 +90,12 @@ public final class EntryCodec {
 
   /** The first format with protected accounts, scheduled posts and profile fields. */
   public static final int PROTECTED_FORMAT = 17;
+
+  /**
+   * The first format in which a user's default audience can be her followers. It adds no field, but
+   * keeps out older hosts, which would publish her posts.
+   */
+  public static final int FOLLOWERS_DEFAULT_FORMAT = 18;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;

@@ -75,4 +75,10 @@ class InvitationCodeTest {
     String code = "f" + CODE.substring(1);
     assertThat(InvitationCode.find("/invite/" + code + ".")).contains(code);
   }
+
+  @Test
+  void anEndedResetLinkNamesThePageForANewOne() {
+    assertThat(InvitationCode.explainRefusal("https://talk.example.org/invite/" + CODE + "#reset"))
+        .contains("expired", "/forgot-password");
+  }
 }

@@ -28,7 +28,7 @@ import parley.testing.Release;
 @Tag("system")
 class DebianPackageIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
-  private static final Release FIRST_WITH_SUDO_RULE = new Release("1.0", "a237e8f2", 17);
+  private static final String FIRST_WITH_SUDO_RULE = "1.0";
 
   /** Packages without libraries: parley 1 and 2, and one whose file parley 3 has, too. */
   private static final String PACKAGES =
@@ -239,8 +239,8 @@ class DebianPackageIT {
   @ParameterizedTest
   @ValueSource(strings = {"1", "1.0"})
   void upgradeReplacesOnlyAnUnchangedSudoRule(String version) throws Exception {
-    if (version.equals(FIRST_WITH_SUDO_RULE.number())) {
-      buildPackage(FIRST_WITH_SUDO_RULE);
+    if (version.equals(FIRST_WITH_SUDO_RULE)) {
+      buildPackage(Release.of(FIRST_WITH_SUDO_RULE));
     }
     String steps =
         """
@@ -259,7 +259,7 @@ class DebianPackageIT {
 
   @Test
   void failedUpgradeLeavesNoCopyOfTheSudoRule() throws Exception {
-    buildPackage(FIRST_WITH_SUDO_RULE);
+    buildPackage(Release.of(FIRST_WITH_SUDO_RULE));
     String steps =
         """
         install 1.0.deb other.deb

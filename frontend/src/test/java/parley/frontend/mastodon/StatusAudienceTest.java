@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.EntryCodec;
 
 /** No status gets more readers than its fields, or its author's default, allow. */
 class StatusAudienceTest extends MastodonTest {
@@ -74,7 +75,19 @@ class StatusAudienceTest extends MastodonTest {
     assertThat(visibility("status", "All")).isEqualTo("public");
   }
 
-  /** Hosts and clients of release 1.0 know only {@code unlisted}. */
+  @Test
+  void theDefaultWaitsForAllHostsButTheLockDoesNot() throws Exception {
+    cluster.store().setFormat(EntryCodec.PROTECTED_FORMAT);
+
+    assertThat(refusal(as(alice, UPDATE, "locked", "true", "source[privacy]", "private")))
+        .contains("not all hosts run this release yet");
+    assertThat(
+            fields(
+                json(alice, "GET /api/v1/accounts/verify_credentials"), "locked", "source.privacy"))
+        .isEqualTo("true public");
+  }
+
+  /** Clients of release 1.0 know only {@code unlisted}. */
   @Test
   void olderReadersOfTheDefaultSeeUnlistedAndCannotClearIt() throws Exception {
     v1("PATCH" + PREFERENCES, "{\"followersOnly\": true}");

@@ -2,6 +2,7 @@ package parley.acceptance.evaluation.reading;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -343,7 +344,10 @@ public final class Reading {
       throws IOException, InterruptedException {
     String origin = "http://" + hosts.web(host);
     URI firstUser = URI.create(origin + "/v1/users/" + Dataset.name(0));
-    long firstId = new ObjectMapper().readTree(firstUser.toURL()).required("id").asLong();
+    long firstId;
+    try (InputStream user = firstUser.toURL().openStream()) {
+      firstId = new ObjectMapper().readTree(user).required("id").asLong();
+    }
     String command =
         "wrk -t %s -c %s -d %s --timeout 60 -s".formatted(connections, connections, seconds);
     ProcessorTime before = ProcessorTime.of(hosts);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.common.InvitationCode;
 import parley.frontend.background.HostSteps;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
@@ -25,9 +26,6 @@ import parley.proto.records.StoredEmail;
 /** Writes the mails about an account, in its owner's language. Runs on the sender's thread. */
 public final class AccountMails {
   private static final Text IGNORE = Text.of("If you didn’t ask for this, ignore this email.");
-
-  /** Lets the page offer a new link after this one has ended, when hosts no longer know its use. */
-  private static final String RESET_MARK = "#reset";
 
   private final HostSteps host;
   private final String user;
@@ -103,7 +101,7 @@ public final class AccountMails {
         subject,
         List.of(
             Text.of("Open this link to choose a new password. It works once, for one hour."),
-            Text.verbatim(origin + "/invite/" + job.getCode() + RESET_MARK),
+            Text.verbatim(origin + "/invite/" + job.getCode() + InvitationCode.RESET_MARK),
             IGNORE));
   }
 

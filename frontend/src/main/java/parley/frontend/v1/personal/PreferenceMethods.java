@@ -7,6 +7,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.proto.v1.GetPreferencesRequest;
@@ -44,6 +45,9 @@ public record PreferenceMethods() {
     checkLanguage("language", request.getLanguage());
     checkLanguage("locale", request.getLocale());
     checkLanguage("device_locale", request.getDeviceLocale());
+    if (request.getFollowersOnly()) {
+      call.requireFormat(EntryCodec.FOLLOWERS_DEFAULT_FORMAT);
+    }
     Preferences saved =
         PREFERENCES
             .open(call, user)
@@ -67,7 +71,7 @@ public record PreferenceMethods() {
 
   /**
    * Keeps {@code unlisted} set with {@code followers_only}. It is the narrowest default that
-   * CreatePost and hosts of release 1.0 can apply. Those hosts preserve the unknown field.
+   * CreatePost and older clients can apply.
    */
   private static Preferences changed(Preferences old, UpdatePreferencesRequest request) {
     boolean followersOnly =
