@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeCluster;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
 
@@ -77,14 +79,22 @@ class StatusAudienceTest extends MastodonTest {
 
   @Test
   void theDefaultWaitsForAllHostsButTheLockDoesNot() throws Exception {
-    cluster.store().setFormat(EntryCodec.PROTECTED_FORMAT);
+    // A running frontend never forgets a format that it has seen.
+    try (FakeCluster upgrading = new FakeCluster()) {
+      upgrading.store().setFormat(EntryCodec.PROTECTED_FORMAT);
+      String[] token = {"authorization", "Bearer " + upgrading.store().signUp("alice")};
+      Browser app = upgrading.browser(1);
+      String update = UPDATE + "?locked=true&source%5Bprivacy%5D=private";
 
-    assertThat(refusal(as(alice, UPDATE, "locked", "true", "source[privacy]", "private")))
-        .contains("not all hosts run this release yet");
-    assertThat(
-            fields(
-                json(alice, "GET /api/v1/accounts/verify_credentials"), "locked", "source.privacy"))
-        .isEqualTo("true public");
+      assertThat(refusal(app.send(update, "", token)))
+          .containsIgnoringCase("not all hosts run this release yet");
+      assertThat(
+              fields(
+                  app.json("GET /api/v1/accounts/verify_credentials", "", token),
+                  "locked",
+                  "source.privacy"))
+          .isEqualTo("true public");
+    }
   }
 
   /** Clients of release 1.0 know only {@code unlisted}. */
