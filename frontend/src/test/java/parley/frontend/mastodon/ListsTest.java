@@ -122,6 +122,39 @@ class ListsTest extends MastodonTest {
   }
 
   @Test
+  void aListStreamGetsOnlyItsOwnEditsAndDeletions() throws Exception {
+    String id = create("", "2");
+    String earlier = post(bob, "Earlier");
+    String unrelated = post(alice, "Unrelated");
+    String boosted = post(alice, "Boosted");
+    BufferedReader list = listen(alice, "list?list=" + id);
+    json(bob, "POST /api/v1/statuses/" + boosted + "/reblog");
+    assertThat(next(list, "update")).contains("Boosted");
+
+    json(alice, "PUT /api/v1/statuses/" + unrelated, "status", "Still unrelated");
+    json(bob, "PUT /api/v1/statuses/" + earlier, "status", "Edited");
+    assertThat(next(list, "status.update")).contains("Edited");
+    json(alice, "DELETE /api/v1/statuses/" + unrelated);
+    json(bob, "DELETE /api/v1/statuses/" + earlier);
+    json(alice, "DELETE /api/v1/statuses/" + boosted);
+    assertThat(next(list, "delete")).isEqualTo(earlier);
+    assertThat(next(list, "delete")).isEqualTo(boosted);
+  }
+
+  @Test
+  void aGroupsListGetsOnlyItsOwnDeletions() throws Exception {
+    store.createGroup("class5b", "alice", "bob");
+    String id = fields(json(alice, "GET /api/v1/lists").getAsJsonArray().get(0), "id");
+    String trip = post(bob, "@class5b Trip");
+    BufferedReader list = listen(alice, "list?list=" + id);
+
+    json(bob, "DELETE /api/v1/statuses/" + post(bob, "Unrelated"));
+    json(bob, "DELETE /api/v1/statuses/" + trip);
+
+    assertThat(next(list, "delete")).isEqualTo(trip);
+  }
+
+  @Test
   void aSocketSubscribesToSeveralLists() throws Exception {
     String message = "{\"type\":\"%s\",\"stream\":\"list\",\"list\":\"%s\"}";
     try (TestWebSocket socket = new TestWebSocket(http, "/api/v1/streaming", alice)) {

@@ -11,7 +11,6 @@ import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,6 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
-import parley.proto.v1.UserListRequest;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
 
@@ -83,8 +81,8 @@ final class LiveTimelines {
   /** The public streams to which the app has subscribed, by {@link #name}. */
   private final Map<List<String>, PublicStream> publicStreams = new LinkedHashMap<>();
 
-  /** The ids of the lists to which the app has subscribed. */
-  private final Set<String> lists = new LinkedHashSet<>();
+  /** The lists to which the app has subscribed, by id. */
+  private final Map<String, ListStream> lists = new LinkedHashMap<>();
 
   /** Null until the answer has begun. */
   private Response.Outlet client;
@@ -200,21 +198,18 @@ final class LiveTimelines {
           AppErrors.impossible(
               "this connection has %d list streams already".formatted(LIST_STREAMS_MAX)));
     }
-    if (!lists.add(id)) {
+    ListStream stream = new ListStream();
+    if (lists.putIfAbsent(id, stream) != null) {
       return CompletableFuture.completedStage(null);
     }
-    CompletionStage<?> found =
-        GroupLookup.isListId(id)
-            ? request.groups().ofListAsync(id)
-            : request.callAsync(
-                ParleyGrpc.getGetUserListMethod(),
-                UserListRequest.newBuilder().setUser(request.self()).setId(id).build());
-    return found.whenComplete(
-        (list, why) -> {
-          if (why != null) {
-            lists.remove(id);
-          }
-        });
+    return stream
+        .open(request, id)
+        .whenComplete(
+            (list, why) -> {
+              if (why != null) {
+                lists.remove(id, stream);
+              }
+            });
   }
 
   private void tellIfRefused(Throwable why) {
@@ -322,8 +317,7 @@ final class LiveTimelines {
     }
     long removed = event.getRemoved().getIndex();
     if (removed != 0 && client != null) {
-
-      lists.forEach(id -> tell("delete", new JsonPrimitive(removed), name(LIST, id)));
+      listsWith(removed).forEach(id -> tell("delete", new JsonPrimitive(removed), name(LIST, id)));
     }
     if (event.getFiltersChanged() && streams.contains(HOME)) {
       // Mastodon sends no payload, but an event stream drops an event without data.
@@ -343,14 +337,15 @@ final class LiveTimelines {
     boolean isHome = streams.contains(HOME) && !event.getOnlyInLists();
     long group = event.getPost().getGroupId();
     List<String> itsLists = group == 0 ? event.getListsList() : List.of(GroupLookup.listId(group));
-    if (!isHome && Collections.disjoint(lists, itsLists)) {
+    itsLists.stream().filter(lists::containsKey).forEach(id -> lists.get(id).add(event.getPost()));
+    if (!isHome && Collections.disjoint(lists.keySet(), itsLists)) {
       return CompletableFuture.completedStage("");
     }
     return render(event.getPost())
         .thenApply(
             status -> {
               for (String id : itsLists) {
-                if (status.isPresent() && lists.contains(id)) {
+                if (status.isPresent() && lists.containsKey(id)) {
                   client.add(text("update", status.get(), name(LIST, id)));
                 }
               }
@@ -459,10 +454,17 @@ final class LiveTimelines {
     Stream<List<String>> own =
         Stream.concat(
             Stream.of(HOME).filter(streams::contains).map(List::of),
-            lists.stream().filter(id -> mayBeInList(post, id)).map(id -> name(LIST, id)));
+            listsWith(post.getIndex())
+                .filter(id -> mayBeInList(post, id))
+                .map(id -> name(LIST, id)));
     return Stream.concat(
         mayBeHome ? own : Stream.empty(),
         publicStreams.keySet().stream().filter(name -> publicStreams.get(name).takeEdit(post)));
+  }
+
+  /** Returns the ids of the lists that may have had a post. */
+  private Stream<String> listsWith(long index) {
+    return lists.keySet().stream().filter(id -> lists.get(id).mayHave(index));
   }
 
   private static boolean mayBeInList(Post post, String id) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * The indexes of the newest posts of a public timeline. A deleted post has no text any more, so
- * only these tell whether the timeline had it.
+ * The indexes of the newest posts of a timeline. A deleted post has no text any more, so only these
+ * tell whether the timeline had it.
  */
 final class RecentPosts {
   static final int SIZE = 100;
