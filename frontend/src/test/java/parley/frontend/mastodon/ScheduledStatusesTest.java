@@ -183,12 +183,30 @@ class ScheduledStatusesTest extends MastodonTest {
   }
 
   @Test
+  void aRedraftKeepsTheFlagAndIsRefusedWhileItNamesALostDocument() throws Exception {
+    cluster.store().setStanding("alice", Standing.ADMINISTRATOR);
+    String line =
+        "\n[parley:document %d Form.pdf]"
+            .formatted(cluster.store().addDocument("alice", "PDF").upload());
+    String first = post(alice, "Trip\n[parley:announcement]" + line);
+
+    String text = fields(json(alice, "DELETE /api/v1/statuses/" + first), "text");
+
+    assertThat(text).isEqualTo("Trip\n[parley:announcement]" + line);
+    assertThat(refusal(as(alice, CREATE, "status", text)))
+        .startsWith("422 A document is no longer available");
+    post(alice, text.replace(line, ""));
+    assertThat(published().getText()).isEqualTo("Trip");
+    assertThat(published().getAnnouncement()).isTrue();
+  }
+
+  @Test
   void theLinesForAFlagOrADocumentGrantNothing() throws Exception {
     long alices = cluster.store().addDocument("alice", "PDF").upload();
 
     assertThat(as(bob, CREATE, "status", "hi\n[parley:announcement]").statusCode()).isEqualTo(403);
     assertThat(as(bob, CREATE, "status", "[parley:document " + alices + " a.pdf]").statusCode())
-        .isEqualTo(404);
+        .isEqualTo(422);
   }
 
   @Test

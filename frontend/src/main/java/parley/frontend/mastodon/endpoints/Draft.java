@@ -28,7 +28,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
 
   /** Reads a new post. */
   static CreatePostRequest.Builder post(AppRequest request, String text) {
-    CreatePostRequest.Builder post = ScheduledText.parse(text);
+    CreatePostRequest.Builder post = RedraftText.parse(text);
     Post.Builder kept = Post.newBuilder();
     post.getDocumentsList().forEach(document -> kept.addDocumentsBuilder().setId(document.getId()));
     Draft draft = of(request, EMPTY_POST, post.getText(), kept.build());

@@ -38,14 +38,16 @@ final class ScheduleEndpoints {
   /** Schedules a new status if it has a time, and otherwise posts it now. */
   static Response scheduleOrPost(
       AppRequest request, SchedulePostRequest.Builder draft, Supplier<Post> post) {
-    return request.has(TIME)
-        ? Response.json(
-            entity(
-                request,
-                request.call(
-                    ParleyGrpc.getSchedulePostMethod(),
-                    draft.setPublishTime(time(request)).build())))
-        : StatusEndpoints.answer(request, post.get());
+    return RedraftText.explainingLostDocuments(
+        () ->
+            request.has(TIME)
+                ? Response.json(
+                    entity(
+                        request,
+                        request.call(
+                            ParleyGrpc.getSchedulePostMethod(),
+                            draft.setPublishTime(time(request)).build())))
+                : StatusEndpoints.answer(request, post.get()));
   }
 
   /** Refuses a time for a direct message or an edit, which would take effect at once. */
@@ -142,7 +144,7 @@ final class ScheduleEndpoints {
     Post post = scheduled.getPost();
     return Json.object(
         "text",
-        ScheduledText.of(post),
+        RedraftText.of(post),
         "poll",
         post.hasPoll() ? poll(post.getPoll(), scheduled.getPublishTime()) : null,
         "media_ids",

@@ -265,19 +265,24 @@ final class StatusEndpoints {
 
   /**
    * Deletes a post, or takes back the user's boost. Answers with the post, so that the app can
-   * offer to write it anew, with the same pictures. A post with documents loses all its files.
+   * offer to write it anew, with the same pictures. A post with documents loses all its files, so
+   * its redraft is refused until the author has deleted their lines.
    */
   private static Response removePost(AppRequest request) {
     String self = request.self();
     Post post = request.groups().ownPost(request.id()).orElseGet(() -> request.post(request.id()));
     boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
-    Response status = answer(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
+    JsonObject status =
+        status(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
+    if (!post.hasBoost() && post.getAuthor().equals(self)) {
+      status.addProperty("text", RedraftText.of(post));
+    }
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {
       ReactionEndpoints.remove(request, Reaction.BOOST, post);
     } else {
       delete(request, post);
     }
-    return status;
+    return Response.json(status);
   }
 
   /**

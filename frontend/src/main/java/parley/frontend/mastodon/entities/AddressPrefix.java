@@ -16,7 +16,7 @@ public final class AddressPrefix {
   private AddressPrefix() {}
 
   /** Prepends the post's group, so that "delete and redraft" reaches the same group. */
-  static String withGroup(Post post, String text) {
+  public static String withGroup(Post post, String text) {
     return post.getGroup().isEmpty()
         ? text
         : "@" + post.getGroup() + (text.isEmpty() ? "" : " " + text);

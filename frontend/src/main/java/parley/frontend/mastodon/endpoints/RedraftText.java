@@ -1,34 +1,37 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.common.base.Splitter;
+import io.grpc.StatusRuntimeException;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.AddressPrefix;
+import parley.frontend.web.Response;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Document;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.NewDocument;
 import parley.proto.v1.Post;
 
 /**
- * Carries those parts of a scheduled post in its text for which Mastodon has no parameter. Apps
- * edit such a post by sending its parameters again, before or after they cancel it. The author sees
- * each part as a line at the end of the text, and can delete that line.
+ * Carries those parts of a post in its text for which Mastodon has no parameter. Apps send that
+ * text again to correct a scheduled post, and for "delete and redraft". The author sees each part
+ * as a line at the end of the text, and can delete that line.
  */
-final class ScheduledText {
+final class RedraftText {
   private static final String ANNOUNCEMENT = "[parley:announcement]";
   private static final Pattern PART =
       Pattern.compile(
           "\\h*+\\[parley:(?:announcement|document (?<id>[0-9]{1,18}) (?<name>.{1,255}))]\\s*+");
 
-  private ScheduledText() {}
+  private RedraftText() {}
 
   /** Returns the text that an app must send to get the same post again. */
   static String of(Post post) {
-    StringBuilder text = new StringBuilder();
-    if (!post.getGroup().isEmpty()) {
-      text.append('@').append(post.getGroup()).append(' ');
-    }
-    text.append(post.getText());
+    StringBuilder text = new StringBuilder(AddressPrefix.withGroup(post, post.getText()));
     if (post.getAnnouncement()) {
       text.append('\n').append(ANNOUNCEMENT);
     }
@@ -59,5 +62,20 @@ final class ScheduledText {
       }
     }
     return post.setText(text.toString());
+  }
+
+  /** Sends a post. Apps would show the 404 for a missing document as "Record not found". */
+  static Response explainingLostDocuments(Supplier<Response> send) {
+    try {
+      return send.get();
+    } catch (StatusRuntimeException e) {
+      if (AppErrors.reason(e) != ErrorReason.DOCUMENT_NOT_FOUND) {
+        throw e;
+      }
+      throw AppErrors.impossible(
+          Text.of(
+              "A document is no longer available. Delete its line from the text, or attach it again"
+                  + " in the browser."));
+    }
   }
 }
