@@ -132,6 +132,7 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{user}/email
       401 401 403 412 412 PUT /v1/users/{user}/email {"code":"12345678"}
       401 401 403 400 400 POST /v1/users/{user}/email/verification {"address":"a@example.org"}
+      401 401 403 200 200 DELETE /v1/users/{user}/email/verification
       412 412 412 412 412 POST /v1/password-resets {"account":"ann"}
       401 401 403 200 200 GET /v1/users/{user}/relationships ?ids=1
       401 401 403 200 200 PATCH /v1/users/{user}/relationships/{other} {"note":"x"}

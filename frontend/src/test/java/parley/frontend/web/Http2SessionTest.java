@@ -160,15 +160,17 @@ class Http2SessionTest {
     send(head("GET /events").add("upgrade", "websocket"));
     send(head("GET /livez").add("x", "a".repeat(40 << 10)));
     send(head("GET /livez"));
+    send(head("GET /a b"));
     assertThat(exchange())
         .contains(
             "1 status 414",
             "3 status 431",
             "5 status 413",
-            "7 status 400",
+            "7 reset PROTOCOL_ERROR",
             "9 reset PROTOCOL_ERROR",
             "11 status 431 end",
-            "13 status 200");
+            "13 status 200",
+            "15 status 400");
   }
 
   @Test

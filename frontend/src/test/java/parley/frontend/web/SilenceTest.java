@@ -84,6 +84,8 @@ class SilenceTest {
     ByteBuf answer = client.readOutbound();
     assertThat(answer.toString(StandardCharsets.US_ASCII)).startsWith("HTTP/1.1 200 OK");
     answer.release();
+    assertThat(held.get()).as("the decoder's line buffer").isLessThan(count * 11L);
+    client.close();
     assertThat(held).hasValue(0);
   }
 }
