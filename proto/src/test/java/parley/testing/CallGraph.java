@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.net.URL;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,7 +144,9 @@ final class CallGraph {
             ArchConfiguration.withThreadLocalScope(
                 configuration -> {
                   configuration.setResolveMissingDependenciesFromClassPath(false);
-                  return new ClassFileImporter().importClass(type);
+                  // importClass would search the whole class path for each class.
+                  URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+                  return new ClassFileImporter().importUrl(file).get(type);
                 }));
   }
 

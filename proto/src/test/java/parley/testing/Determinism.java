@@ -52,7 +52,9 @@ public final class Determinism {
   private final List<String> forbidden = new ArrayList<>();
   private final Map<String, String> allowed = new TreeMap<>();
   private final Set<String> usedExceptions = new HashSet<>();
-  private final Map<String, Optional<String>> hazards = new HashMap<>();
+
+  /** The methods from which no hazard can be reached. Most tests share their fixtures. */
+  private final Set<String> harmless = new HashSet<>();
 
   /** Names product code that itself opens sockets, starts processes or runs real timers. */
   public Determinism forbid(String... names) {
@@ -127,26 +129,31 @@ public final class Determinism {
   }
 
   private Optional<String> chainToHazard(Set<String> entries) {
-    Map<String, String> chains = new HashMap<>();
-    entries.forEach(entry -> chains.put(entry, shortName(entry)));
+    Map<String, String> callers = new HashMap<>();
+    entries.forEach(entry -> callers.put(entry, ""));
     Queue<String> queue = new ArrayDeque<>(entries);
     while (!queue.isEmpty()) {
       String caller = queue.remove();
-      if (isAllowed(shortName(caller))) {
+      if (harmless.contains(caller) || isAllowed(shortName(caller))) {
         continue;
       }
-      Optional<String> hazard = hazards.computeIfAbsent(caller, this::hazardOf);
+      Optional<String> hazard = hazardOf(caller);
       if (hazard.isPresent()) {
-        return Optional.of(hazard.get() + " in " + chains.get(caller));
+        return Optional.of(hazard.get() + " in " + chainTo(caller, callers));
       }
       for (String callee : graph.calleesOf(caller)) {
-        if (!chains.containsKey(callee)) {
-          chains.put(callee, chains.get(caller) + " > " + shortName(callee));
+        if (callers.putIfAbsent(callee, caller) == null) {
           queue.add(callee);
         }
       }
     }
+    harmless.addAll(callers.keySet());
     return Optional.empty();
+  }
+
+  private static String chainTo(String method, Map<String, String> callers) {
+    String caller = callers.get(method);
+    return (caller.isEmpty() ? "" : chainTo(caller, callers) + " > ") + shortName(method);
   }
 
   private Optional<String> hazardOf(String signature) {

@@ -33,6 +33,9 @@ public interface Platform {
    */
   <T> T await(CompletableFuture<T> future);
 
+  /** Returns bcrypt's cost: a password hash takes 2 to this power of rounds, from 4 on. */
+  int passwordCost();
+
   /** Keeps the loop turning until it is closed. */
   void drive(FrontendLoop loop);
 }

@@ -69,6 +69,12 @@ public final class SystemPlatform implements Platform {
     return future.join();
   }
 
+  /** One hash takes about 50 ms on a machine of 2020. */
+  @Override
+  public int passwordCost() {
+    return 10;
+  }
+
   @Override
   public void drive(FrontendLoop loop) {
     loop.runOn(loopThread);

@@ -8,6 +8,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
@@ -234,16 +235,17 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
           new JWSObject(
               new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(),
               new Payload(claims));
-      token.sign(new RSASSASigner(key));
+      token.sign(new RSASSASigner(key.toPrivateKey(), Set.of(AllowWeakRSAKey.getInstance())));
       return token.serialize();
     } catch (JOSEException e) {
       throw new AssertionError(e);
     }
   }
 
+  /** Returns a short key, which signs several times faster. {@code SignOnIT} has a real one. */
   public static RSAKey newKey(String id) {
     try {
-      return new RSAKeyGenerator(2_048).keyID(id).generate();
+      return new RSAKeyGenerator(1_024, true).keyID(id).generate();
     } catch (JOSEException e) {
       throw new AssertionError(e);
     }

@@ -64,6 +64,11 @@ public final class ManualPlatform implements Platform {
   }
 
   @Override
+  public int passwordCost() {
+    return 4;
+  }
+
+  @Override
   public void drive(FrontendLoop loop) {
     addActor(loop::runUntilIdle);
   }

@@ -1,5 +1,7 @@
 package parley.frontend.web;
 
+import static java.util.stream.Collectors.toMap;
+
 import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
@@ -11,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -71,6 +74,11 @@ sealed interface Probe {
    */
   record Call(MethodDescriptor<?, ?> method, List<Message> messages, boolean staysOpen)
       implements Probe {
+    private static final Map<MethodDescriptor<?, ?>, String> ROUTES =
+        ParleyRoutes.ROUTES.stream()
+            .collect(
+                toMap(ParleyRoutes.Route::call, ParleyRoutes.Route::path, (first, later) -> first));
+
     @Override
     public String door() {
       return method.getBareMethodName();
@@ -78,11 +86,7 @@ sealed interface Probe {
 
     @Override
     public String route() {
-      return ParleyRoutes.ROUTES.stream()
-          .filter(route -> route.call().equals(method))
-          .map(ParleyRoutes.Route::path)
-          .findFirst()
-          .orElse("POST " + method.getFullMethodName());
+      return ROUTES.getOrDefault(method, "POST " + method.getFullMethodName());
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -50,8 +51,13 @@ record Probes(
   private static final NewPoll POLL =
       NewPoll.newBuilder().addOptions("a").addOptions("b").setDurationSeconds(3_600).build();
 
-  /** The parts of a path that name the user who acts. */
-  private static final String USER = "\\{(name|user|author|follower)}";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final Pattern LIST_ID = Pattern.compile("(?<=/lists?/)\\d+");
+  private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
+
+  private static boolean matches(String text, String pattern) {
+    return COMPILED.computeIfAbsent(pattern, Pattern::compile).matcher(text).matches();
+  }
 
   /** Returns requests for all doors. */
   List<Probe> all() {
@@ -94,12 +100,13 @@ record Probes(
             Stream.of(list, "group:" + account)
                 .map(
                     id ->
-                        address
-                            .replaceAll("(?<=/lists?/)\\d+", id)
+                        LIST_ID
+                            .matcher(address)
+                            .replaceAll(id)
                             .replace("/list?", "/list?list=" + id + "&")))
         .flatMap(
             it ->
-                it.matches("/api/v./(?!streaming).*\\?.*")
+                matches(it, "/api/v./(?!streaming).*\\?.*")
                     ? Stream.of(it, it + "&limit=1")
                     : Stream.of(it))
         .map(it -> new Probe.Http(http.route(), it, http.json()));
@@ -125,9 +132,9 @@ record Probes(
     choices.add(field -> !isIndex(field));
     choices.add(field -> !isIndex(field) && !field.getName().equals("with_messages"));
     choices.add(field -> !isIndex(field) && field.getType() != FieldDescriptor.Type.BOOL);
-    choices.add(field -> !isIndex(field) && !field.getName().matches("groups?|query"));
+    choices.add(field -> !isIndex(field) && !matches(field.getName(), "groups?|query"));
     if (method.equals(ParleyGrpc.getSearchPostsMethod())) {
-      choices.add(field -> field.getName().matches("query|viewer"));
+      choices.add(field -> matches(field.getName(), "query|viewer"));
     }
     indexFields(empty.getDescriptorForType())
         .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
@@ -242,18 +249,18 @@ record Probes(
   }
 
   private Optional<String> text(FieldDescriptor field, String name) {
-    if (field.getFullName().matches(".*\\.(SignIn|SendEmailCode)Request\\.password")) {
+    if (matches(field.getFullName(), ".*\\.(SignIn|SendEmailCode)Request\\.password")) {
       // After wrong ones, the answer would name a time to wait.
       return Optional.of(FakeStore.PASSWORD);
     } else if (field.getFullName().equals("parley.v1.TagRequest.tag")) {
       return Optional.of(word);
-    } else if (field.getFullName().matches(".*Document.*\\.name")) {
+    } else if (matches(field.getFullName(), ".*Document.*\\.name")) {
       return Optional.of("a.pdf");
     } else if (field.getName().equals("address")) {
       return Optional.of("a@example.org");
     } else if (field.getName().equals("code")) {
       return Optional.of("12345678");
-    } else if (field.getName().matches("groups?|owner")) {
+    } else if (matches(field.getName(), "groups?|owner")) {
       return Optional.of(group.name());
     } else if (field.getName().equals("member")) {
       // An administrator who added herself would rightly read everything.
@@ -272,20 +279,11 @@ record Probes(
 
   /** Routes for apps ignore unknown fields. So each gets all that name a post, a user or a word. */
   private Stream<Probe> requests(String route, String name) {
+    String template = route.split(" ", 2)[1];
     String path =
-        route
-            .split(" ", 2)[1]
-            .replaceAll("(?<=/media/|/v1/pictures/)\\{name}", picture)
-            .replaceAll("(?<=/accounts/)\\{id}", "1")
-            .replaceAll("\\{(id|index|talk)}", Long.toString(index))
-            .replaceAll(USER, name)
-            .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
-            .replace("{reaction}", "LIKE")
-            .replace("{position}", "0")
-            .replace("{number}", "1")
-            .replaceAll("\\{(group|owner)}", group.name())
-            .replace("{member}", names.get(0))
-            .replaceAll("\\{(tag|action|code|tokenId)}", word);
+        PLACEHOLDER
+            .matcher(template)
+            .replaceAll(part -> pathPart(template.substring(0, part.start()), part.group(1), name));
     assertThat(path).as("a part of a path that this class cannot fill").doesNotContain("{");
     if (path.startsWith("/v1/")) {
       return Stream.of(new Probe.Http(route, path, ""));
@@ -299,5 +297,24 @@ record Probes(
          "home": {"last_read_id": "%2$d"}, "choices": [0]}
         """;
     return Stream.of(new Probe.Http(route, path, json.formatted(word, index)));
+  }
+
+  /** Returns the value of a placeholder that follows a prefix; an unknown one stays. */
+  private String pathPart(String prefix, String placeholder, String name) {
+    return switch (placeholder) {
+      case "name" ->
+          prefix.endsWith("/media/") || prefix.endsWith("/v1/pictures/") ? picture : name;
+      case "id" -> prefix.endsWith("/accounts/") ? "1" : Long.toString(index);
+      case "index", "talk" -> Long.toString(index);
+      case "user", "author", "follower" -> name;
+      case "followee", "muted", "other", "blocked" -> other(name);
+      case "reaction" -> "LIKE";
+      case "position" -> "0";
+      case "number" -> "1";
+      case "group", "owner" -> group.name();
+      case "member" -> names.get(0);
+      case "tag", "action", "code", "tokenId" -> word;
+      default -> "{" + placeholder + "}";
+    };
   }
 }

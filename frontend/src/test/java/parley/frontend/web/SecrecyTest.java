@@ -412,7 +412,8 @@ class SecrecyTest {
   /** A request, and the answers of the cluster with the secrets and of the other one. */
   private record Asked(Who who, Probe probe, Probe.Answer one, Probe.Answer other) {
     boolean differs() {
-      return !shown(one).equals(shown(other));
+      // Most answers are equal without masking, which is slow.
+      return !one.parts().get().equals(other.parts().get()) && !shown(one).equals(shown(other));
     }
 
     private List<String> shown(Probe.Answer answer) {

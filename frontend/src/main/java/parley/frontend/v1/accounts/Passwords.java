@@ -4,6 +4,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -30,17 +31,15 @@ public final class Passwords {
   /** Bcrypt ignores further bytes. */
   private static final int BYTES_MAX = 72;
 
-  /** One hash takes about 50 ms on a machine of 2020. */
-  private static final int COST = 10;
-
-  /** The hash for users without a password, so that refusing them takes as long. */
-  private static final String NOBODYS =
-      "$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
-
   private static final Pattern SPACE = Pattern.compile("\\p{Zs}");
 
   /** The distance from a visible ASCII character to its full-width form. */
   private static final int FULL_WIDTH_OFFSET = 'Ａ' - 'A';
+
+  private final int cost;
+
+  /** The hash for users without a password, so that refusing them takes as long. */
+  private final String nobodys;
 
   private final PasswordQueue queue;
   private final PasswordAttemptLimit attempts = new PasswordAttemptLimit();
@@ -49,6 +48,10 @@ public final class Passwords {
    * @param loop takes the results
    */
   public Passwords(Platform platform, Executor loop) {
+    this.cost = platform.passwordCost();
+    this.nobodys =
+        String.format(
+            Locale.ROOT, "$2a$%02d$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy", cost);
     // Leave half of the processors to posts.
     int parallelism = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.queue =
@@ -176,7 +179,7 @@ public final class Passwords {
     byte[] bytes = toHash(password, call.knows(EntryCodec.SAFEGUARD_FORMAT)).orElseThrow();
     BCrypt.Hasher hasher = BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     return new String(
-        work(call, () -> true, () -> hasher.hash(COST, bytes)), StandardCharsets.US_ASCII);
+        work(call, () -> true, () -> hasher.hash(cost, bytes)), StandardCharsets.US_ASCII);
   }
 
   /**
@@ -233,8 +236,8 @@ public final class Passwords {
     return waitS == 0;
   }
 
-  private static boolean matches(String password, String hash) {
-    byte[] expected = (hash.isEmpty() ? NOBODYS : hash).getBytes(StandardCharsets.US_ASCII);
+  private boolean matches(String password, String hash) {
+    byte[] expected = (hash.isEmpty() ? nobodys : hash).getBytes(StandardCharsets.US_ASCII);
     BCrypt.Verifyer verifyer =
         BCrypt.verifyer(
             BCrypt.Version.VERSION_2A, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
