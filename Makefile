@@ -12,15 +12,16 @@ VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
-# Maven lives too briefly for the second compiler to pay. Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap and code cache save collections.
-export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:ReservedCodeCacheSize=160m
+# Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap saves collections.
+export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d'
 
+COMMA := ,
 PRODUCT := -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance'
 
 # Fills target/parley. The argument has further options for Maven.
@@ -45,21 +46,43 @@ product: ## Build only target/parley, without any checks
 run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
-test: ## Run the linters, the deterministic tests and one smoke test on three hosts
-	@scripts/install_tools.sh test
-	@$(MAKE) --no-print-directory -j 2 lint verify
-
-# The two halves of make test: the compiler leaves one core idle. Concurrent downloads must not share partial files.
-CONCURRENT_MVN = $(MVN) -Daether.connector.resumeDownloads=false
-lint:
-	$(CONCURRENT_MVN) -q spotless:check
-	frontend/check_page.sh
-verify:
-	$(CONCURRENT_MVN) -T 2 verify -Dspotless.check.skip
-
-# In `make test system`, the second target reuses the classes of the first.
+# In `make lint test system`, each target reuses the classes of an earlier one.
+LINTED = $(filter lint,$(MAKECMDGOALS))
 TESTED = $(filter test,$(MAKECMDGOALS))
-VERIFY = $(MVN) verify $(if $(TESTED),-Pcompiled)
+# The optimizing compiler pays off only while Maven compiles.
+COMPILED_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1' $(MVN) -Pcompiled
+VERIFY = $(if $(TESTED),$(COMPILED_MVN),$(MVN)) verify
+
+lint: ## Check formatting, compile with Error Prone, and lint and type-check the web UI
+	@scripts/install_tools.sh test
+	$(MVN) -q spotless:check
+	frontend/check_page.sh --lint
+	@# Maven would skip classes that were compiled without Error Prone.
+	@rm -rf */target/classes */target/test-classes
+	$(call package,-T 2 -Perror-prone -Dspotless.check.skip)
+
+test: PAGE_TESTS = test-page
+test: $(LINTED) verify ## Run the deterministic tests and one smoke test on three hosts
+
+verify:
+	@scripts/install_tools.sh test
+	$(if $(LINTED),,$(call package,-T 2 -Dspotless.check.skip))
+	@rm -rf */target/surefire-reports */target/failsafe-reports frontend/target/page-tests.txt
+	@$(MAKE) --no-print-directory --keep-going -j 3 test-frontend test-others $(PAGE_TESTS); \
+	  status=$$?; acceptance/count_tests.sh; exit $$status
+
+# Maven would test one module after another. The frontend's tests take longer than all others together, so they run beside those.
+# Concurrent downloads must not share partial files.
+define test-part
+	@set -o pipefail; $(COMPILED_MVN) verify -Daether.connector.resumeDownloads=false $(1) | \
+	  sed -u -e '/^\[INFO\] Tests run: .* -- in /s/^\[INFO\] //' -e '/^\[INFO\]/d'
+endef
+test-frontend:
+	$(call test-part,-pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
+test-others:
+	$(call test-part,-Dtest.processes=0.5C -Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+test-page:
+	@frontend/check_page.sh --test
 
 system: $(TESTED) ## Run the tests with real sockets, processes and time: whole clusters, ZooKeeper, browsers, packages, upgrades
 	@scripts/install_tools.sh system

@@ -29,8 +29,9 @@
     <!-- Each module puts its jar and what it needs at run time here; scripts/ starts from it. -->
     <parley.home>${maven.multiModuleProjectDirectory}/target/parley</parley.home>
 
-    <!-- Tests are many short programs: compiling them well takes longer than running them. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- Tests are many short programs: compiling them well takes longer than running them.
+         With one compiler, the default code cache has 48 MB, which the frontend's tests overflow. -->
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.processes>2</test.processes>
     <!-- The tests of make test. The other targets set system or operations: design/testing.md. -->
     <test.tags>!system &amp; !operations</test.tags>
@@ -621,14 +622,9 @@
   </build>
 
   <profiles>
-    <!-- Looks for mistakes that javac does not see, wherever tests run too: builds without them stay quick. -->
+    <!-- For make lint: looks for mistakes that javac does not see. -->
     <profile>
       <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
@@ -692,10 +688,13 @@
         <test.tags>any() | none()</test.tags>
       </properties>
     </profile>
-    <!-- Reuses the classes that the previous target of the same make command compiled and checked. -->
+    <!-- Reuses what make has just built. It changes no jar, so two runs can share them. -->
     <profile>
       <id>compiled</id>
       <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
         <protobuf.skip>true</protobuf.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>

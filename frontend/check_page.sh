@@ -1,22 +1,38 @@
 #!/usr/bin/env bash
 # Lints and type-checks the page's JavaScript in feature folders, and runs the page's unit tests.
-# With --write, Biome first formats these files and applies its safe fixes.
+# --lint and --test select one half. With --write, Biome first formats these files and applies its safe fixes.
 set -euo pipefail
 cd "$(dirname "$0")"
 
-if ! command -v npm >/dev/null || ! node -e 'process.exit(URL.canParse ? 0 : 1)' 2>/dev/null; then
-  echo "The checks of the page need Node.js 18.17 or newer, and npm: apt-get install nodejs npm" >&2
+only=
+if [[ ${1:-} == --lint || ${1:-} == --test ]]; then
+  only=$1
+  shift
+fi
+
+skip() {
+  echo "$1" >&2
   [ "${CI:-}" != true ] || exit 1
   echo "Skipping them." >&2
   exit 0
+}
+
+if ! command -v npm >/dev/null || ! node -e 'process.exit(URL.canParse ? 0 : 1)' 2>/dev/null; then
+  skip "The checks of the page need Node.js 18.17 or newer, and npm: apt-get install nodejs npm"
 fi
 
 if ! cmp -s package-lock.json node_modules/.installed; then
-  npm ci --include=dev
+  npm ci --include=dev || skip "The checks of the page need the packages that npm could not install."
   cp package-lock.json node_modules/.installed
 fi
 
-node_modules/.bin/biome check --error-on-warnings "$@"
-node src/test/js/check-types.js
-shopt -s globstar
-node --experimental-vm-modules --no-warnings --test --test-reporter=spec src/test/js/**/*.test.js
+if [[ $only != --test ]]; then
+  node_modules/.bin/biome check --error-on-warnings "$@"
+  node src/test/js/check-types.js
+fi
+if [[ $only != --lint ]]; then
+  shopt -s globstar
+  mkdir -p target
+  node --experimental-vm-modules --no-warnings --test --test-reporter=spec src/test/js/**/*.test.js |
+    tee target/page-tests.txt | sed -u '/^ *✔/d'
+fi

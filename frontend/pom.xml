@@ -12,10 +12,6 @@
   <artifactId>parley-frontend</artifactId>
   <name>Parley: frontend</name>
 
-  <properties>
-    <test.order>alphabetical</test.order>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>
