@@ -89,7 +89,7 @@ final class PublicStream {
                               }
                             }))
             // After a failure, the next call reads the same posts again.
-            .handle((done, why) -> done)
+            .handle((done, why) -> null)
             .toCompletableFuture();
   }
 
