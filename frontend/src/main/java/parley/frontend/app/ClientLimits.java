@@ -20,8 +20,8 @@ record ClientLimits(long heapBytes, int files, int wanted) {
   /** Covers a live stream, its share of {@link #bytesMax}, a waiting call and room to collect. */
   private static final int HEAP_BYTES_PER_CONNECTION = 80 << 10;
 
-  /** These files remain for the process itself, such as for its supervision. */
-  private static final int OWN_FILES = 192;
+  /** These files remain for the process itself, such as for its jars and its supervision. */
+  private static final int OWN_FILES = 208;
 
   static ClientLimits ofThisProcess(int wanted) {
     return new ClientLimits(Runtime.getRuntime().maxMemory(), filesMax(), wanted);

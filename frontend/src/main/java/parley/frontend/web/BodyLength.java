@@ -7,7 +7,6 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,24 +23,26 @@ public final class BodyLength {
    * Checks a header before it is added. In HTTP/1.0, Netty keeps only the first of several lengths,
    * so the decoded request no longer shows the others.
    *
-   * @throws IllegalArgumentException if the header contradicts an earlier {@code Content-Length}
+   * @throws IllegalArgumentException if the header contradicts an earlier {@code Content-Length},
+   *     or names an encoding other than a single {@code chunked}
    */
   static void checkNextHeader(HttpHeaders earlier, CharSequence name, String value) {
     if (CONTENT_LENGTH.contentEqualsIgnoreCase(name) && !earlier.get(name, value).equals(value)) {
       throw new IllegalArgumentException(
           "Content-Length is both %s and %s".formatted(earlier.get(name), value));
     }
+    if (TRANSFER_ENCODING.contentEqualsIgnoreCase(name)) {
+      String encoding = earlier.contains(name) ? earlier.get(name) + ", " + value : value;
+      if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(encoding)) {
+        throw new IllegalArgumentException(
+            "Transfer-Encoding is '%s'; send exactly one 'chunked', or use Content-Length"
+                .formatted(encoding));
+      }
+    }
   }
 
   /** Returns why the length of the request's body is ambiguous; empty if it is not. */
   public static Optional<String> ambiguity(HttpRequest request) {
-    List<String> encodings = request.headers().getAll(TRANSFER_ENCODING);
-    String encoding = String.join(", ", encodings);
-    if (!encodings.isEmpty() && !HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(encoding)) {
-      return Optional.of(
-          "Transfer-Encoding is '%s'; send exactly one 'chunked', or use Content-Length"
-              .formatted(encoding));
-    }
     // Netty infers a body of 8 bytes from the headers of an obsolete WebSocket handshake.
     if (!request.headers().contains(CONTENT_LENGTH) && HttpUtil.getContentLength(request, 0L) > 0) {
       return Optional.of("Sec-WebSocket-Key1 and -Key2 are obsolete; use WebSocket version 13");

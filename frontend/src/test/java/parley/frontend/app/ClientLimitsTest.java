@@ -13,10 +13,10 @@ class ClientLimitsTest {
   @CsvSource({
     "320, 65536, 0, 4096",
     "1280, 65536, 0, 16384",
-    "1280, 1024, 0, 832",
+    "1280, 1024, 0, 816",
     "1280, 256, 0, 128",
     "1280, 65536, 100, 100",
-    "1200, 15192, 15000, 15000"
+    "1200, 15208, 15000, 15000"
   })
   void theScarcestResourceDecides(long heapMb, int files, int wanted, int expected) {
     ClientLimits limits = new ClientLimits(heapMb << 20, files, wanted);
@@ -42,8 +42,8 @@ class ClientLimitsTest {
             "frontend.connections.max is 15000, but the frontend can take only 4096 connections:"
                 + " set frontend.memory.mb=1200 in parley.conf");
     assertThat(new ClientLimits(1_200 << 20, 1_024, 15_000).warning())
-        .contains("only 832 connections: raise the limit of open files from 1024 to 15192");
+        .contains("only 816 connections: raise the limit of open files from 1024 to 15208");
     assertThat(new ClientLimits(320 << 20, 1_024, 15_000).warning())
-        .contains("frontend.memory.mb=1200", "15192");
+        .contains("frontend.memory.mb=1200", "15208");
   }
 }
