@@ -72,15 +72,15 @@ verify:
 	  status=$$?; acceptance/count_tests.sh; exit $$status
 
 # Maven would test one module after another. The frontend's tests take longer than all others together, so they run beside those.
-# Concurrent downloads must not share partial files.
+# Each part gets half of the processors, because a further JVM would warm up anew. Concurrent downloads must not share partial files.
 define test-part
-	@set -o pipefail; $(COMPILED_MVN) verify -Daether.connector.resumeDownloads=false $(1) | \
+	@set -o pipefail; $(COMPILED_MVN) verify -Dtest.processes=0.5C -Daether.connector.resumeDownloads=false $(1) | \
 	  sed -u -e '/^\[INFO\] Tests run: .* -- in /s/^\[INFO\] //' -e '/^\[INFO\]/d'
 endef
 test-frontend:
 	$(call test-part,-pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
 test-others:
-	$(call test-part,-Dtest.processes=0.5C -Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+	$(call test-part,-Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
 test-page:
 	@frontend/check_page.sh --test
 
