@@ -83,12 +83,12 @@ class UnchargedMemoryTest {
 
   @Test
   void requestsAfterTheLastResponseAreDiscarded() throws Exception {
+    charged(); // starts the frontend
+    long usedBefore = used();
     Socket client = connect(GET + "Connection: close\r\n\r\n");
     assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII)).startsWith("HTTP/1.1");
     // The decoder would allocate a copy of each unknown method.
     byte[] requests = ("A".repeat(1_000) + " / HTTP/1.1\r\n\r\n").repeat(1_000).getBytes(US_ASCII);
-    charged();
-    long usedBefore = used();
 
     for (int i = 0; i < 50; i++) {
       client.getOutputStream().write(requests);
