@@ -87,8 +87,8 @@ class UnchargedMemoryTest {
     long usedBefore = used();
     Socket client = connect(GET + "Connection: close\r\n\r\n");
     assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII)).startsWith("HTTP/1.1");
-    // The decoder would allocate a copy of each unknown method.
-    byte[] requests = ("A".repeat(1_000) + " / HTTP/1.1\r\n\r\n").repeat(1_000).getBytes(US_ASCII);
+    // HttpServerCodec would keep four bytes for each request.
+    byte[] requests = "GET / HTTP/1.1\r\n\r\n".repeat(60_000).getBytes(US_ASCII);
 
     for (int i = 0; i < 50; i++) {
       client.getOutputStream().write(requests);
