@@ -21,6 +21,7 @@ public final class AppliedTimeline {
 
   private final RecentEvents recent;
   private final Fanout fanout;
+  private final Backlog backlog;
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
   private final List<AccessListener> access = new ArrayList<>();
   private final List<NoticeListener> notices = new ArrayList<>();
@@ -42,6 +43,7 @@ public final class AppliedTimeline {
 
   AppliedTimeline(Backlog backlog, RecentEvents recent) {
     this.recent = recent;
+    this.backlog = backlog;
     this.fanout = new Fanout(recent, backlog);
   }
 
@@ -107,6 +109,11 @@ public final class AppliedTimeline {
   /** Returns whether subscriptions can continue from this index without a reading of the log. */
   public boolean holds(long index) {
     return index >= recent.firstIndex();
+  }
+
+  /** Returns the reader of older events. */
+  public Backlog backlog() {
+    return backlog;
   }
 
   /** Returns the subscriptions. */

@@ -43,7 +43,8 @@ public final class News {
     }
   }
 
-  void tell(NoticeListener listener) {
+  /** Reports the run to a listener. */
+  public void tell(NoticeListener listener) {
     talkReaders.forEach(listener::onTalkRead);
     noticed.forEach(listener::onNoticed);
     inTalks.forEach(listener::onTalkChanged);
