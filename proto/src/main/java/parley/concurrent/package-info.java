@@ -1,2 +1,2 @@
-/** Runs the loops of replicas and frontends. Depends only on the JDK. */
+/** Runs the loops of replicas and frontends, and cancels queries. Depends only on the JDK. */
 package parley.concurrent;

@@ -74,7 +74,7 @@ public final class GroupQuestions {
             .setNowMs(replicas.nowMs())
             .build();
     replicas.<GroupsRequest, GroupsReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         count,
@@ -128,7 +128,7 @@ public final class GroupQuestions {
     GroupMembersRequest request =
         which.setCaller(reader.caller()).setAppliedIndex(asOfIndex).build();
     replicas.<GroupMembersRequest, GroupMembersReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         count,

@@ -115,7 +115,7 @@ public final class ReaderQuestions {
 
   private void history(HistoryRequest request, ReplicaCallback<FoundPosts> callback) {
     replicas.<HistoryRequest, HistoryReply>ask(
-        request.getWords().isEmpty() ? replicas.reads : replicas.searches,
+        request,
         reader,
         callback,
         request.getLimit(),
@@ -205,7 +205,7 @@ public final class ReaderQuestions {
 
   private void lookup(LookupRequest request, ReplicaCallback<LookupReply> callback) {
     replicas.<LookupRequest, LookupReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         1 + request.getKeysCount() * request.getLimit() + request.getIndexesCount(),
@@ -444,7 +444,7 @@ public final class ReaderQuestions {
             .setNowMs(replicas.nowMs())
             .build();
     replicas.<CommunityRequest, CommunityReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         NAMES_WEIGHT,
@@ -468,7 +468,7 @@ public final class ReaderQuestions {
             .setNowMs(replicas.nowMs())
             .build();
     replicas.<UsersRequest, UsersReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         NAMES_WEIGHT,
@@ -591,7 +591,7 @@ public final class ReaderQuestions {
     FolloweesRequest request =
         page.setCaller(reader.caller()).setUser(user).setAppliedIndex(asOfIndex).build();
     replicas.<FolloweesRequest, FolloweesReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         NAMES_WEIGHT,
@@ -642,7 +642,7 @@ public final class ReaderQuestions {
     ProfilesRequest request =
         which.setCaller(reader.caller()).setWithGroups(reader.readsGroups()).build();
     replicas.<ProfilesRequest, ProfilesReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         1 + request.getNamesCount() + request.getIdsCount(),
@@ -772,7 +772,7 @@ public final class ReaderQuestions {
     RecordsRequest request =
         which.clearKinds().addAllKinds(kinds).setCaller(reader.caller()).build();
     replicas.<RecordsRequest, RecordsReply>ask(
-        replicas.reads,
+        request,
         reader,
         callback,
         RECORDS_WEIGHT,

@@ -1,9 +1,14 @@
 package parley.frontend.replicas;
 
+import com.google.common.collect.Maps;
+import com.google.protobuf.Message;
 import io.grpc.Status;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -11,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.QueryLane;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -26,12 +32,17 @@ import parley.proto.store.StoreGrpc;
  * answer is as of an index that this frontend has applied.
  *
  * <p>It asks until a replica answers, or refuses the {@link Reader}. Only some questions are under
- * way at once. An unanswered question goes to the end of the queue, so it cannot block others.
- * Owned by the loop.
+ * way at once. An unanswered question goes to the end of the queue, so it cannot block others. Each
+ * expensive {@link QueryLane} sends one question at a time, and its callers take turns. Owned by
+ * the loop.
  */
 public final class ReplicaReader {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
   private static final int DEADLINE_MS = 2_000;
+
+  /** A replica stops a query at its deadline, so an expensive one gets longer after a timeout. */
+  private static final int DEADLINE_MAX_MS = 8_000;
+
   private static final int RETRY_MS = 50;
   private static final int UNDER_WAY_MAX = 32;
 
@@ -51,12 +62,8 @@ public final class ReplicaReader {
   private final Replicas replicas;
   private final TimelineTail tail;
   final PageBatches pages;
-  final Queue reads = new Queue(UNDER_WAY_MAX);
-
-  /**
-   * Searches for words have a queue of their own. A replica runs few at a time, and refuses others.
-   */
-  final Queue searches = new Queue(1);
+  private final Map<QueryLane, Queue> queues =
+      Maps.toMap(EnumSet.allOf(QueryLane.class), Queue::new);
 
   /**
    * @param tail its replica is asked first, because it has applied all that this frontend has
@@ -116,7 +123,7 @@ public final class ReplicaReader {
       Function<AccountReply, T> decode) {
     AccountRequest request = which.setAppliedIndex(asOfIndex).build();
     this.<AccountRequest, AccountReply>ask(
-        reads,
+        request,
         Reader.HOST,
         callback,
         1,
@@ -174,25 +181,26 @@ public final class ReplicaReader {
     return replicas.logFormat() >= EntryCodec.GROUP_FORMAT;
   }
 
-  /** Drops questions for which nobody waits any more. Call it regularly. */
+  /** Drops or cancels questions for which nobody waits any more. Call it regularly. */
   public void dropUnwanted() {
-    reads.waiting.removeIf(question -> !question.isWanted());
-    searches.waiting.removeIf(question -> !question.isWanted());
+    queues.values().forEach(Queue::dropUnwanted);
   }
 
   /**
    * Asks a replica, and another one if it does not answer.
    *
+   * @param request what {@code method} sends; it decides the lane
    * @param weight the expected size of the answer, in posts
    */
-  <Q, A> void ask(
-      Queue queue,
+  <Q extends Message, A> void ask(
+      Q request,
       Reader reader,
       ReplicaCallback<?> callback,
       int weight,
       BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method,
       Predicate<A> isUnknownUser,
       Consumer<A> then) {
+    Queue queue = queues.get(QueryLane.of(request));
     new Question<>(queue, reader, callback, weight, method, isUnknownUser, then).ask();
   }
 
@@ -204,7 +212,7 @@ public final class ReplicaReader {
       Runnable onFailure) {
     Question<Q, A> question =
         new Question<>(
-            reads,
+            queues.get(QueryLane.ORDINARY),
             Reader.of("", onFailure),
             callback,
             weight,
@@ -215,10 +223,10 @@ public final class ReplicaReader {
     question.ask();
   }
 
-  static final class Queue {
-    private final int underWayMax;
-    private final ArrayDeque<Question<?, ?>> waiting = new ArrayDeque<>();
-    private int underWay;
+  private static final class Queue {
+    private final QueryLane lane;
+    private final FairQueue<Question<?, ?>> waiting = new FairQueue<>();
+    private final Set<Question<?, ?>> underWay = new LinkedHashSet<>();
     private int weightUnderWay;
 
     /**
@@ -226,15 +234,27 @@ public final class ReplicaReader {
      */
     private boolean answering;
 
-    Queue(int underWayMax) {
-      this.underWayMax = underWayMax;
+    Queue(QueryLane lane) {
+      this.lane = lane;
+    }
+
+    private void dropUnwanted() {
+      waiting.removeIf(question -> !question.isWanted());
+      List<Question<?, ?>> abandoned =
+          underWay.stream().filter(question -> !question.isWanted()).toList();
+      abandoned.forEach(Question::cancel);
+      askNext();
     }
 
     private void askNext() {
-      while (underWay < underWayMax && weightUnderWay < WEIGHT_MAX && !waiting.isEmpty()) {
+      int underWayMax = lane.isExpensive() ? 1 : UNDER_WAY_MAX;
+      while (underWay.size() < underWayMax && weightUnderWay < WEIGHT_MAX) {
         Question<?, ?> question = waiting.poll();
+        if (question == null) {
+          return;
+        }
         if (question.isWanted()) {
-          underWay++;
+          underWay.add(question);
           weightUnderWay += question.weight;
           question.send();
         }
@@ -251,6 +271,9 @@ public final class ReplicaReader {
     private final Predicate<A> isUnknownUser;
     private final Consumer<A> then;
     private int attempt;
+    private int deadlineMs = DEADLINE_MS;
+    private long sentNanos;
+    private LoopCall<Q, A> call;
     private Runnable onFailure = this::retry;
 
     Question(
@@ -280,17 +303,21 @@ public final class ReplicaReader {
      */
     void ask() {
       if (queue.answering) {
-        queue.waiting.addFirst(this);
+        queue.waiting.addFirst(caller(), this);
       } else {
-        queue.waiting.addLast(this);
+        queue.waiting.addLast(caller(), this);
       }
       queue.askNext();
     }
 
+    /** Ordinary questions share one caller, and so keep their order. */
+    private String caller() {
+      return queue.lane.isExpensive() ? reader.caller() : "";
+    }
+
     void send() {
-      method.accept(
-          StoreGrpc.newStub(replicas.channel(hostForAttempt()))
-              .withDeadlineAfter(DEADLINE_MS, TimeUnit.MILLISECONDS),
+      sentNanos = loop.nanoTime();
+      call =
           new LoopCall<Q, A>(loop, LoopCall.AUTOMATIC) {
             private A reply;
 
@@ -303,12 +330,29 @@ public final class ReplicaReader {
             void onEnd(Status status) {
               onAnswer(status, reply);
             }
-          });
+          };
+      method.accept(
+          StoreGrpc.newStub(replicas.channel(hostForAttempt()))
+              .withDeadlineAfter(deadlineMs, TimeUnit.MILLISECONDS),
+          call);
+    }
+
+    void cancel() {
+      call.cancel("the client has gone");
+      endAttempt();
+    }
+
+    private void endAttempt() {
+      queue.underWay.remove(this);
+      queue.weightUnderWay -= weight;
+      queue.waiting.charge(caller(), loop.nanoTime() - sentNanos);
     }
 
     private void onAnswer(Status status, A reply) {
-      queue.underWay--;
-      queue.weightUnderWay -= weight;
+      endAttempt();
+      if (status.getCode() == Status.Code.DEADLINE_EXCEEDED && queue.lane.isExpensive()) {
+        deadlineMs = Math.min(2 * deadlineMs, DEADLINE_MAX_MS);
+      }
       if (status.getCode() == Status.Code.PERMISSION_DENIED) {
         if (isWanted()) {
           reader.onRefused().run();

@@ -41,14 +41,19 @@ public final class BlockingHandlers {
   }
 
   /**
-   * Separate pools, so that writes without a primary, and slow password hashes, cannot starve other
-   * requests.
+   * Separate pools, so that writes without a primary, searches and slow password hashes cannot
+   * starve other requests.
    */
-  public record Pools(BlockingHandlers reads, BlockingHandlers writes, BlockingHandlers passwords) {
+  public record Pools(
+      BlockingHandlers reads,
+      BlockingHandlers searches,
+      BlockingHandlers writes,
+      BlockingHandlers passwords) {
     /** Creates the pools of a frontend. Their threads start on demand. */
     public static Pools on(Platform platform) {
       return new Pools(
           new BlockingHandlers(platform, "http-read", 64, 10_000),
+          new BlockingHandlers(platform, "http-search", 64, 10_000),
           new BlockingHandlers(platform, "http-write", 64, 10_000),
           new BlockingHandlers(platform, "http-password", 16, 300));
     }

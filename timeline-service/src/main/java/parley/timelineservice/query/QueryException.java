@@ -9,9 +9,7 @@ public final class QueryException extends RuntimeException {
     /** The community is closed to the caller. Do not retry. */
     NOT_MEMBER,
     /** This replica lags. Retry later, or at another host. */
-    NOT_APPLIED,
-    /** Another search is running. Retry later, or at another host. */
-    BUSY
+    NOT_APPLIED
   }
 
   private final Reason reason;
@@ -38,11 +36,5 @@ public final class QueryException extends RuntimeException {
         Reason.NOT_APPLIED,
         "Host %d has applied the timeline up to index %d, not yet up to %d"
             .formatted(host, appliedIndex, upToIndex));
-  }
-
-  static QueryException searching(int host) {
-    return new QueryException(
-        Reason.BUSY,
-        "Host " + host + " searches for other words now; try again, or at another host");
   }
 }

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -70,15 +69,9 @@ public final class TimelineQueries {
   private static final int MAX_REPORTS = 10_000;
   private static final int MAX_GROUPS_SHOWN = 20;
 
-  /**
-   * How many searches for words may run at once. Posts on their way need most of the few readers.
-   */
-  private static final int SEARCHES_MAX = 1;
-
   private final int host;
   private final TimelineReads reads;
   private final PageEncoder encoder;
-  private final Semaphore searches = new Semaphore(SEARCHES_MAX);
 
   public TimelineQueries(int host, TimelineReads reads) {
     this.host = host;
@@ -131,17 +124,7 @@ public final class TimelineQueries {
                 request.getViewer(),
                 request.getNowMs(),
                 request.getWithGroups()));
-    if (request.getWords().isBlank()) {
-      return query.answer().build();
-    }
-    if (!searches.tryAcquire()) {
-      throw QueryException.searching(host);
-    }
-    try {
-      return query.answer().build();
-    } finally {
-      searches.release();
-    }
+    return query.answer().build();
   }
 
   public LookupReply lookup(LookupRequest request) {

@@ -1,10 +1,14 @@
 package parley.timelineservice.rpc;
 
+import com.google.protobuf.Message;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.common.QueryLane;
+import parley.concurrent.Cancellation;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.CommunityReply;
@@ -33,6 +37,12 @@ import parley.timelineservice.state.TimelineReads;
 
 /** Answers the calls of the store that only read the timeline, and so need no role and no timer. */
 class QueryService extends StoreGrpc.StoreImplBase {
+  /** The limit for expensive queries that wait. An older frontend sends up to 33 at once. */
+  static final int EXPENSIVE_MAX = 128;
+
+  /** Expensive queries share one reader, so that pages and replication keep the others. */
+  private final TurnQueue expensive = new TurnQueue(1);
+
   private final TimelineQueries queries;
   private final Executor readers;
 
@@ -43,80 +53,100 @@ class QueryService extends StoreGrpc.StoreImplBase {
 
   @Override
   public void history(HistoryRequest request, StreamObserver<HistoryReply> responses) {
-    answer((ServerCallStreamObserver<HistoryReply>) responses, () -> queries.history(request));
+    answer(request, responses, queries::history);
   }
 
   @Override
   public void histories(HistoriesRequest request, StreamObserver<HistoriesReply> responses) {
-    answer((ServerCallStreamObserver<HistoriesReply>) responses, () -> queries.histories(request));
+    answer(request, responses, queries::histories);
   }
 
   @Override
   public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
-    answer((ServerCallStreamObserver<LookupReply>) responses, () -> queries.lookup(request));
+    answer(request, responses, queries::lookup);
   }
 
   @Override
   public void users(UsersRequest request, StreamObserver<UsersReply> responses) {
-    answer((ServerCallStreamObserver<UsersReply>) responses, () -> queries.users(request));
+    answer(request, responses, queries::users);
   }
 
   @Override
   public void profiles(ProfilesRequest request, StreamObserver<ProfilesReply> responses) {
-    answer((ServerCallStreamObserver<ProfilesReply>) responses, () -> queries.profiles(request));
+    answer(request, responses, queries::profiles);
   }
 
   @Override
   public void account(AccountRequest request, StreamObserver<AccountReply> responses) {
-    answer((ServerCallStreamObserver<AccountReply>) responses, () -> queries.account(request));
+    answer(request, responses, queries::account);
   }
 
   @Override
   public void followees(FolloweesRequest request, StreamObserver<FolloweesReply> responses) {
-    answer((ServerCallStreamObserver<FolloweesReply>) responses, () -> queries.followees(request));
+    answer(request, responses, queries::followees);
   }
 
   @Override
   public void community(CommunityRequest request, StreamObserver<CommunityReply> responses) {
-    answer((ServerCallStreamObserver<CommunityReply>) responses, () -> queries.community(request));
+    answer(request, responses, queries::community);
   }
 
   @Override
   public void records(RecordsRequest request, StreamObserver<RecordsReply> responses) {
-    answer((ServerCallStreamObserver<RecordsReply>) responses, () -> queries.records(request));
+    answer(request, responses, queries::records);
   }
 
   @Override
   public void groups(GroupsRequest request, StreamObserver<GroupsReply> responses) {
-    answer((ServerCallStreamObserver<GroupsReply>) responses, () -> queries.groups(request));
+    answer(request, responses, queries::groups);
   }
 
   @Override
   public void groupMembers(
       GroupMembersRequest request, StreamObserver<GroupMembersReply> responses) {
-    answer(
-        (ServerCallStreamObserver<GroupMembersReply>) responses,
-        () -> queries.groupMembers(request));
+    answer(request, responses, queries::groupMembers);
   }
 
-  /** Computes one answer on a reader thread. */
-  final <A> void answer(ServerCallStreamObserver<A> receiver, Supplier<A> answer) {
+  /** Computes one answer on a reader thread. An expensive query first waits for its turn. */
+  final <Q extends Message, A> void answer(
+      Q request, StreamObserver<A> responses, Function<Q, A> query) {
+    ServerCallStreamObserver<A> receiver = (ServerCallStreamObserver<A>) responses;
     receiver.setOnCancelHandler(() -> {});
+    Supplier<A> answer = () -> query.apply(request);
+    if (!QueryLane.of(request).isExpensive()) {
+      start(receiver, answer, () -> {});
+      return;
+    }
+    Runnable turn =
+        new Runnable() {
+          @Override
+          public void run() {
+            // A cancelled query keeps its turn until it has stopped, so a retry never runs beside
+            // it.
+            start(receiver, answer, () -> expensive.leave(this));
+          }
+        };
+    if (!expensive.tryJoin(turn, EXPENSIVE_MAX)) {
+      receiver.onError(RpcErrors.tooManyReads());
+    }
+  }
+
+  private <A> void start(ServerCallStreamObserver<A> receiver, Supplier<A> answer, Runnable onEnd) {
     try {
       readers.execute(
           () -> {
-            if (receiver.isCancelled()) {
-              return;
-            }
             try {
-              receiver.onNext(answer.get());
+              receiver.onNext(Cancellation.run(receiver::isCancelled, answer));
             } catch (RuntimeException e) {
               receiver.onError(RpcErrors.of(e));
               return;
+            } finally {
+              onEnd.run();
             }
             receiver.onCompleted();
           });
     } catch (RejectedExecutionException e) {
+      onEnd.run();
       receiver.onError(RpcErrors.of(e));
     }
   }

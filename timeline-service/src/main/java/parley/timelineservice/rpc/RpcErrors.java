@@ -2,6 +2,7 @@ package parley.timelineservice.rpc;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,9 +41,10 @@ final class RpcErrors {
       return invalid(failure.getMessage());
     }
     if (failure instanceof RejectedExecutionException) {
-      return Status.RESOURCE_EXHAUSTED
-          .withDescription("Too many reads wait here already; try again, or at another host")
-          .asRuntimeException();
+      return tooManyReads();
+    }
+    if (failure instanceof CancellationException) {
+      return Status.CANCELLED.withDescription(failure.getMessage()).asRuntimeException();
     }
     if (failure instanceof TimelineReads.Incomplete) {
       return Status.FAILED_PRECONDITION
@@ -61,8 +63,13 @@ final class RpcErrors {
       case INVALID -> Status.INVALID_ARGUMENT;
       case NOT_MEMBER -> Status.PERMISSION_DENIED;
       case NOT_APPLIED -> Status.FAILED_PRECONDITION;
-      case BUSY -> Status.RESOURCE_EXHAUSTED;
     };
+  }
+
+  static StatusRuntimeException tooManyReads() {
+    return Status.RESOURCE_EXHAUSTED
+        .withDescription("Too many reads wait here already; try again, or at another host")
+        .asRuntimeException();
   }
 
   static StatusRuntimeException invalid(String text) {

@@ -212,7 +212,7 @@ final class StoreService extends QueryService implements AutoCloseable {
 
   @Override
   public void status(StatusRequest request, StreamObserver<StatusReply> responses) {
-    answer((ServerCallStreamObserver<StatusReply>) responses, () -> status(request));
+    answer(request, responses, this::status);
   }
 
   private StatusReply status(StatusRequest request) {

@@ -18,10 +18,19 @@ final class TurnQueue {
 
   /** Calls {@code begin} when its turn has come: now, or when another task leaves. */
   void join(Runnable begin) {
+    tryJoin(begin, Integer.MAX_VALUE);
+  }
+
+  /** Joins unless {@code waitingMax} tasks wait already. Returns whether it did. */
+  boolean tryJoin(Runnable begin, int waitingMax) {
     synchronized (this) {
+      if (waiting.size() >= waitingMax) {
+        return false;
+      }
       waiting.add(begin);
     }
     beginNext();
+    return true;
   }
 
   /** Ends a task's turn, or its waiting. Does nothing if that has happened before. */

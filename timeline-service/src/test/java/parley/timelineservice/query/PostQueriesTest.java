@@ -2,10 +2,8 @@ package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -202,26 +200,6 @@ class PostQueriesTest {
     long plural = post("bob", "cafés: crème");
     assertThat(indexes(annsTimeline().setWords(" caf\u00E9  CRÈME")))
         .containsExactly(upper, plain, plural);
-  }
-
-  /** The threads that read are needed for posts on their way. */
-  @Test
-  void searchesForWordsAreRefusedWhileThereIsAnother() {
-    MemoryTimeline timeline = new MemoryTimeline();
-    TimelineQueries searched = new TimelineQueries(1, timeline.reads());
-    HistoryRequest search =
-        HistoryRequest.newBuilder().setEverybody(true).setLimit(1).setWords("x").build();
-    List<Throwable> refusals = new ArrayList<>();
-    timeline.onRead = () -> refusals.add(catchThrowable(() -> searched.history(search)));
-    searched.history(search);
-    searched.history(search);
-    assertThat(refusals)
-        .hasSize(2)
-        .allSatisfy(
-            refusal ->
-                assertThat(refusal)
-                    .hasFieldOrPropertyWithValue("reason", QueryException.Reason.BUSY)
-                    .hasMessageContaining("Host 1 searches for other words now"));
   }
 
   @Test

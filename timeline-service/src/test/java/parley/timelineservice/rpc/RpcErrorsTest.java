@@ -13,8 +13,7 @@ class RpcErrorsTest {
   @CsvSource({
     "INVALID, INVALID_ARGUMENT",
     "NOT_MEMBER, PERMISSION_DENIED",
-    "NOT_APPLIED, FAILED_PRECONDITION",
-    "BUSY, RESOURCE_EXHAUSTED"
+    "NOT_APPLIED, FAILED_PRECONDITION"
   })
   void refusedQueryHasTheStatusOfItsReason(QueryException.Reason reason, Status.Code code) {
     Status status = RpcErrors.of(new QueryException(reason, "why")).getStatus();

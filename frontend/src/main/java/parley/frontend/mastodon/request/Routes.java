@@ -45,10 +45,10 @@ public final class Routes {
 
   /** Adds a handler that may block. This is the usual kind. */
   public void add(String route, Handler handler) {
+    BlockingHandlers forGet = route.endsWith("/search") ? pools.searches() : pools.reads();
     addAsync(
         route,
-        request ->
-            run(route.startsWith("GET ") ? pools.reads() : pools.writes(), request, handler));
+        request -> run(route.startsWith("GET ") ? forGet : pools.writes(), request, handler));
   }
 
   /** Adds a handler that may block while a password is hashed. */

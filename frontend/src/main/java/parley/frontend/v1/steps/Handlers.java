@@ -1,10 +1,12 @@
 package parley.frontend.v1.steps;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import parley.common.QueryLane;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.Principal;
@@ -12,14 +14,15 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.HandlerPool;
 
 /**
- * Runs blocking handlers. Reads, writes and calls with passwords have separate pools, so none can
- * starve the others. Owned by the loop.
+ * Runs blocking handlers. Reads, expensive reads, writes and calls with passwords have separate
+ * pools, so none can starve the others. Owned by the loop.
  */
 public final class Handlers implements AutoCloseable {
   /** A waiting request keeps its memory, so a large one counts as several. */
   private static final int BYTES_PER_WEIGHT = 256;
 
   private final HandlerPool reads = new HandlerPool(128, 10_000, 30_000);
+  private final HandlerPool expensiveReads = new HandlerPool(64, 10_000, 30_000);
   private final HandlerPool writes = new HandlerPool(128, 10_000, 30_000);
 
   /** 300 hashes take about 15 s on one thread, which is within the deadline of an HTTP call. */
@@ -46,7 +49,7 @@ public final class Handlers implements AutoCloseable {
         !isRead
             && request.getAllFields().keySet().stream()
                 .anyMatch(field -> field.getName().endsWith("password"));
-    HandlerPool pool = hashes ? passwords : isRead ? reads : writes;
+    HandlerPool pool = hashes ? passwords : isRead ? poolForRead(request) : writes;
     String client =
         !hashes && unary.caller() instanceof Principal.SignedIn user
             ? "@" + user.name()
@@ -69,6 +72,15 @@ public final class Handlers implements AutoCloseable {
     } else {
       unary.fail(OpenCalls.TOO_MANY);
     }
+  }
+
+  /** Searches and large pages keep their threads while they wait in a {@link QueryLane}. */
+  private HandlerPool poolForRead(Message request) {
+    FieldDescriptor query = request.getDescriptorForType().findFieldByName("query");
+    FieldDescriptor size = request.getDescriptorForType().findFieldByName("page_size");
+    boolean isSearch = query != null && request.hasField(query);
+    boolean isLarge = size != null && (int) request.getField(size) > QueryLane.PAGE_MAX;
+    return isSearch || isLarge ? expensiveReads : reads;
   }
 
   /** Frees all threads. Call it after the loop has ended. */
