@@ -14,7 +14,7 @@ public final class PostingKeys {
    * Raise this when the keys of stored entries change. Replicas then build their posting index
    * again.
    */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
@@ -40,7 +40,7 @@ public final class PostingKeys {
                 LongStream.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
                 entry.isAnnouncement()
                     ? LongStream.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY))
-                    : notices(moderated(entry), group, ids));
+                    : notices(entry.command(), moderated(entry), group, ids));
     return LongStream.concat(Arrays.stream(keys), ofDeed).toArray();
   }
 
@@ -219,14 +219,36 @@ public final class PostingKeys {
   }
 
   private static LongStream noticesOf(Command command, GroupRef group, ToIntFunction<String> ids) {
-    return notices(noticed(command), group, ids);
+    return notices(command, noticed(command), group, ids);
   }
 
-  private static LongStream notices(List<String> users, GroupRef group, ToIntFunction<String> ids) {
-    return users.stream()
-        .mapToInt(ids)
-        .filter(user -> user != NOBODY)
-        .mapToLong(user -> PostingKind.NOTICES.key(user, group));
+  private static LongStream notices(
+      Command command, List<String> users, GroupRef group, ToIntFunction<String> ids) {
+    LongStream.Builder keys = LongStream.builder();
+    for (String user : users) {
+      int id = ids.applyAsInt(user);
+      if (id != NOBODY) {
+        keys.add(noticeKind(command, user).key(id, group));
+      }
+    }
+    return keys.build();
+  }
+
+  private static PostingKind noticeKind(Command command, String notified) {
+    if (command instanceof Command.Post post) {
+      return More.decode(post.more()).replyToAuthor().equals(notified)
+          ? PostingKind.REPLY_NOTICES
+          : PostingKind.NOTICES;
+    }
+    if (command instanceof React react) {
+      return react.kind() == React.Kind.LIKE ? PostingKind.LIKE_NOTICES : PostingKind.BOOST_NOTICES;
+    }
+    if (command instanceof Command.Follow) {
+      return PostingKind.FOLLOW_NOTICES;
+    }
+    return command instanceof Command.RequestFollow
+        ? PostingKind.REQUEST_NOTICES
+        : PostingKind.OTHER_NOTICES;
   }
 
   private static long[] ofPost(Command.Post post, GroupRef group, ToIntFunction<String> ids) {

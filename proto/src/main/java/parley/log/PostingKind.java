@@ -2,6 +2,7 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * The kinds of lists in the posting index. Each list has ascending indexes of commands. A key of 64
@@ -16,8 +17,8 @@ public enum PostingKind {
   /** The replies to the post at an index. */
   REPLIES,
   /**
-   * The notifications of a user: replies, mentions, likes, boosts, follows, and posts that an
-   * administrator has removed. Administrators also have reports, and users who wait.
+   * The posts that mention a user without answering that user. In a frontend's lookup, this key
+   * stands for all {@link #NOTICE_KINDS}.
    */
   NOTICES,
   /** The likes of the post at an index, ended ones included. */
@@ -95,7 +96,33 @@ public enum PostingKind {
    * Under {@link #EVERYBODY}: all posts with a poll. Under a post's index: its {@link
    * Command.EndPoll}s. Only hosts read these.
    */
-  POLLS;
+  POLLS,
+  /** The replies of others to a user's posts. */
+  REPLY_NOTICES,
+  /** The {@link #LIKES} of all of a user's posts, except the user's own. */
+  LIKE_NOTICES,
+  /** The same for boosts. */
+  BOOST_NOTICES,
+  /** The follows of a user by others, ended ones included. */
+  FOLLOW_NOTICES,
+  /** The requests to follow a user, answered ones included. */
+  REQUEST_NOTICES,
+  /** A user's remaining notifications, such as ended polls, moderation, reports and sign-ups. */
+  OTHER_NOTICES;
+
+  /**
+   * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot
+   * bury a rare one.
+   */
+  public static final List<PostingKind> NOTICE_KINDS =
+      List.of(
+          NOTICES,
+          REPLY_NOTICES,
+          LIKE_NOTICES,
+          BOOST_NOTICES,
+          FOLLOW_NOTICES,
+          REQUEST_NOTICES,
+          OTHER_NOTICES);
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -157,7 +184,11 @@ public enum PostingKind {
 
   /** Tells whether an edit can bring a post into a list, or take it out. */
   public static boolean followsText(long key) {
-    return TAG.has(key) || GROUP_TAG.has(key) || NOTICES.has(key) || PICTURE.has(key);
+    return TAG.has(key)
+        || GROUP_TAG.has(key)
+        || NOTICES.has(key)
+        || REPLY_NOTICES.has(key)
+        || PICTURE.has(key);
   }
 
   /** Returns the key of the edits of a list that {@link #followsText}. */

@@ -29,7 +29,7 @@ class PostingKeysTest {
         .containsExactly(
             PostingKind.POSTS.key(0),
             PostingKind.REPLIES.key(4700),
-            PostingKind.NOTICES.key(1),
+            PostingKind.REPLY_NOTICES.key(1),
             PostingKind.NOTICES.key(2),
             PostingKind.tag("TEA"));
     assertThat(of(post("alice", "Tea", More.NONE))).containsExactly(PostingKind.POSTS.key(0));
@@ -47,7 +47,7 @@ class PostingKeysTest {
             PostingKind.EDITED.key(0),
             PostingKind.picture(cat.file()),
             PostingKind.edits(PostingKind.picture(cat.file())),
-            PostingKind.edits(PostingKind.NOTICES.key(1)),
+            PostingKind.edits(PostingKind.REPLY_NOTICES.key(1)),
             PostingKind.edits(PostingKind.NOTICES.key(2)),
             PostingKind.edits(PostingKind.tag("tea")));
     assertThat(of(edit.withoutText())).containsExactly(PostingKind.EDITED.key(0));
@@ -89,7 +89,7 @@ class PostingKeysTest {
             PostingKind.MY_BOOSTS.mine(1, 7),
             PostingKind.BOOSTED.key(1),
             PostingKind.BOOSTS.key(7),
-            PostingKind.NOTICES.key(2));
+            PostingKind.BOOST_NOTICES.key(2));
     assertThat(of(new React("bob", "carol", 7, React.Kind.BOOST, 9, 0, 0)))
         .containsExactly(PostingKind.BOOSTS_ENDED.key(7));
     assertThat(of(new React("bob", "carol", 7, React.Kind.BOOKMARK, 0, 1, 0)))
@@ -100,7 +100,7 @@ class PostingKeysTest {
   @Test
   void oldFollowsNotifyNobody() {
     assertThat(of(new Command.Follow("bob", "carol", 5)))
-        .containsExactly(PostingKind.NOTICES.key(2));
+        .containsExactly(PostingKind.FOLLOW_NOTICES.key(2));
     assertThat(of(new Command.Follow("bob", "carol"))).isEmpty();
   }
 
@@ -130,7 +130,7 @@ class PostingKeysTest {
     assertThat(byAlice(new Command.CloseReport(7))).containsExactly(deeds);
     assertThat(byAlice(new Command.RemovePost("alice", 7))).containsExactly(deeds);
     assertThat(byAlice(new Command.RemovePost("bob", 7)))
-        .containsExactly(deeds, PostingKind.NOTICES.key(1));
+        .containsExactly(deeds, PostingKind.OTHER_NOTICES.key(1));
     assertThat(byAlice(post("alice", "Hear", More.NONE)))
         .containsExactly(
             PostingKind.POSTS.key(0), deeds, PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY));
@@ -146,12 +146,12 @@ class PostingKeysTest {
     List<String> told = List.of("alice", "alice", "nobody");
     assertThat(
             of(new Command.CreateUser("bob", Command.Profile.EMPTY, "", ByteString.EMPTY, told, 0)))
-        .containsExactly(PostingKind.NOTICES.key(0));
+        .containsExactly(PostingKind.OTHER_NOTICES.key(0));
     Picture cat = new Picture(0, ByteString.copyFrom(new byte[32]), 640, 480, "a cat", 9);
     Command.Post post = post("bob", "look", More.NONE.withPictures(List.of(cat)));
     ByteString copy = Command.Report.copyOf(List.of(post, post));
     assertThat(of(new Command.Report("carol", "bob", List.of(7L, 8L), "", copy, USERS, 0)))
-        .containsExactly(PostingKind.picture(cat.file()), PostingKind.NOTICES.key(0));
+        .containsExactly(PostingKind.picture(cat.file()), PostingKind.OTHER_NOTICES.key(0));
     assertThat(of(new Command.Block("carol", "bob", false))).isEmpty();
   }
 

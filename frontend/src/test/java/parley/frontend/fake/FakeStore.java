@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
 import parley.frontend.call.AccessToken;
@@ -61,6 +62,7 @@ import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IsHeld;
 import parley.proto.store.LookupReply;
+import parley.proto.store.LookupRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PrimaryMessage;
 import parley.proto.store.Profile;
@@ -136,6 +138,7 @@ public final class FakeStore implements AutoCloseable {
   private boolean withholdsSettings;
   private boolean full;
   private boolean ignoresPostReaders;
+  private volatile UnaryOperator<LookupRequest> alterLookup = UnaryOperator.identity();
   private Duration searchTime = Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
   private volatile boolean ignoresDetails;
@@ -372,6 +375,11 @@ public final class FakeStore implements AutoCloseable {
   /** From now on replicas cannot read a post for many users, like those of release 0.4. */
   public synchronized void ignorePostReaders() {
     ignoresPostReaders = true;
+  }
+
+  /** From now on replicas get altered lookups, such as without fields that a release lacks. */
+  public void alterLookups(UnaryOperator<LookupRequest> alter) {
+    alterLookup = alter;
   }
 
   /** From now on each answer to a search for words takes this much simulated time. */
@@ -856,6 +864,9 @@ public final class FakeStore implements AutoCloseable {
                       && message instanceof HistoryRequest history
                   ? (Q) history.toBuilder().clearDetails().clearAuthorId().build()
                   : message;
+          if (message instanceof LookupRequest lookup) {
+            request = (Q) alterLookup.apply(lookup);
+          }
           super.onMessage(request);
         }
 

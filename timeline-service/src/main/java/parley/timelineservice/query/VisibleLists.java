@@ -22,7 +22,7 @@ import parley.timelineservice.state.Visibility;
 record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visibility) {
   /** A user has one list of each of these kinds in each group. */
   private static final List<PostingKind> PERSONAL =
-      List.of(PostingKind.NOTICES, PostingKind.LIKED, PostingKind.BOOKMARKED);
+      List.of(PostingKind.LIKED, PostingKind.BOOKMARKED);
 
   private static final long PUBLIC_ANNOUNCEMENTS =
       PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY);
@@ -30,11 +30,11 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   List<List<Long>> lists(List<Long> keys) {
     List<List<Long>> lists = new ArrayList<>(read(Longs.toArray(keys)));
     for (int i = 0; i < keys.size(); i++) {
-      long[] inGroups = inGroups(keys.get(i));
-      if (inGroups.length > 0) {
+      long[] counterparts = counterparts(keys.get(i));
+      if (counterparts.length > 0) {
         lists.set(
             i,
-            Stream.concat(lists.get(i).stream(), read(inGroups).stream().flatMap(List::stream))
+            Stream.concat(lists.get(i).stream(), read(counterparts).stream().flatMap(List::stream))
                 .sorted(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder())
                 .limit(request.getLimit())
                 .toList());
@@ -58,9 +58,9 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   int[] lengths(List<Long> keys) {
     int[] lengths = reads.lengths(Longs.toArray(keys), request.getUpToIndex());
     for (int i = 0; i < lengths.length; i++) {
-      long[] inGroups = inGroups(keys.get(i));
-      if (inGroups.length > 0) {
-        lengths[i] += Arrays.stream(reads.lengths(inGroups, request.getUpToIndex())).sum();
+      long[] counterparts = counterparts(keys.get(i));
+      if (counterparts.length > 0) {
+        lengths[i] += Arrays.stream(reads.lengths(counterparts, request.getUpToIndex())).sum();
       } else if (lengths[i] > 0 && !mayRead(keys.get(i))) {
         lengths[i] = 0;
       }
@@ -68,8 +68,11 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     return lengths;
   }
 
-  /** Returns the keys of a list's counterparts in the caller's groups. */
-  private long[] inGroups(long key) {
+  /**
+   * Returns the keys of a list's counterparts: in the caller's groups, and for other kinds of
+   * notifications.
+   */
+  private long[] counterparts(long key) {
     if (key == PUBLIC_ANNOUNCEMENTS) {
       String user = Deed.isHost(request.getCaller()) ? request.getViewer() : request.getCaller();
       return visibility.groupsOf(reads.graph().id(user)).stream()
@@ -82,16 +85,26 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
           .toArray();
     }
     int user = (int) key;
+    if (key == PostingKind.NOTICES.key(user)) {
+      return Stream.concat(Stream.of(GroupRef.NONE), audiences(user))
+          .flatMapToLong(
+              group -> PostingKind.NOTICE_KINDS.stream().mapToLong(kind -> kind.key(user, group)))
+          .filter(other -> other != key)
+          .toArray();
+    }
     for (PostingKind kind : PERSONAL) {
       if (key == kind.key(user)) {
-        return Stream.concat(
-                visibility.groupsOf(user).stream().map(own -> own.group()),
-                visibility.audiencesOf(user).stream())
-            .mapToLong(group -> kind.key(user, group))
-            .toArray();
+        return audiences(user).mapToLong(group -> kind.key(user, group)).toArray();
       }
     }
     return new long[0];
+  }
+
+  /** Returns the groups and followers-only audiences in which the caller reads a user's lists. */
+  Stream<GroupRef> audiences(int user) {
+    return Stream.concat(
+        visibility.groupsOf(user).stream().map(own -> own.group()),
+        visibility.audiencesOf(user).stream());
   }
 
   /**

@@ -48,7 +48,12 @@ final class RandomTexts {
   static LongStream keys() {
     return LongStream.concat(
         IntStream.range(0, TAGS).mapToLong(tag -> PostingKind.tag("tag" + tag)),
-        IntStream.range(0, USERS).mapToLong(PostingKind.NOTICES::key));
+        IntStream.range(0, USERS)
+            .asLongStream()
+            .flatMap(
+                user ->
+                    LongStream.of(
+                        PostingKind.NOTICES.key(user), PostingKind.REPLY_NOTICES.key(user))));
   }
 
   /** Returns the marks in a text. */

@@ -39,7 +39,11 @@ class StoredCommunityTest {
 
   /** Returns the state, the deeds, and the notifications of ann. */
   private static List<Object> contents(TestReplica replica) {
-    long[] keys = {PostingKind.DEEDS.key(PostingKind.EVERYBODY), PostingKind.NOTICES.key(0)};
+    long[] keys = {
+      PostingKind.DEEDS.key(PostingKind.EVERYBODY),
+      PostingKind.NOTICES.key(0),
+      PostingKind.OTHER_NOTICES.key(0)
+    };
     Lists lists = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
     return List.of(
         replica.timeline.stateHash(),

@@ -23,6 +23,8 @@ final class PostingMerge implements PostingPart.Cursor {
       EnumSet.of(
           PostingKind.REPLIES,
           PostingKind.NOTICES,
+          PostingKind.REPLY_NOTICES,
+          PostingKind.OTHER_NOTICES,
           PostingKind.TAG,
           PostingKind.GROUP_TAG,
           PostingKind.EDITS);
