@@ -118,19 +118,19 @@ final class BackupFile {
   }
 
   private LogSummary writeOn(BackupHeader header, Log log) throws IOException {
-    LogSummary logSummary = new LogSummary();
+    LogSummary.Builder summary = new LogSummary.Builder();
     try (OutputStream out = place.writeOn()) {
       write(
           header,
           to ->
               log.copyTo(
                   slots -> {
-                    logSummary.onSlots(slots);
+                    summary.onSlots(slots);
                     to.onSlots(slots);
                   }),
           out);
     }
-    return logSummary;
+    return summary.build(header);
   }
 
   private void write(BackupHeader header, Log log, OutputStream to) throws IOException {
@@ -204,13 +204,12 @@ final class BackupFile {
    * @throws IOException in one line for people, if the file is damaged, cut off or no backup
    */
   LogSummary verify() throws IOException {
-    LogSummary logSummary = new LogSummary();
+    LogSummary.Builder summary = new LogSummary.Builder();
     try {
-      logSummary.takenFrom(read(logSummary));
+      return summary.build(read(summary));
     } catch (RuntimeException e) {
       throw damaged(String.valueOf(e.getMessage()));
     }
-    return logSummary;
   }
 
   /**

@@ -19,50 +19,65 @@ import parley.timelineservice.state.Community;
 import parley.timelineservice.state.StateMachine;
 
 /**
- * Summarises a log by applying it in memory. So it also notices anything that no replica could
- * apply.
+ * What a log holds. It does not keep the state, because a restore needs the heap for its own.
+ *
+ * @param pictures the SHA-256 of each picture that was not removed
+ * @param text the summary for people
  */
-final class LogSummary implements SlotReceiver {
+record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, String text) {
+  /** Applies a log in memory, and so also notices anything that no replica could apply. */
+  static final class Builder implements SlotReceiver {
+    private final StateMachine timeline = new StateMachine();
+    private long newestMs;
 
-  private final StateMachine timeline = new StateMachine();
-  private long newestMs;
+    private final Set<ByteString> pictures = new HashSet<>();
 
-  /** The SHA-256 of each picture that was not removed. */
-  private final Set<ByteString> pictures = new HashSet<>();
-
-  private BackupHeader header = BackupHeader.getDefaultInstance();
-
-  /**
-   * Applies further slots.
-   *
-   * @throws RuntimeException if the log has a gap, or bytes that are no entries
-   */
-  @Override
-  public void onSlots(LogSlots slots) {
-    for (LogSlot slot : slots.getSlotsList()) {
-      var entries = EntryCodec.decode(slot.getEntries().toByteArray());
-      timeline.apply(slot.getSlot(), entries);
-      for (Entry entry : entries) {
-        if (entry.command() instanceof Command.Post post) {
-          newestMs = Math.max(newestMs, post.timeMs());
-        } else if (entry.command() instanceof Command.AddPicture add && !add.removed()) {
-          pictures.add(add.picture().file());
+    /**
+     * Applies further slots.
+     *
+     * @throws RuntimeException if the log has a gap, or bytes that are no entries
+     */
+    @Override
+    public void onSlots(LogSlots slots) {
+      for (LogSlot slot : slots.getSlotsList()) {
+        var entries = EntryCodec.decode(slot.getEntries().toByteArray());
+        timeline.apply(slot.getSlot(), entries);
+        for (Entry entry : entries) {
+          if (entry.command() instanceof Command.Post post) {
+            newestMs = Math.max(newestMs, post.timeMs());
+          } else if (entry.command() instanceof Command.AddPicture add && !add.removed()) {
+            pictures.add(add.picture().file());
+          }
         }
       }
     }
-  }
 
-  void takenFrom(BackupHeader backup) {
-    header = backup;
-  }
+    LogSummary build(BackupHeader header) {
+      return new LogSummary(header, timeline.appliedSlot(), pictures, text());
+    }
 
-  /** Returns the header of the backup, if the log comes from one. */
-  BackupHeader header() {
-    return header;
-  }
+    private String text() {
+      return String.format(
+          Locale.ROOT,
+          "%s and %s, up to index %d%s%s",
+          count(timeline.graph().presentUsers(), "user"),
+          count(timeline.graph().posts(), "post"),
+          timeline.appliedIndex(),
+          newestMs == 0 ? "" : ", the newest post of " + time(newestMs),
+          community());
+    }
 
-  long lastSlot() {
-    return timeline.appliedSlot();
+    /** Says who could read after a restore. The community may have been closed since the backup. */
+    private String community() {
+      Community community = timeline.graph().community();
+      if (!community.isClosed()) {
+        return "; open to everybody";
+      }
+      int suspended = community.users(Standing.SUSPENDED).size();
+      int members =
+          timeline.graph().presentUsers() - suspended - community.users(Standing.WAITING).size();
+      return "; closed, %s, %d suspended".formatted(count(members, "member"), suspended);
+    }
   }
 
   /** Returns the file names of the log's pictures and documents. */
@@ -75,29 +90,9 @@ final class LogSummary implements SlotReceiver {
     return pictures.stream().filter(file -> folder.length(Picture.name(file)) == 0).count();
   }
 
-  /** Returns the summary for people. */
   @Override
   public String toString() {
-    return String.format(
-        Locale.ROOT,
-        "%s and %s, up to index %d%s%s",
-        count(timeline.graph().presentUsers(), "user"),
-        count(timeline.graph().posts(), "post"),
-        timeline.appliedIndex(),
-        newestMs == 0 ? "" : ", the newest post of " + time(newestMs),
-        community());
-  }
-
-  /** Says who could read after a restore. The community may have been closed since the backup. */
-  private String community() {
-    Community community = timeline.graph().community();
-    if (!community.isClosed()) {
-      return "; open to everybody";
-    }
-    int suspended = community.users(Standing.SUSPENDED).size();
-    int members =
-        timeline.graph().presentUsers() - suspended - community.users(Standing.WAITING).size();
-    return "; closed, %s, %d suspended".formatted(count(members, "member"), suspended);
+    return text;
   }
 
   static String count(long number, String what) {
