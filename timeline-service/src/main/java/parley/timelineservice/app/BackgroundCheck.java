@@ -27,6 +27,7 @@ final class BackgroundCheck {
   private static final Duration FIRST_PASS = Duration.ofSeconds(10);
   private static final Duration BETWEEN_PASSES = Duration.ofMinutes(10);
   private static final int REST_PER_WORK = 99;
+  private static final int REST_PER_WORK_IN_SNAPSHOT = 9;
 
   private final Supplier<StateCheck> passes;
   private final StorageRepair repair;
@@ -35,6 +36,8 @@ final class BackgroundCheck {
 
   /** Null between passes. */
   private StateCheck pass;
+
+  private long restOwedNanos;
 
   BackgroundCheck(
       Supplier<StateCheck> passes, StorageRepair repair, BooleanSupplier isNewcomer, Halt halt) {
@@ -60,10 +63,21 @@ final class BackgroundCheck {
       ThreadMXBean cpu = ManagementFactory.getThreadMXBean();
       long begun = cpu.getCurrentThreadCpuTime();
       Duration pause = step();
-      schedule(thread, pause.plusNanos(REST_PER_WORK * (cpu.getCurrentThreadCpuTime() - begun)));
+      schedule(thread, pause.plusNanos(restNanos(cpu.getCurrentThreadCpuTime() - begun)));
     } catch (IOException | RuntimeException | Error e) {
       halt.halt("The stored data cannot be checked", e);
     }
+  }
+
+  /** Returns the rest after a step. Most of it is postponed while a snapshot is open. */
+  long restNanos(long workNanos) {
+    restOwedNanos += REST_PER_WORK * workNanos;
+    long rest =
+        pass != null && pass.holdsSnapshot()
+            ? REST_PER_WORK_IN_SNAPSHOT * workNanos
+            : restOwedNanos;
+    restOwedNanos -= rest;
+    return rest;
   }
 
   /** Takes one step, and returns the least pause before the next. */

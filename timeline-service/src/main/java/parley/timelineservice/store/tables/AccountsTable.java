@@ -6,12 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import parley.log.Command;
+import parley.log.Entry;
 import parley.log.Identity;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Change;
@@ -23,8 +22,48 @@ import parley.timelineservice.state.Change;
  */
 final class AccountsTable {
 
+  private static final String SELECT =
+      """
+      SELECT a.*, n.read_idx, n.cleared_idx
+      FROM accounts a LEFT JOIN notifications n ON n.id = a.id
+      """;
+
+  static final String ALL = SELECT + "ORDER BY a.id";
+
   private record Row(
-      int user, long profile, long password, List<Long> tokens, Account.ReadMarks read) {}
+      int user, long profileIndex, long passwordIndex, long[] tokens, Account.ReadMarks read)
+      implements LogJoin.Row<Change.AccountStands> {
+    @Override
+    public void indexes(LongConsumer to) {
+      if (profileIndex != 0) {
+        to.accept(profileIndex);
+      }
+      if (passwordIndex != 0) {
+        to.accept(passwordIndex);
+      }
+      for (long token : tokens) {
+        to.accept(token);
+      }
+    }
+
+    @Override
+    public Change.AccountStands join(LongFunction<Entry> entries) {
+      Command ofProfile = profileIndex == 0 ? null : entries.apply(profileIndex).command();
+      Command ofPassword = passwordIndex == 0 ? null : entries.apply(passwordIndex).command();
+      Account.GivenToken[] given = new Account.GivenToken[tokens.length];
+      Arrays.setAll(given, i -> token(tokens[i], entries.apply(tokens[i]).command()));
+      return new Change.AccountStands(
+          user,
+          new Account(
+              profile(ofProfile),
+              profileIndex,
+              password(ofPassword),
+              passwordIndex,
+              identity(ofPassword),
+              List.of(given),
+              read));
+    }
+  }
 
   private final PreparedStatement put;
   private final PreparedStatement delete;
@@ -71,64 +110,29 @@ final class AccountsTable {
     deleteNotifications.executeBatch();
   }
 
-  /** Returns the accounts of {@link StateTables#USERS_AT_ONCE} users, from this id on. */
-  static List<Change.AccountStands> read(Connection connection, BatchFile file, int firstUser)
-      throws SQLException {
-    List<Row> rows = rows(connection, firstUser);
-    SortedSet<Long> sources = new TreeSet<>();
-    for (Row row : rows) {
-      sources.addAll(List.of(row.profile(), row.password()));
-      sources.addAll(row.tokens());
-    }
-    sources.remove(0L);
-    Map<Long, Command> commands = new LinkedHashMap<>();
-    EntryCursor cursor = EntryCursor.at(connection, file, List.copyOf(sources));
-    for (EntryCursor.IndexedEntry indexed = cursor.next();
-        indexed != null;
-        indexed = cursor.next()) {
-      commands.put(indexed.index(), indexed.entry().command());
-    }
-    return rows.stream()
-        .map(row -> new Change.AccountStands(row.user(), account(row, commands)))
-        .toList();
+  /** Returns the accounts of a range of user ids. */
+  static List<Change.AccountStands> read(
+      Connection connection, BatchFile file, int firstUser, int users) throws SQLException {
+    String range = SELECT + "WHERE a.id BETWEEN ? AND ? ORDER BY a.id";
+    List<LogJoin.Row<Change.AccountStands>> rows =
+        Sql.list(connection, range, AccountsTable::row, firstUser, firstUser + users - 1L);
+    List<Change.AccountStands> accounts = new ArrayList<>();
+    new LogJoin(connection, file).join(rows, accounts::add);
+    return accounts;
   }
 
-  private static List<Row> rows(Connection connection, int firstUser) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            """
-            SELECT a.*, n.read_idx, n.cleared_idx
-            FROM accounts a LEFT JOIN notifications n ON n.id = a.id
-            WHERE a.id BETWEEN ? AND ? ORDER BY a.id\
-            """)) {
-      select.setInt(1, firstUser);
-      select.setInt(2, firstUser + StateTables.USERS_AT_ONCE - 1);
-      List<Row> rows = new ArrayList<>();
-      try (ResultSet found = select.executeQuery()) {
-        while (found.next()) {
-          Object[] tokens = (Object[]) found.getArray(4).getArray();
-          rows.add(
-              new Row(
-                  found.getInt(1),
-                  found.getLong(2),
-                  found.getLong(3),
-                  Arrays.stream(tokens).map(Long.class::cast).toList(),
-                  new Account.ReadMarks(found.getLong(5), found.getLong(6), found.getLong(7))));
-        }
-      }
-      return rows;
-    }
-  }
-
-  private static Account account(Row row, Map<Long, Command> commands) {
-    return new Account(
-        profile(commands.get(row.profile())),
-        row.profile(),
-        password(commands.get(row.password())),
-        row.password(),
-        identity(commands.get(row.password())),
-        row.tokens().stream().map(index -> token(index, commands.get(index))).toList(),
-        row.read());
+  /** Converts a row of {@link #ALL}. */
+  static LogJoin.Row<Change.AccountStands> row(ResultSet row) throws SQLException {
+    Object[] boxed = (Object[]) row.getArray(4).getArray();
+    long[] tokens = new long[boxed.length];
+    Arrays.setAll(tokens, i -> (Long) boxed[i]);
+    Account.ReadMarks read = new Account.ReadMarks(row.getLong(5), row.getLong(6), row.getLong(7));
+    return new Row(
+        row.getInt(1),
+        row.getLong(2),
+        row.getLong(3),
+        tokens,
+        read.equals(Account.ReadMarks.NONE) ? Account.ReadMarks.NONE : read);
   }
 
   private static Command.Profile profile(Command source) {

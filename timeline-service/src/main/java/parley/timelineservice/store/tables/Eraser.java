@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateSink;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -79,22 +78,6 @@ final class Eraser {
 
   Collection<Unfinished> unfinished() {
     return unfinished;
-  }
-
-  /** Restores the removals. */
-  static void read(Connection connection, StateSink timeline) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      try (ResultSet rows = statement.executeQuery("SELECT idx FROM removed_texts")) {
-        while (rows.next()) {
-          timeline.restore(new Change.TextRemoved(rows.getLong(1)));
-        }
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT id FROM removed_users")) {
-        while (rows.next()) {
-          timeline.restore(new Change.UserRemoved(rows.getInt(1)));
-        }
-      }
-    }
   }
 
   /**

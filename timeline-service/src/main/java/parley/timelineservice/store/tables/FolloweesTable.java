@@ -23,9 +23,16 @@ import parley.timelineservice.state.StateSink;
  * <p>Changes are collected until {@link #flush}. So a row that changes often is written once.
  */
 final class FolloweesTable {
+  static final String ALL = "SELECT id, followees FROM followees ORDER BY id";
 
   /** Keeps a row small, because each new follow writes its row again. */
   private static final int ROW_FOLLOWS_MAX = 256;
+
+  /**
+   * Deleting one user changes a row of each follower. Writing them in portions bounds the memory,
+   * and finds their pages still in H2's cache.
+   */
+  static final int UNWRITTEN_REMOVALS_MAX = 1_000;
 
   /** A row in memory, packed as in the table, since many rows may wait to be written. */
   private static final class Row {
@@ -72,6 +79,8 @@ final class FolloweesTable {
 
   /** For each follower, the row that changed last and is not written yet. */
   private final Map<Integer, Row> changed = new LinkedHashMap<>();
+
+  private int unwrittenRemovals;
 
   FolloweesTable(Connection connection) throws SQLException {
     findLast =
@@ -120,6 +129,9 @@ final class FolloweesTable {
       }
     }
     changed.put(follower, row);
+    if (++unwrittenRemovals == UNWRITTEN_REMOVALS_MAX) {
+      flush();
+    }
   }
 
   /** Returns the last of the user's rows before this key, or null. */
@@ -141,6 +153,7 @@ final class FolloweesTable {
       write(row);
     }
     changed.clear();
+    unwrittenRemovals = 0;
   }
 
   private void write(Row row) throws SQLException {
@@ -172,20 +185,9 @@ final class FolloweesTable {
     }
   }
 
-  /** Restores the follows of some users, each user's in the order of following. */
-  static Void read(Connection connection, int firstUser, StateSink timeline) throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement(
-            "SELECT id, followees FROM followees WHERE id BETWEEN ? AND ? ORDER BY id")) {
-      query.setLong(1, firstKey(firstUser));
-      query.setLong(2, firstKey(firstUser + StateTables.USERS_AT_ONCE) - 1);
-      try (ResultSet rows = query.executeQuery()) {
-        while (rows.next()) {
-          timeline.restoreFollows(follower(rows.getLong(1)), followees(rows.getBytes(2)));
-        }
-      }
-    }
-    return null;
+  /** Restores a row of {@link #ALL}. */
+  static void restore(ResultSet row, StateSink sink) throws SQLException {
+    sink.restoreFollows(follower(row.getLong(1)), followees(row.getBytes(2)));
   }
 
   static Set<String> namesOfFollowees(Connection connection, int follower) throws SQLException {

@@ -4,16 +4,18 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateSink;
 
 /**
  * The tables {@code user_groups} and {@code memberships}. For the thread that writes the tables.
  */
 final class GroupTables {
+  static final String ALL_GROUPS =
+      "SELECT g.*, name FROM user_groups g LEFT JOIN users ON users.id = g.id";
+  static final String ALL_MEMBERSHIPS = "SELECT * FROM memberships";
+
   private final PreparedStatement putGroup;
   private final PreparedStatement putMembership;
   private final PreparedStatement deleteMembership;
@@ -45,25 +47,13 @@ final class GroupTables {
     statement.executeUpdate();
   }
 
-  /** Restores groups and memberships, after the users. */
-  static void read(Statement statement, StateSink timeline) throws SQLException {
-    try (ResultSet rows =
-        statement.executeQuery(
-            "SELECT g.*, name FROM user_groups g LEFT JOIN users ON users.id = g.id")) {
-      while (rows.next()) {
-        GroupRef group = new GroupRef(rows.getInt(1), rows.getString(4));
-        timeline.restore(new Change.GroupCreated(group, rows.getInt(2), rows.getBoolean(3)));
-      }
-    }
-    try (ResultSet rows = statement.executeQuery("SELECT * FROM memberships")) {
-      while (rows.next()) {
-        timeline.restore(
-            new Change.MembershipSet(
-                rows.getInt(1),
-                rows.getInt(2),
-                GroupRole.valueOf(rows.getString(3)),
-                rows.getLong(4)));
-      }
-    }
+  static Change group(ResultSet row) throws SQLException {
+    GroupRef group = new GroupRef(row.getInt(1), row.getString(4));
+    return new Change.GroupCreated(group, row.getInt(2), row.getBoolean(3));
+  }
+
+  static Change membership(ResultSet row) throws SQLException {
+    return new Change.MembershipSet(
+        row.getInt(1), row.getInt(2), GroupRole.valueOf(row.getString(3)), row.getLong(4));
   }
 }

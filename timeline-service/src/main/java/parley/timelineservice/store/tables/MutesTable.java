@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import parley.timelineservice.state.Change;
@@ -17,6 +16,11 @@ import parley.timelineservice.state.StateSink;
  * collected until {@link #flush}. If a mute came and went, only the end is written.
  */
 final class MutesTable {
+  static final String ALL =
+      """
+      SELECT mutes.id, COALESCE(until_ms, 0) FROM mutes
+      LEFT JOIN mute_ends ON mute_ends.id = mutes.id ORDER BY mutes.id
+      """;
 
   private final PreparedStatement put;
   private final PreparedStatement putEnd;
@@ -69,35 +73,34 @@ final class MutesTable {
     statement.addBatch();
   }
 
-  /** Restores all mutes, user by user. */
-  static void read(Connection connection, StateSink timeline) throws SQLException {
-    String all =
-        """
-        SELECT mutes.id, COALESCE(until_ms, 0) FROM mutes
-        LEFT JOIN mute_ends ON mute_ends.id = mutes.id ORDER BY mutes.id
-        """;
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(all)) {
-      int user = 0;
-      Map<Integer, Long> untilMs = new LinkedHashMap<>();
-      while (rows.next()) {
-        long key = rows.getLong(1);
-        if (key >> Integer.SIZE != user) {
-          restore(user, untilMs, timeline);
-          user = (int) (key >> Integer.SIZE);
-          untilMs.clear();
-        }
-        untilMs.put((int) key, rows.getLong(2));
-      }
-      restore(user, untilMs, timeline);
-    }
-  }
+  /** Restores the rows of {@link #ALL}, user by user. */
+  static final class Reader implements StateReader.RowHandler {
+    private final StateSink sink;
+    private final Map<Integer, Long> untilMs = new LinkedHashMap<>();
+    private int user;
 
-  private static void restore(int user, Map<Integer, Long> untilMs, StateSink timeline) {
-    if (!untilMs.isEmpty()) {
-      int[] muted = untilMs.keySet().stream().mapToInt(Integer::intValue).toArray();
-      long[] ends = untilMs.values().stream().mapToLong(Long::longValue).toArray();
-      timeline.restoreMutes(user, new Mutes(muted, ends));
+    Reader(StateSink sink) {
+      this.sink = sink;
+    }
+
+    @Override
+    public void onRow(ResultSet row) throws SQLException {
+      long key = row.getLong(1);
+      if (key >> Integer.SIZE != user) {
+        onEnd();
+        user = (int) (key >> Integer.SIZE);
+      }
+      untilMs.put((int) key, row.getLong(2));
+    }
+
+    @Override
+    public void onEnd() {
+      if (!untilMs.isEmpty()) {
+        int[] muted = untilMs.keySet().stream().mapToInt(Integer::intValue).toArray();
+        long[] ends = untilMs.values().stream().mapToLong(Long::longValue).toArray();
+        sink.restoreMutes(user, new Mutes(muted, ends));
+        untilMs.clear();
+      }
     }
   }
 }

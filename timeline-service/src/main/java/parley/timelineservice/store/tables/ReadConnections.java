@@ -45,20 +45,13 @@ final class ReadConnections implements AutoCloseable {
     available.acquireUninterruptibly();
     Connection connection = idle.remove();
     try {
-      return read(connection, query);
-    } finally {
-      idle.add(connection);
-      available.release();
-    }
-  }
-
-  /** Runs the query on the caller's own connection. */
-  static <T> T read(Connection connection, Query<T> query) {
-    try {
       Folder.refuseInterrupted();
       return query.run(connection);
     } catch (SQLException e) {
       throw new StorageFailure("the timeline cannot be read: " + e.getMessage(), e);
+    } finally {
+      idle.add(connection);
+      available.release();
     }
   }
 

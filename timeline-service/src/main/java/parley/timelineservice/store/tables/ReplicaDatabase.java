@@ -124,7 +124,9 @@ public final class ReplicaDatabase implements AutoCloseable {
     checkConnection.setAutoCommit(false);
     Sql.update(
         checkConnection, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
-    StateTables.read(connection, Optional.of(readConnections), entries, timeline);
+    Sql.update(checkConnection, "SET LAZY_QUERY_EXECUTION TRUE");
+    StateReader.restore(checkConnection, entries, timeline);
+    checkConnection.commit();
     Checksums.requireState(timeline, stateHash);
     EditedTexts edits = new EditedTexts(connection, entries);
     postings =

@@ -2,30 +2,19 @@ package parley.timelineservice.store.tables;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import parley.log.Outcome;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateSink;
 
 /**
  * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, groups,
  * the community, producers, outcomes, writers, keys of reactions, and slots. A row that changes
- * several times in one transaction is written once.
+ * several times in one transaction is written once. {@link StateReader} reads them.
  */
 final class StateTables {
-
-  /** So few that their rows need little memory. */
-  static final int USERS_AT_ONCE = 1_000;
 
   private record Writer(int author, long id) {}
 
@@ -154,126 +143,6 @@ final class StateTables {
     deleteWriter.executeBatch();
     putReaction.executeBatch();
     deleteReaction.executeBatch();
-  }
-
-  /**
-   * Restores the state from the tables.
-   *
-   * @param others connections that see the same rows, to read in parallel
-   * @param entries the batches of the log, which have the texts
-   */
-  static void read(
-      Connection connection,
-      Optional<ReadConnections> others,
-      BatchFile entries,
-      StateSink timeline)
-      throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      int users;
-      try (ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM users")) {
-        row.next();
-        users = row.getInt(1);
-      }
-      byUsers(connection, others, users, StateTables::users)
-          .forEachOrdered(some -> some.forEach(timeline::restore));
-      byUsers(connection, others, users, (c, first) -> AccountsTable.read(c, entries, first))
-          .forEachOrdered(some -> some.forEach(timeline::restore));
-      byUsers(connection, others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
-          .forEach(done -> {});
-      MutesTable.read(connection, timeline);
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM seats")) {
-        while (rows.next()) {
-          timeline.restore(new Change.SeatStands(rows.getInt(1), rows.getLong(2), rows.getLong(3)));
-        }
-      }
-      GroupTables.read(statement, timeline);
-      readCommunity(connection, entries, timeline);
-      try (ResultSet rows = statement.executeQuery("SELECT idx, edit_idx FROM edits")) {
-        while (rows.next()) {
-          timeline.restoreEdit(rows.getLong(1), rows.getLong(2));
-        }
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM clients")) {
-        while (rows.next()) {
-          long producerId = rows.getLong(1);
-          timeline.restore(
-              rows.getBoolean(3)
-                  ? new Change.ProducerFenced(producerId)
-                  : new Change.ProducerAdvanced(producerId, rows.getInt(2), rows.getLong(4)));
-        }
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM outcomes")) {
-        while (rows.next()) {
-          Outcome outcome = Outcome.valueOf(rows.getString(3));
-          timeline.restore(new Change.OutcomeKept(rows.getLong(1), rows.getLong(2), outcome));
-        }
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM writers ORDER BY idx")) {
-        while (rows.next()) {
-          timeline.restore(
-              new Change.WriterAdvanced(
-                  rows.getInt(1), rows.getLong(2), rows.getLong(3), rows.getLong(4)));
-        }
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM reaction_keys ORDER BY idx")) {
-        while (rows.next()) {
-          timeline.restore(
-              new Change.ReactionBegun(rows.getInt(2), rows.getLong(3), rows.getLong(1)));
-        }
-      }
-    }
-    Eraser.read(connection, timeline);
-  }
-
-  private static void readCommunity(Connection connection, BatchFile entries, StateSink timeline)
-      throws SQLException {
-    List<Long> indexes = new ArrayList<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("SELECT idx FROM community ORDER BY idx")) {
-      while (rows.next()) {
-        indexes.add(rows.getLong(1));
-      }
-    }
-    EntryCursor cursor = EntryCursor.at(connection, entries, indexes);
-    for (EntryCursor.IndexedEntry next = cursor.next(); next != null; next = cursor.next()) {
-      timeline.restore(new Change.CameIntoForce(next.index(), next.entry()));
-    }
-  }
-
-  /** Reads the rows of {@link #USERS_AT_ONCE} users, from this id on. */
-  private interface UsersQuery<T> {
-    T read(Connection connection, int firstUser) throws SQLException;
-  }
-
-  /**
-   * Runs a query for all users, some at a time. Other connections use all processors: there may be
-   * millions of users, and a hundred million follows.
-   */
-  private static <T> Stream<T> byUsers(
-      Connection connection, Optional<ReadConnections> others, int users, UsersQuery<T> query) {
-    IntStream firsts =
-        IntStream.rangeClosed(0, users / USERS_AT_ONCE).map(part -> part * USERS_AT_ONCE);
-    return others.isPresent()
-        ? firsts.parallel().mapToObj(first -> others.get().read(c -> query.read(c, first)))
-        : firsts.mapToObj(first -> ReadConnections.read(connection, c -> query.read(c, first)));
-  }
-
-  private static List<Change.UserCreated> users(Connection connection, int first)
-      throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement("SELECT * FROM users WHERE id BETWEEN ? AND ? ORDER BY id")) {
-      query.setInt(1, first);
-      query.setInt(2, first + USERS_AT_ONCE - 1);
-      List<Change.UserCreated> users = new ArrayList<>();
-      try (ResultSet rows = query.executeQuery()) {
-        while (rows.next()) {
-          users.add(
-              new Change.UserCreated(
-                  rows.getInt(1), rows.getString(2), rows.getLong(3), rows.getInt(4)));
-        }
-      }
-      return users;
-    }
   }
 
   /** Collects the rows of each kind of change. */

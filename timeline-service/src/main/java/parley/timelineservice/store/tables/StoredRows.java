@@ -150,6 +150,8 @@ public final class StoredRows {
   }
 
   private static final class Accounts extends RowSource {
+    private static final int USERS_AT_ONCE = 1_000;
+
     private final AccountRows rowsOf;
     private int nextUser;
 
@@ -160,10 +162,11 @@ public final class StoredRows {
 
     @Override
     boolean readMore(Deque<Object[]> rows) throws SQLException {
-      for (Change.AccountStands stands : AccountsTable.read(connection, file(), nextUser)) {
+      for (Change.AccountStands stands :
+          AccountsTable.read(connection, file(), nextUser, USERS_AT_ONCE)) {
         rowsOf.of(name(stands.user()), stands.account()).forEach(rows::add);
       }
-      nextUser += StateTables.USERS_AT_ONCE;
+      nextUser += USERS_AT_ONCE;
       return nextUser <= lastUser();
     }
 
@@ -187,10 +190,7 @@ public final class StoredRows {
     @Override
     boolean readMore(Deque<Object[]> rows) throws SQLException {
       if (packed == null) {
-        packed =
-            connection
-                .createStatement()
-                .executeQuery("SELECT id, followees FROM followees ORDER BY id");
+        packed = connection.createStatement().executeQuery(FolloweesTable.ALL);
       }
       if (!packed.next()) {
         return false;

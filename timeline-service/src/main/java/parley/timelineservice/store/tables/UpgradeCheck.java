@@ -85,7 +85,7 @@ public final class UpgradeCheck {
     }
     requireWholeRows(connection, replica);
     StateMachine state = replica.progress().newStateMachine();
-    StateTables.read(connection, Optional.empty(), entries, state);
+    StateReader.restore(connection, entries, state);
     Checksums.of(
             connection,
             replica,

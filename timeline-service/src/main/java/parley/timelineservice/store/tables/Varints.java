@@ -44,9 +44,7 @@ final class Varints {
   int countIn(int length) {
     int count = 0;
     for (int i = at; i < at + length; i++) {
-      if (bytes[i] >= 0) {
-        count++;
-      }
+      count += ~bytes[i] >>> 31; // A branch would be mispredicted for most numbers.
     }
     return count;
   }

@@ -54,6 +54,27 @@ class FolloweesTableTest {
     }
   }
 
+  @Test
+  void theRowsOfADeletedUsersFollowersDoNotPileUpInMemory() throws SQLException {
+    ReplicaStorage.open(folder, () -> 1).close();
+    int followers = 2 * FolloweesTable.UNWRITTEN_REMOVALS_MAX + 7;
+    try (Connection connection = new DatabaseFile(folder).open()) {
+      connection.setAutoCommit(false);
+      FolloweesTable table = new FolloweesTable(connection);
+      for (int user = 1; user <= followers; user++) {
+        table.add(new Change.Followed(user, 0, user));
+      }
+      table.flush();
+      for (int user = 1; user <= followers; user++) {
+        table.remove(new Change.Unfollowed(user, 0, user));
+      }
+      assertThat(Sql.number(connection, "SELECT COUNT(*) FROM followees")).isEqualTo(7);
+      table.flush();
+      assertThat(read(connection)).isEmpty();
+      DatabaseFile.shutDown(connection);
+    }
+  }
+
   private static List<TreeMap<Long, Integer>> read(Connection connection) throws SQLException {
     List<TreeMap<Long, Integer>> found = new ArrayList<>();
     try (Statement statement = connection.createStatement();

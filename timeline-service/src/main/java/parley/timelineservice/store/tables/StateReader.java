@@ -1,0 +1,178 @@
+package parley.timelineservice.store.tables;
+
+import com.google.protobuf.ByteString;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.Outcome;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSink;
+
+/**
+ * Reads the {@link StateTables} into a {@link StateSink}, with one scan of each table. The
+ * connection must see the same transaction throughout. It should execute queries lazily, or H2
+ * copies each table first. For one thread.
+ */
+final class StateReader implements AutoCloseable {
+  /** Takes the rows of one query. */
+  interface RowHandler {
+    void onRow(ResultSet row) throws SQLException;
+
+    default void onEnd() throws SQLException {}
+  }
+
+  private record Scan(String query, RowHandler handler) {}
+
+  private record InForce(long index) implements LogJoin.Row<Change> {
+    @Override
+    public void indexes(LongConsumer to) {
+      to.accept(index);
+    }
+
+    @Override
+    public Change join(LongFunction<Entry> entries) {
+      return new Change.CameIntoForce(index, entries.apply(index));
+    }
+  }
+
+  /** Stands in for any entry in the state hash, which covers only indexes. */
+  private static final Entry BLANK =
+      new Entry(0, 0, new Command.AddToken("", new Command.Token(ByteString.EMPTY, "", 0, 0)));
+
+  private final Statement statement;
+  private final Optional<LogJoin> log;
+  private final StateSink sink;
+  private final Deque<Scan> scans = new ArrayDeque<>();
+
+  /** The cursor of the first scan; null until that begins. */
+  private ResultSet rows;
+
+  private StateReader(Connection connection, Optional<LogJoin> log, StateSink sink)
+      throws SQLException {
+    statement = connection.createStatement();
+    this.log = log;
+    this.sink = sink;
+    planUsers();
+    planCommands();
+  }
+
+  /** Restores the whole state, with the texts that only the log has. */
+  static void restore(Connection connection, BatchFile entries, StateSink sink)
+      throws SQLException {
+    try (StateReader reader =
+        new StateReader(connection, Optional.of(new LogJoin(connection, entries)), sink)) {
+      reader.read(Long.MAX_VALUE);
+    }
+  }
+
+  /**
+   * Returns a reader that restores only the state hash. It neither reads the log nor keeps rows.
+   */
+  static StateReader hashing(Connection connection, StateMachine state) throws SQLException {
+    return new StateReader(connection, Optional.empty(), state.hashOnly());
+  }
+
+  /** Reads at most this many further rows. Returns false once all tables are read. */
+  boolean read(long rowsMax) throws SQLException {
+    for (long count = 0; count < rowsMax && !scans.isEmpty(); count++) {
+      Scan scan = scans.element();
+      if (rows == null) {
+        rows = statement.executeQuery(scan.query());
+      }
+      if (rows.next()) {
+        scan.handler().onRow(rows);
+      } else {
+        rows.close();
+        rows = null;
+        scans.remove().handler().onEnd();
+      }
+    }
+    return !scans.isEmpty();
+  }
+
+  private void planUsers() {
+    plan(
+        "SELECT * FROM users ORDER BY id",
+        row ->
+            new Change.UserCreated(row.getInt(1), row.getString(2), row.getLong(3), row.getInt(4)));
+    planJoin(AccountsTable.ALL, AccountsTable::row);
+    scans.add(new Scan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, sink)));
+    scans.add(new Scan(MutesTable.ALL, new MutesTable.Reader(sink)));
+    plan(
+        "SELECT * FROM seats",
+        row -> new Change.SeatStands(row.getInt(1), row.getLong(2), row.getLong(3)));
+    plan(GroupTables.ALL_GROUPS, GroupTables::group);
+    plan(GroupTables.ALL_MEMBERSHIPS, GroupTables::membership);
+  }
+
+  private void planCommands() {
+    planJoin("SELECT idx FROM community ORDER BY idx", row -> new InForce(row.getLong(1)));
+    scans.add(
+        new Scan(
+            "SELECT idx, edit_idx FROM edits",
+            row -> sink.restoreEdit(row.getLong(1), row.getLong(2))));
+    plan(
+        "SELECT * FROM clients",
+        row ->
+            row.getBoolean(3)
+                ? new Change.ProducerFenced(row.getLong(1))
+                : new Change.ProducerAdvanced(row.getLong(1), row.getInt(2), row.getLong(4)));
+    plan(
+        "SELECT * FROM outcomes",
+        row ->
+            new Change.OutcomeKept(
+                row.getLong(1), row.getLong(2), Outcome.valueOf(row.getString(3))));
+    // No index has this order, so H2 sorts the whole table. The hash needs no order.
+    plan(
+        "SELECT * FROM writers" + (log.isPresent() ? " ORDER BY idx" : ""),
+        row ->
+            new Change.WriterAdvanced(
+                row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4)));
+    plan(
+        "SELECT * FROM reaction_keys ORDER BY idx",
+        row -> new Change.ReactionBegun(row.getInt(2), row.getLong(3), row.getLong(1)));
+    plan("SELECT idx FROM removed_texts", row -> new Change.TextRemoved(row.getLong(1)));
+    plan("SELECT id FROM removed_users", row -> new Change.UserRemoved(row.getInt(1)));
+  }
+
+  private void plan(String query, Sql.Mapper<Change> change) {
+    scans.add(new Scan(query, row -> sink.restore(change.map(row))));
+  }
+
+  private void planJoin(String query, Sql.Mapper<LogJoin.Row<? extends Change>> mapper) {
+    if (log.isEmpty()) {
+      plan(query, row -> mapper.map(row).join(index -> BLANK));
+      return;
+    }
+    List<LogJoin.Row<? extends Change>> collected = new ArrayList<>();
+    RowHandler joining =
+        new RowHandler() {
+          @Override
+          public void onRow(ResultSet row) throws SQLException {
+            collected.add(mapper.map(row));
+          }
+
+          @Override
+          public void onEnd() throws SQLException {
+            log.orElseThrow().<Change>join(collected, sink::restore);
+          }
+        };
+    scans.add(new Scan(query, joining));
+  }
+
+  @Override
+  public void close() throws SQLException {
+    statement.close();
+  }
+}
