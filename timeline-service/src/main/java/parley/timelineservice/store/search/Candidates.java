@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.LongPredicate;
 import org.agrona.collections.LongArrayList;
 import org.apache.lucene.document.LongPoint;
@@ -18,6 +19,7 @@ import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
 import org.apache.lucene.util.Bits;
+import parley.concurrent.Cancellation;
 import parley.timelineservice.state.TopIndexes;
 
 /**
@@ -73,10 +75,13 @@ public final class Candidates {
         long lowest = Math.max(segment.lowest, afterIndex + 1);
         long highest = Math.min(segment.highest, upToIndex);
         if (lowest <= highest && into.wants(into.isLowest() ? lowest : highest)) {
+          Cancellation.check();
           long[] matches = matches(weight, segment.leaf);
           into.offer(matches, matches.length, afterIndex, upToIndex);
         }
       }
+    } catch (CancellationException e) {
+      throw e; // The index is intact.
     } catch (IOException | RuntimeException e) {
       throw new Unreadable(e);
     }

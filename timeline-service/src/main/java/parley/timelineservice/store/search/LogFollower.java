@@ -16,10 +16,13 @@ import parley.timelineservice.state.TimelineReads;
 final class LogFollower {
   private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Removals within this time share one purge. */
+  /** Removals within this time, {@link #scaled}, share one purge. */
   private static final long PURGE_DELAY_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  /** Spaces the checks of all checksums so that they read 1 MB a second on average. */
+  /** A removal may wait for one purge and then need another, so each has half of the deadline. */
+  private static final long PURGE_WARNING_NANOS = TimeUnit.MINUTES.toNanos(3);
+
+  /** Spaces the checks of checksums so that they read 1 MB a second on average. */
   private static final long VERIFY_NANOS_PER_BYTE = 1_000;
 
   private static final int POSTS_PER_STEP = 256;
@@ -38,10 +41,14 @@ final class LogFollower {
   private long added;
   private long committedNanos;
   private long verifiedNanos;
+  private long verifiedBytes;
   private long purgeBegunNanos;
   private boolean isFirstCommit = true;
   private long cleanNanos;
-  private volatile long longestPurgeNanos;
+  private volatile boolean hasPurgedSlowly;
+
+  /** The largest size since the index was last clean. A purge must not shorten its own deadline. */
+  private volatile long peakBytes;
 
   LogFollower(LuceneIndex index, TimelineReads reads, PendingChanges changes, Machine machine) {
     this.index = index;
@@ -51,6 +58,8 @@ final class LogFollower {
     added = index.cursors().added();
     verifiedNanos = machine.nanoTime();
     cleanNanos = verifiedNanos;
+    peakBytes = index.bytes();
+    verifiedBytes = Math.min(index.bytes(), LuceneIndex.VERIFIED_BYTES_PER_STEP);
   }
 
   LuceneIndex index() {
@@ -62,9 +71,14 @@ final class LogFollower {
     return cleanNanos;
   }
 
-  /** Returns how long the longest purge took. Any thread may ask. */
-  long longestPurgeNanos() {
-    return longestPurgeNanos;
+  /** Returns whether a purge has come close to its deadline. Any thread may ask. */
+  boolean hasPurgedSlowly() {
+    return hasPurgedSlowly;
+  }
+
+  /** Extends a time limit for a large index, since a purge may rewrite all of it. Thread-safe. */
+  long scaled(long limit) {
+    return (long) Math.ceil(limit * Math.max(1, (double) peakBytes / machine.purgeableBytes()));
   }
 
   /**
@@ -87,8 +101,8 @@ final class LogFollower {
       commit(storedIndex);
     }
     if (machine.nanoTime() - verifiedNanos
-        >= Math.max(COMMIT_NANOS, index.bytes() * VERIFY_NANOS_PER_BYTE)) {
-      index.verify();
+        >= Math.max(COMMIT_NANOS, verifiedBytes * VERIFY_NANOS_PER_BYTE)) {
+      verifiedBytes = index.verify(LuceneIndex.VERIFIED_BYTES_PER_STEP);
       verifiedNanos = machine.nanoTime();
     }
     return !toPurge.isEmpty() || (mayAdd && added < storedIndex);
@@ -146,12 +160,14 @@ final class LogFollower {
 
   private void planPurge(long changesTakenNanos) {
     List<String> dirty = index.segmentsWithDeletions();
+    boolean isClean = dirty.isEmpty() && toPurge.isEmpty();
+    peakBytes = isClean ? index.bytes() : Math.max(peakBytes, index.bytes());
     if (toPurge.retainAll(dirty) && toPurge.isEmpty()) {
       cleanNanos = purgeBegunNanos;
-      longestPurgeNanos = Math.max(longestPurgeNanos, committedNanos - purgeBegunNanos);
+      hasPurgedSlowly |= committedNanos - purgeBegunNanos > scaled(PURGE_WARNING_NANOS);
     }
     // A process that restarts often would never reach the end of the delay.
-    boolean isDue = isFirstCommit || changesTakenNanos - cleanNanos >= PURGE_DELAY_NANOS;
+    boolean isDue = isFirstCommit || changesTakenNanos - cleanNanos >= scaled(PURGE_DELAY_NANOS);
     if (dirty.isEmpty()) {
       cleanNanos = changesTakenNanos;
     } else if (toPurge.isEmpty() && isDue) {

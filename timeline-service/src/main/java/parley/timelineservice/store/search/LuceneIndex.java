@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Function;
 import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.document.Document;
@@ -49,9 +51,13 @@ final class LuceneIndex implements Closeable {
 
   private static final int SEGMENT_MB = 64;
 
+  /** Bounds how long checksums delay a start or a purge. */
+  static final long VERIFIED_BYTES_PER_STEP = 32_000_000;
+
   private final String identity;
   private final Directory directory;
   private final PurgePolicy merges = new PurgePolicy();
+  private final Queue<String> unverified = new ArrayDeque<>();
   private IndexWriter writer;
   private SearcherManager searchers;
   private SegmentInfos lastCommit;
@@ -59,7 +65,7 @@ final class LuceneIndex implements Closeable {
   private volatile long bytes;
 
   /**
-   * Opens and verifies the index in a folder, or creates an empty one.
+   * Opens the index in a folder and verifies its first files, or creates an empty one.
    *
    * @param incarnation identifies the replica's data, and changes with a restore
    * @param storedIndex the end of the log
@@ -99,17 +105,30 @@ final class LuceneIndex implements Closeable {
     if (Math.max(stored.added, stored.changed) > storedIndex) {
       throw new IOException("it is ahead of the log, which ends at index " + storedIndex);
     }
-    verify();
+    verify(VERIFIED_BYTES_PER_STEP);
     return stored;
   }
 
-  /** Reads all files of the last commit, and throws if one is missing or has a wrong checksum. */
-  void verify() throws IOException {
-    for (String name : lastCommit.files(true)) {
-      try (IndexInput file = directory.openInput(name, IOContext.READONCE)) {
+  /**
+   * Verifies the next files of the last commit, and returns their size. After the last file, the
+   * next call starts over.
+   *
+   * @param maxBytes soft bound
+   * @throws IOException if a file is missing or has a wrong checksum
+   */
+  long verify(long maxBytes) throws IOException {
+    unverified.retainAll(lastCommit.files(true));
+    if (unverified.isEmpty()) {
+      unverified.addAll(lastCommit.files(true));
+    }
+    long verified = 0;
+    while (verified < maxBytes && !unverified.isEmpty()) {
+      try (IndexInput file = directory.openInput(unverified.remove(), IOContext.READONCE)) {
         CodecUtil.checksumEntireFile(file);
+        verified += file.length();
       }
     }
+    return verified;
   }
 
   Cursors cursors() {

@@ -37,4 +37,9 @@ public interface Machine {
 
   /** Returns how many processors were unused on average since the previous call. */
   double idleProcessors();
+
+  /** Returns the size of an index that the machine can purge in ten minutes, even under load. */
+  default long purgeableBytes() {
+    return 1_000_000_000;
+  }
 }

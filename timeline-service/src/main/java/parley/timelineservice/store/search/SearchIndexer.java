@@ -41,11 +41,10 @@ public final class SearchIndexer implements AutoCloseable {
   private static final long FREE_BYTES_MIN = 256 * MB;
   private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
-  private static final long PURGE_DEADLINE_NANOS = TimeUnit.MINUTES.toNanos(8);
 
-  // A removal may wait for one purge and then need another, so each has half of the deadline.
-  private static final long PURGE_WARNING_NANOS = TimeUnit.MINUTES.toNanos(3);
-  private static final long WARNING_BYTES = 2_000 * MB;
+  // Both grow with a large index: see LogFollower.scaled.
+  private static final long ERASURE_MINUTES = 10;
+  private static final long PURGE_DEADLINE_NANOS = TimeUnit.MINUTES.toNanos(8);
 
   /** Above so many commands a second, the indexer takes long pauses unless a processor is idle. */
   private static final int BUSY_RATE = 100;
@@ -245,12 +244,19 @@ public final class SearchIndexer implements AutoCloseable {
   }
 
   /**
-   * Deletes the index if a removed text may have been in it for eight minutes, even while {@link
+   * Deletes the index if a removed text may have been in it beyond the deadline, even while {@link
    * #step} hangs.
    */
   public void enforceDeadline() {
-    if (machine.nanoTime() - cleanNanos > PURGE_DEADLINE_NANOS) {
-      abandon(serving.get(), new Obstacle("removed texts were not purged within eight minutes"));
+    LogFollower current = serving.get();
+    long deadlineNanos =
+        current == null ? PURGE_DEADLINE_NANOS : current.scaled(PURGE_DEADLINE_NANOS);
+    if (machine.nanoTime() - cleanNanos > deadlineNanos) {
+      abandon(
+          current,
+          new Obstacle(
+              "removed texts were not purged within %d minutes"
+                  .formatted(TimeUnit.NANOSECONDS.toMinutes(deadlineNanos))));
       try {
         LuceneIndex.delete(folder);
       } catch (IOException e) {
@@ -296,13 +302,11 @@ public final class SearchIndexer implements AutoCloseable {
               : "the search index is being built (%d %%), so searches are slow"
                   .formatted(100 * added / (added + lag)));
     }
-    if (current != null
-        && (current.index().bytes() > WARNING_BYTES
-            || current.longestPurgeNanos() > PURGE_WARNING_NANOS)) {
+    if (current != null && current.hasPurgedSlowly()) {
       notices.add(
-          ("the search index (%d MB) is close to the size at which removed texts cannot be purged"
-                  + " in ten minutes, and a large removal forces a rebuild: see search.md")
-              .formatted(current.index().bytes() / MB));
+          ("purging the search index (%d MB) is slow, and it is rebuilt if removed texts cannot be"
+                  + " purged in %d minutes: see search.md")
+              .formatted(current.index().bytes() / MB, current.scaled(ERASURE_MINUTES)));
     }
     return new TimelineReads.SearchStatus(lag, String.join("; ", notices));
   }

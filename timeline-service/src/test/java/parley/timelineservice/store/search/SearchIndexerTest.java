@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.concurrent.Cancellation;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.Poll;
@@ -62,6 +66,7 @@ class SearchIndexerTest {
   private long nanos;
   private long freeBytes = Long.MAX_VALUE;
   private double idleProcessors = 1;
+  private long purgeableBytes = Machine.LOCAL.purgeableBytes();
   private int checked;
 
   @BeforeEach
@@ -90,6 +95,11 @@ class SearchIndexerTest {
               @Override
               public double idleProcessors() {
                 return idleProcessors;
+              }
+
+              @Override
+              public long purgeableBytes() {
+                return purgeableBytes;
               }
             });
   }
@@ -272,7 +282,7 @@ class SearchIndexerTest {
 
     assertThat(files()).isEmpty();
     assertThat(find("peach")).containsExactly(kept);
-    assertThat(indexer.status().notice()).contains("eight minutes");
+    assertThat(indexer.status().notice()).contains("within 8 minutes");
     pass(10);
     assertThat(onDisk("APPLE")).isZero();
     assertIndexed("peach", kept);
@@ -369,6 +379,79 @@ class SearchIndexerTest {
     assertIndexed("peach", kept);
   }
 
+  /** Builds four segments with posts of both users, and treats them as an index of about 6 GB. */
+  private void buildLargeIndex() throws IOException {
+    for (int segment = 0; segment < 4; segment++) {
+      post("bob", "mango");
+      postMany(3);
+      pass(10);
+    }
+    long bytes = 0;
+    for (Path file : files()) {
+      bytes += Files.size(file);
+    }
+    purgeableBytes = bytes / 6;
+  }
+
+  @Test
+  void largeIndexServesSearchesThroughoutALongPurge() throws IOException {
+    long kept = post("ann", "peach");
+    buildLargeIndex();
+    replica.commit(new Command.RemoveUser("bob"));
+    replica.store();
+
+    int minutes = 0;
+    for (; onDisk("MANGO") > 0 && minutes < 60; minutes += 3) {
+      nanos += TimeUnit.MINUTES.toNanos(3);
+      indexer.enforceDeadline();
+      indexer.step();
+      assertIndexed("peach", kept);
+    }
+    assertThat(minutes).as("the delay, and one step for each segment").isEqualTo(12 + 4 * 3);
+  }
+
+  @Test
+  void watchdogKeepsTheLongerDeadlineOfALargeIndex() throws IOException {
+    buildLargeIndex();
+    replica.commit(new Command.RemoveUser("bob"));
+    nanos += TimeUnit.MINUTES.toNanos(40);
+    indexer.enforceDeadline();
+    assertThat(files()).isNotEmpty();
+
+    nanos += TimeUnit.MINUTES.toNanos(8);
+    indexer.enforceDeadline();
+    assertThat(files()).isEmpty();
+  }
+
+  @Test
+  void verificationTakesBoundedStepsThatCoverAllFiles() throws IOException {
+    try (LuceneIndex index = new LuceneIndex(folder.resolve("search"), 1, 1)) {
+      index.add(
+          PostSchema.document(1, 0, new Command.Post("ann", "peach", 0, 0, false), GroupRef.NONE));
+      index.commit(new LuceneIndex.Cursors(1, 1));
+      List<Long> sizes = new ArrayList<>();
+      List<Long> steps = new ArrayList<>();
+      for (Path file : files()) {
+        if (!file.endsWith("write.lock")) {
+          sizes.add(Files.size(file));
+          steps.add(index.verify(1));
+        }
+      }
+      assertThat(steps).hasSizeGreaterThan(2).containsExactlyInAnyOrderElementsOf(sizes);
+    }
+  }
+
+  @Test
+  void cancelledSearchStopsAndLeavesTheIndexIntact() {
+    long kept = post("ann", "peach");
+    pass(10);
+    Iterator<Boolean> isCancelled = List.of(false, true).iterator();
+
+    assertThatThrownBy(() -> Cancellation.run(isCancelled::next, () -> find("apple")))
+        .isInstanceOf(CancellationException.class);
+    assertIndexed("peach", kept);
+  }
+
   @Test
   void slowPurgeWarns() {
     postMany(5);
@@ -380,7 +463,7 @@ class SearchIndexerTest {
     nanos += TimeUnit.MINUTES.toNanos(4);
     indexer.step();
 
-    assertThat(indexer.status().notice()).contains("cannot be purged in ten minutes");
+    assertThat(indexer.status().notice()).contains("cannot be purged in 10 minutes");
   }
 
   @Test
