@@ -32,7 +32,6 @@ import parley.log.EntryCodec;
 class ConversationsTest {
   private static final PageRequest ALL = PageRequest.first(0);
   private static final int MORE_THAN_A_PAGE = 1_025;
-  private static final int REPLY_COUNT_MAX = 1_000;
 
   @AutoClose private final ThreeFrontends frontends = new ThreeFrontends();
   private final TestCluster cluster = frontends.cluster();
@@ -139,7 +138,7 @@ class ConversationsTest {
     assertThat(page.ancestors())
         .extracting(each -> each.post().text())
         .containsExactly("Who has the key?");
-    assertThat(page.post()).get().returns(REPLY_COUNT_MAX, PostDetails::replyCount);
+    assertThat(page.post()).get().returns(MORE_THAN_A_PAGE, PostDetails::replyCount);
     List<PostDetails> replies = new ArrayList<>(page.replies());
     while (page.next().isPresent()) {
       page = get(anybody.thread(answer, page.next().get()));

@@ -60,8 +60,8 @@ public interface PostDetails {
   }
 
   /**
-   * Returns how many replies the post has; 1,000 means 1,000 or more. Posts from a {@link
-   * Subscription} have no counts of replies, likes and boosts.
+   * Returns how many replies the post has. Posts from a {@link Subscription} have no counts of
+   * replies, likes and boosts.
    */
   default int replyCount() {
     return 0;

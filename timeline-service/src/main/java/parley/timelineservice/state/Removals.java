@@ -9,6 +9,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * takes at most one bit for each index and each user.
  */
 public final class Removals {
+  /** Bounds how long {@link #texts} holds the monitor, which the replica's loop needs. */
+  private static final int INDEXES_PER_LOCK = 1 << 16;
 
   private final Roaring64Bitmap texts = new Roaring64Bitmap();
   private final Roaring64Bitmap users = new Roaring64Bitmap();
@@ -36,18 +38,18 @@ public final class Removals {
    * Returns which texts between two indexes were removed alone. Bit 0 stands for the first index.
    * This is faster than one question per index.
    */
-  public synchronized BitSet texts(long firstIndex, long lastIndex) {
+  public BitSet texts(long firstIndex, long lastIndex) {
     BitSet removed = new BitSet();
-    PeekableLongIterator next = texts.getLongIteratorFrom(firstIndex);
-    while (next.hasNext() && next.peekNext() <= lastIndex) {
-      removed.set((int) (next.next() - firstIndex));
+    for (long from = firstIndex; from <= lastIndex; from += INDEXES_PER_LOCK) {
+      long to = Math.min(lastIndex, from + INDEXES_PER_LOCK - 1);
+      synchronized (this) {
+        PeekableLongIterator next = texts.getLongIteratorFrom(from);
+        while (next.hasNext() && next.peekNext() <= to) {
+          removed.set((int) (next.next() - firstIndex));
+        }
+      }
     }
     return removed;
-  }
-
-  /** Returns how many removals may concern a part of the timeline: texts in it, and all users. */
-  public synchronized long count(long firstIndex, long lastIndex) {
-    return texts(firstIndex, lastIndex).cardinality() + users.getLongCardinality();
   }
 
   /**

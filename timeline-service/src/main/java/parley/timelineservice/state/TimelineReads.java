@@ -215,14 +215,21 @@ public interface TimelineReads {
 
   /**
    * Returns how many indexes each list has, up to this one. Removed commands count, too. But of
-   * replies only present ones count, up to {@link #REPLIES_COUNTED_MAX}.
+   * replies only present ones count.
    *
    * @throws Incomplete if this replica cannot find it out now
    */
   int[] lengths(long[] keys, long upToIndex);
 
-  /** Nobody needs a more precise number of replies than this. */
-  int REPLIES_COUNTED_MAX = 1_000;
+  /**
+   * Counts the posts of each tag, as of {@link #appliedIndex} or a moment later, at a bounded cost.
+   *
+   * @param tags as {@link parley.log.TextLinks#tag} spells them
+   * @param firstDay in days since 1970
+   * @param hiddenAuthors the ids of users whose posts do not count
+   * @throws Incomplete if this replica cannot count them now
+   */
+  List<TagWeek> tagWeeks(List<String> tags, int firstDay, Set<Integer> hiddenAuthors);
 
   /** A command and its index in the timeline. */
   record IndexedEntry(long index, Entry entry) {}

@@ -3,6 +3,7 @@ package parley.timelineservice.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.LongFunction;
+import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.state.LastingCommands;
@@ -81,6 +82,7 @@ final class CommandReader {
       return cached.entry;
     }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
+      Cancellation.check();
       slot = slots.apply(index);
     }
     Entry entry = newest(slot, index, slot.entryAt(index));

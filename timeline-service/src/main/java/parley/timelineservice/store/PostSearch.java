@@ -5,7 +5,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
@@ -50,10 +52,20 @@ final class PostSearch {
   private final CommandReader boosted;
 
   private final Removals removals;
+
+  /** Returns the first index, starting with the given one, that a scan must read; 0 for none. */
+  private final LongUnaryOperator skip;
+
   private final boolean up;
   private final Deque<IndexedPost> found = new ArrayDeque<>();
 
-  PostSearch(Selection wanted, Slots slots, Supplier<CommandReader> readers, Removals removals) {
+  PostSearch(
+      Selection wanted,
+      Slots slots,
+      Supplier<CommandReader> readers,
+      Removals removals,
+      LongUnaryOperator skip) {
+    this.skip = skip;
     this.wanted = wanted;
     this.slots = slots;
     this.removals = removals;
@@ -84,10 +96,14 @@ final class PostSearch {
 
   private Found byEverybody(long behind, long upTo) {
     LongPredicate isWithin = index -> index > behind && index <= upTo;
-    long index = up ? behind + 1 : upTo;
+    long index = skip.applyAsLong(up ? behind + 1 : upTo);
     int looked = 0;
-    while (isWithin.test(index)) {
+    while (isWithin.test(index) && !isFull()) {
+      Cancellation.check();
       for (EffectiveSlot slot : slots.from(index, up, BYTES_AT_ONCE)) {
+        if (!isWithin.test(index) || index < slot.firstIndex() || index > slot.lastIndex()) {
+          continue;
+        }
         List<Entry> entries = slot.decoded();
         while (isWithin.test(index) && index >= slot.firstIndex() && index <= slot.lastIndex()) {
           if (isFull()) {
@@ -104,7 +120,7 @@ final class PostSearch {
           if (mayBeWanted && commands.isThere(index, command)) {
             offer(index, command, entry.group());
           }
-          index += up ? 1 : -1;
+          index = skip.applyAsLong(index + (up ? 1 : -1));
         }
       }
     }

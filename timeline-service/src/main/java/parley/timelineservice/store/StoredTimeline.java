@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
@@ -24,6 +25,7 @@ import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TagWeek;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -45,6 +47,7 @@ import parley.timelineservice.store.tables.ReplicaRow;
 public final class StoredTimeline implements TimelineReads {
 
   private static final long RECENT_BYTES = 16L << 20;
+  private static final int TAGS_HEAP_SHARE = 20;
 
   private final ReplicaDatabase database;
   private final PostingIndex postings;
@@ -55,6 +58,8 @@ public final class StoredTimeline implements TimelineReads {
   private final Cache<Long, CommandReader.CachedPost> posts = CommandReader.newCache();
 
   private final PendingChanges changes;
+  private final ReplyLists replies;
+  private final TagCounts tagCounts;
 
   /** Null in tools, which keep no search index. */
   private volatile SearchIndexer indexer;
@@ -75,6 +80,14 @@ public final class StoredTimeline implements TimelineReads {
     appliedIndex = database.stored().progress().appliedIndex();
     format = database.stored().progress().logFormat();
     changes = new PendingChanges(appliedIndex);
+    replies = new ReplyLists(postings, this::isDeletedPost);
+    tagCounts =
+        new TagCounts(
+            postings,
+            graph,
+            index -> newReader().entryAt(index),
+            this::isDeletedPost,
+            Runtime.getRuntime().maxMemory() / TAGS_HEAP_SHARE);
   }
 
   /**
@@ -110,19 +123,25 @@ public final class StoredTimeline implements TimelineReads {
     format = slot.format();
     if (slot.count() > 0) {
       postings.add(slot.keys());
-      for (Change change : slot.changes()) {
-        if (change instanceof Change.UserRemoved user) {
-          postings.removedAuthors().add(user.id());
-        }
-      }
       recent.add(
           EffectiveSlot.of(
               slot.slot(), slot.firstIndex(), slot.count(), batch.bytes(), slot.ineffective()));
       edited.applied(slot);
       changes.applied(slot);
+      slot.changes().forEach(this::noteChange);
     }
     appliedSlot = slot.slot();
     appliedIndex = slot.lastIndex();
+  }
+
+  private void noteChange(Change change) {
+    if (change instanceof Change.UserRemoved user) {
+      postings.removedAuthors().add(user.id());
+    } else if (change instanceof Change.TextRemoved text) {
+      postings.journal().add(text.index());
+    } else if (change instanceof Change.PostEdited post) {
+      postings.journal().add(post.edit().index());
+    }
   }
 
   /**
@@ -244,7 +263,16 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private PostSearch newSearch(Selection wanted) {
-    return new PostSearch(wanted, this::slotsFrom, this::newReader, removals);
+    return new PostSearch(wanted, this::slotsFrom, this::newReader, removals, skipToPosts(wanted));
+  }
+
+  private LongUnaryOperator skipToPosts(Selection wanted) {
+    if (wanted.authors().isPresent() || wanted.withBoosts() || !postings.parts().isComplete()) {
+      return index -> index;
+    }
+    boolean onlyPublic =
+        !wanted.sources().withAllGroups() && wanted.sources().groups().ids().length == 0;
+    return index -> postings.postRegions().nearest(index, wanted.oldest(), onlyPublic);
   }
 
   private void offerPosts(Selection wanted, long behindIndex, long upToIndex, TopIndexes into) {
@@ -279,19 +307,22 @@ public final class StoredTimeline implements TimelineReads {
       return Collections.nCopies(keys.length, List.of());
     }
     requireApplied(wanted.upToIndex());
-    List<TopIndexes> found = new ArrayList<>(keys.length);
-    for (long key : keys) {
-      if (PostingKind.REPLIES.has(key) || PostingKind.DELETED_REPLIES.has(key)) {
-        postings.removedAuthors().update(postings.parts());
-      }
+    long[] plain = Arrays.stream(keys).filter(key -> !ReplyLists.handles(key)).toArray();
+    List<TopIndexes> found = new ArrayList<>(plain.length);
+    for (long key : plain) {
       found.add(top(wanted, hidden(key)));
     }
-    long[] behind = new long[keys.length];
+    long[] behind = new long[plain.length];
     Arrays.fill(behind, wanted.behindIndex());
-    postings.parts().search(keys, behind, wanted.upToIndex(), found::get);
+    postings.parts().search(plain, behind, wanted.upToIndex(), found::get);
+
     List<List<Long>> lists = new ArrayList<>(keys.length);
-    for (int i = 0; i < keys.length; i++) {
-      lists.add(withEdited(wanted, keys[i], found.get(i).inOrder()));
+    int next = 0;
+    for (long key : keys) {
+      lists.add(
+          ReplyLists.handles(key)
+              ? replies.read(key, wanted)
+              : withEdited(wanted, key, found.get(next++).inOrder()));
     }
     return lists;
   }
@@ -319,9 +350,8 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   /**
-   * Returns which indexes to leave out of a list. Replies are counted, and lead to further replies.
-   * So their lists must be right before anybody reads the replies. A deed stays, even without its
-   * text. An edited post is listed by its newest edit alone.
+   * Returns which indexes to leave out of a list. A deed stays, even without its text. An edited
+   * post is listed by its newest edit alone.
    */
   private LongPredicate hidden(long key) {
     if (PostingKind.DEEDS.has(key)) {
@@ -330,10 +360,7 @@ public final class StoredTimeline implements TimelineReads {
     if (PostingKind.followsText(key)) {
       return index -> removals.hasText(index) || edited.has(index);
     }
-    if (PostingKind.DELETED_REPLIES.has(key)) {
-      return index -> !isDeletedPost(index);
-    }
-    return PostingKind.REPLIES.has(key) ? this::isDeletedPost : removals::hasText;
+    return removals::hasText;
   }
 
   private boolean isDeletedPost(long index) {
@@ -345,13 +372,15 @@ public final class StoredTimeline implements TimelineReads {
     int[] lengths = postings.parts().count(keys, upToIndex);
     for (int i = 0; i < keys.length; i++) {
       if (lengths[i] > 0 && PostingKind.REPLIES.has(keys[i])) {
-        lengths[i] =
-            lists(new Lists(new long[] {keys[i]}, 0, upToIndex, REPLIES_COUNTED_MAX, false))
-                .get(0)
-                .size();
+        lengths[i] = replies.count(keys[i], lengths[i], Math.min(upToIndex, appliedIndex));
       }
     }
     return lengths;
+  }
+
+  @Override
+  public List<TagWeek> tagWeeks(List<String> tags, int firstDay, Set<Integer> hiddenAuthors) {
+    return tagCounts.weeks(tags, firstDay, hiddenAuthors, appliedIndex);
   }
 
   @Override

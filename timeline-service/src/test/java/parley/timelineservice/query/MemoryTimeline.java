@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -30,6 +31,7 @@ import parley.timelineservice.state.LastingCommands;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.TagWeek;
 import parley.timelineservice.state.TimelineReads;
 
 /**
@@ -312,8 +314,19 @@ public final class MemoryTimeline {
     return (int)
         postings.getOrDefault(key, new TreeSet<>()).stream()
             .filter(index -> index <= upToIndex && (!areReplies || lasts(index)))
-            .limit(areReplies ? TimelineReads.REPLIES_COUNTED_MAX : Long.MAX_VALUE)
             .count();
+  }
+
+  private synchronized TagWeek.Day tagDay(String tag, int day, Set<Integer> hiddenAuthors) {
+    List<Integer> authors = new ArrayList<>();
+    for (long index : postings.getOrDefault(PostingKind.tag(tag), new TreeSet<>())) {
+      if (entry(index).command() instanceof Command.Post post
+          && TimeUnit.MILLISECONDS.toDays(post.timeMs()) == day) {
+        authors.add(state.graph().idAt(post.author(), index));
+      }
+    }
+    authors.removeAll(hiddenAuthors);
+    return new TagWeek.Day(authors.size(), Set.copyOf(authors).size());
   }
 
   private boolean lasts(long index) {
@@ -388,6 +401,18 @@ public final class MemoryTimeline {
     @Override
     public int[] lengths(long[] keys, long upToIndex) {
       return Arrays.stream(keys).mapToInt(key -> length(key, upToIndex)).toArray();
+    }
+
+    @Override
+    public List<TagWeek> tagWeeks(List<String> tags, int firstDay, Set<Integer> hiddenAuthors) {
+      return tags.stream()
+          .map(
+              tag ->
+                  IntStream.range(firstDay, firstDay + TagWeek.DAYS)
+                      .mapToObj(day -> tagDay(tag, day, hiddenAuthors))
+                      .toList())
+          .map(days -> new TagWeek(days, TagWeek.Progress.COMPLETE))
+          .toList();
     }
 
     @Override

@@ -228,6 +228,44 @@ class StoredTimelineTest {
     }
   }
 
+  @Test
+  void publicTimelineSkipsLongRunsOfOtherCommands() {
+    Command post = new Command.Post("ann", "text", 0, 0, false);
+    List<Command> pair =
+        List.of(new Command.Follow("bob", "ann"), new Command.Unfollow("bob", "ann"));
+    Command[] others =
+        Collections.nCopies(500, pair).stream().flatMap(List::stream).toArray(Command[]::new);
+    try (TestReplica replica = new TestReplica(folder, 1_000)) {
+      replica.commit(new Command.CreateUser("ann"), new Command.CreateUser("bob"), post);
+      for (int i = 0; i < 11; i++) {
+        replica.commit(others);
+      }
+      replica.commit(post);
+      replica.store();
+      assertOnePage(replica, 3L, 11_004L);
+    }
+    try (TestReplica restarted = new TestReplica(folder, 1_000)) {
+      assertOnePage(restarted, 3L, 11_004L);
+    }
+  }
+
+  private static void assertOnePage(TestReplica replica, Long... posts) {
+    for (boolean oldest : List.of(false, true)) {
+      Found page =
+          replica.reads.posts(
+              new Selection(
+                  Optional.empty(),
+                  0,
+                  replica.reads.appliedIndex(),
+                  9,
+                  oldest,
+                  false,
+                  Optional.empty()));
+      assertThat(page.posts()).extracting(IndexedPost::index).containsExactly(posts);
+      assertThat(page.goOnAt()).isZero();
+    }
+  }
+
   private static List<Long> search(
       TestReplica replica, Optional<Followees> authors, boolean oldest) {
     List<Long> found = new ArrayList<>();

@@ -79,7 +79,7 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
   @Override
   public synchronized void offer(long key, long behindIndex, long upToIndex, TopIndexes into) {
     if (into.isLowest()) {
-      long[] list = list(key);
+      long[] list = list(key, behindIndex);
       into.offer(list, list.length, behindIndex, upToIndex);
       return;
     }
@@ -92,6 +92,9 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
 
   @Override
   public synchronized int count(long key, long upToIndex) {
+    if (upToIndex < firstIndex) {
+      return 0;
+    }
     int position = newestUpTo(key, upToIndex);
     return position == NONE ? 0 : lengths[position];
   }
@@ -104,10 +107,10 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
     return position;
   }
 
-  /** Returns a list in ascending order. */
-  private long[] list(long key) {
+  /** Returns the part of a list after an index, in ascending order. */
+  private long[] list(long key, long afterIndex) {
     int position = (int) newest.get(key);
-    long[] list = new long[position == NONE ? 0 : lengths[position]];
+    long[] list = new long[position == NONE ? 0 : lengths[position] - count(key, afterIndex)];
     for (int i = list.length - 1; i >= 0; i--) {
       list[i] = indexes[position];
       position = previous[position];
@@ -121,8 +124,13 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
   }
 
   @Override
-  public synchronized Cursor cursor() {
-    long[] keys = newest.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+  public synchronized Cursor cursor(long firstKey) {
+    long[] keys =
+        newest.keySet().stream()
+            .mapToLong(Long::longValue)
+            .filter(key -> key >= firstKey)
+            .sorted()
+            .toArray();
     return new Cursor() {
       private int at = NONE;
       private long[] list = {};
@@ -137,7 +145,7 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
         if (++at == keys.length) {
           return false;
         }
-        list = list(keys[at]);
+        list = list(keys[at], 0);
         next = 1;
         return true;
       }

@@ -264,10 +264,10 @@ final class PostingFile implements PostingPart {
   }
 
   @Override
-  public Cursor cursor() {
+  public Cursor cursor(long firstKey) {
     return new Cursor() {
       private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
-      private int next;
+      private int next = Math.max(0, blockOf(firstKey, 0));
       private PostingBlock block;
 
       @Override
@@ -297,7 +297,7 @@ final class PostingFile implements PostingPart {
     ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
     readOrReport(number, bytes);
     return number < end.listBlocks()
-        ? BlockCache.Block.ofLists(bytes.array())
+        ? BlockCache.Block.ofLists(bytes.array(), end.firstIndex())
         : BlockCache.Block.ofFilter(bytes.array());
   }
 
@@ -309,9 +309,8 @@ final class PostingFile implements PostingPart {
 
     private final int[] filterNumbers = new int[filters.length];
     private final Function<Long, BlockCache.Block> load = id -> load((int) (id - firstBlockId));
-    private PostingBlock block;
 
-    /** The indexes of one list in this block, ascending. */
+    /** The indexes of one list in one block, ascending. */
     private long[] indexes = new long[16];
 
     private int count;
@@ -331,7 +330,7 @@ final class PostingFile implements PostingPart {
     }
 
     private void read(int number, long key) {
-      block = cache.get(firstBlockId + number, load).seek(key, end.firstIndex());
+      PostingBlock block = cache.get(firstBlockId + number, load).seek(key, end.firstIndex());
       count = 0;
       while (block.key == key && block.nextIndex()) {
         if (count == indexes.length) {
@@ -370,12 +369,9 @@ final class PostingFile implements PostingPart {
       if (number < 0) {
         return 0;
       }
-      read(number, key);
-      int last = count;
-      while (last > 0 && indexes[last - 1] > upToIndex) {
-        last--;
-      }
-      return last + (firstKeys[number] == key ? block.before : 0);
+      return cache
+          .get(firstBlockId + number, load)
+          .count(key, upToIndex, end.firstIndex(), firstKeys[number] == key);
     }
   }
 }

@@ -11,14 +11,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.IntArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.Entry;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.files.Folder;
@@ -75,7 +74,7 @@ public final class PostingIndex implements AutoCloseable {
     }
 
     @Override
-    public Cursor cursor() {
+    public Cursor cursor(long firstKey) {
       throw new TimelineReads.Incomplete();
     }
   }
@@ -104,7 +103,9 @@ public final class PostingIndex implements AutoCloseable {
   private final Consumer<Throwable> onFailure;
 
   private final PostingParts parts;
-  private final RemovedAuthors removedAuthors = new RemovedAuthors();
+  private final ChangeJournal journal = new ChangeJournal();
+  private final RemovedAuthors removedAuthors = new RemovedAuthors(journal);
+  private final PostRegions postRegions = new PostRegions();
 
   /** The last part, which still grows. */
   private MemoryPostings newest;
@@ -198,6 +199,17 @@ public final class PostingIndex implements AutoCloseable {
     return removedAuthors;
   }
 
+  /**
+   * Returns the journal. {@link RemovedAuthors} adds its posts, and the caller all other changes.
+   */
+  public ChangeJournal journal() {
+    return journal;
+  }
+
+  public PostRegions postRegions() {
+    return postRegions;
+  }
+
   /** Returns the indexes whose postings edits have outdated. */
   public ReplacedTexts replacedTexts() {
     return replaced;
@@ -205,6 +217,15 @@ public final class PostingIndex implements AutoCloseable {
 
   /** Adds the next commands, each with its keys. Only the replica's loop calls this. */
   public void add(List<long[]> commandKeys) {
+    long index = newest.lastIndex();
+    for (long[] keys : commandKeys) {
+      index++;
+      for (long key : keys) {
+        if (PostingKind.POSTS.has(key)) {
+          postRegions.add(key, index);
+        }
+      }
+    }
     newest.add(commandKeys);
     // Count commands, too, since some have no postings. A start reads all those again that are only
     // in memory.
@@ -315,6 +336,7 @@ public final class PostingIndex implements AutoCloseable {
     if (sinceNanos < TimeUnit.MILLISECONDS.toNanos(sizes.forgetMillis())) {
       return false;
     }
+    removedAuthors.update(parts);
     for (PostingPart part : parts.all()) {
       if (part instanceof PostingFile file
           && file.firstIndex() > forgotUpToIndex
@@ -331,7 +353,8 @@ public final class PostingIndex implements AutoCloseable {
 
   /** Returns a number that grows whenever a part of the timeline may have lost a text. */
   private long lostTexts(long firstIndex, long lastIndex) {
-    return removals.count(firstIndex, lastIndex)
+    return removals.texts(firstIndex, lastIndex).cardinality()
+        + removedAuthors.count(firstIndex, lastIndex)
         + replaced.between(firstIndex, lastIndex).cardinality();
   }
 
@@ -421,29 +444,47 @@ public final class PostingIndex implements AutoCloseable {
   }
 
   /**
-   * Counts the posts of each author, and notes the posts of removed users.
+   * Counts the posts of each author, marks their regions, and notes the texts of removed users.
    *
    * @param removed the removed texts, by position in the part
    */
   private void countPosts(PostingPart part, BitSet removed) {
-    Int2IntCounterMap counts = new Int2IntCounterMap(0);
-    int author = SocialGraph.UNKNOWN;
-    boolean isAuthorRemoved = false;
+    noteRemovedEdits(part);
+    IntArrayList authors = new IntArrayList();
+    IntArrayList counts = new IntArrayList();
     PostingPart.Cursor postings = part.cursor();
-    while (postings.next() && PostingKind.POSTS.has(postings.key())) {
-      if (author != (int) postings.key()) {
-        author = (int) postings.key();
-        isAuthorRemoved = removals.hasUser(author);
+    boolean hasMore = postings.next();
+    while (hasMore && PostingKind.POSTS.has(postings.key())) {
+      long key = postings.key();
+      boolean isAuthorRemoved = removals.hasUser((int) key);
+      int count = 0;
+      for (; hasMore && postings.key() == key; hasMore = postings.next()) {
+        long index = postings.index();
+        if (isAuthorRemoved) {
+          removedAuthors.addPost(index);
+        } else if (!removed.get((int) (index - part.firstIndex()))) {
+          postRegions.add(key, index);
+          count++;
+        }
       }
-      if (!PostingKind.isGroupPosts(postings.key())
-          && !removed.get((int) (postings.index() - part.firstIndex()))) {
-        counts.incrementAndGet(author);
+      if (count > 0 && !PostingKind.isGroupPosts(key)) {
+        authors.addInt((int) key);
+        counts.addInt(count);
       }
-      if (isAuthorRemoved) {
+    }
+    // This comes last, because a part with a damaged block is rebuilt and counted again.
+    for (int i = 0; i < authors.size(); i++) {
+      timeline.restorePosts(authors.getInt(i), counts.getInt(i));
+    }
+  }
+
+  private void noteRemovedEdits(PostingPart part) {
+    PostingPart.Cursor postings = part.cursor(PostingKind.EDITED.key(0));
+    while (postings.next() && postings.key() <= PostingKind.EDITED.key(Integer.MAX_VALUE)) {
+      if (PostingKind.EDITED.has(postings.key()) && removals.hasUser((int) postings.key())) {
         removedAuthors.addPost(postings.index());
       }
     }
-    counts.forEach(timeline::restorePosts);
   }
 
   /** Waits for running searches, then closes the files. */

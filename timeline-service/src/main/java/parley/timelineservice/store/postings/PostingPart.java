@@ -30,7 +30,12 @@ interface PostingPart extends Closeable {
   Lists lists(BlockCache cache);
 
   /** Returns a cursor for all postings. The part must not change any more. */
-  Cursor cursor();
+  default Cursor cursor() {
+    return cursor(0);
+  }
+
+  /** Returns a cursor that skips most of the postings with lower keys. */
+  Cursor cursor(long firstKey);
 
   /** Searches lists. */
   interface Lists {

@@ -10,8 +10,8 @@ import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 
 /**
- * Knows the posts of removed users. Otherwise a count of replies would have to read each of them.
- * It takes at most one bit for each index. Any thread may call it.
+ * Knows the posts and edits of removed users. Otherwise a count of replies would have to read each
+ * of them. It takes at most one bit for each index. Any thread may call it.
  */
 public final class RemovedAuthors {
 
@@ -25,15 +25,29 @@ public final class RemovedAuthors {
    */
   private final Roaring64Bitmap posts = new Roaring64Bitmap();
 
+  private final ChangeJournal journal;
+
+  RemovedAuthors(ChangeJournal journal) {
+    this.journal = journal;
+  }
+
   /** Notes a removed user, whose posts are all in the posting index. Never waits for the disk. */
   public void add(int user) {
     unread.add(user);
   }
 
-  /** Notes a post of a removed user. */
+  /** Notes a post or an edit of a removed user. */
   void addPost(long index) {
     synchronized (posts) {
       posts.addLong(index);
+    }
+    journal.add(index);
+  }
+
+  /** Counts the posts and edits between two indexes, inclusive, as of the last update. */
+  long count(long firstIndex, long lastIndex) {
+    synchronized (posts) {
+      return posts.rankLong(lastIndex) - posts.rankLong(firstIndex - 1);
     }
   }
 
@@ -57,10 +71,11 @@ public final class RemovedAuthors {
 
   private synchronized void readAll(PostingParts postings) {
     while (!unread.isEmpty()) {
+      int user = unread.element();
       long[] keys = {
-        PostingKind.POSTS.key(unread.element()), PostingKind.groupPosts(unread.element())
+        PostingKind.POSTS.key(user), PostingKind.groupPosts(user), PostingKind.EDITED.key(user)
       };
-      long[] behind = {0, 0};
+      long[] behind = new long[keys.length];
       List<Long> some;
       do {
         TopIndexes next = TopIndexes.lowest(POSTS_AT_ONCE, index -> false);

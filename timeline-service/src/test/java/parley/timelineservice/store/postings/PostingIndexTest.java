@@ -6,6 +6,7 @@ import static parley.timelineservice.store.TestReplica.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -262,5 +263,44 @@ public class PostingIndexTest {
     long upTo = replica.reads.appliedIndex();
     eventually().until(() -> replica.reads.lengths(new long[] {tag}, upTo)[0] == kept);
     replica.close();
+  }
+
+  /** Commits enough posts of one user to fill a file. */
+  private long fillFile(String author, String text) {
+    commit(Collections.nCopies(POSTINGS, new Command.Post(author, text, 1, 0, true)));
+    return replica.reads.appliedIndex();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletingAUserRewritesOnlyTheFilesWithHerPostsAndEdits(boolean withRestart)
+      throws IOException {
+    open(
+        withRestart
+            ? new PostingIndex.Sizes(POSTINGS, Integer.MAX_VALUE, Integer.MAX_VALUE)
+            : SIZES.get(0));
+    replica.raiseFormat();
+    createUsers();
+    Path unrelated = folder.resolve("index.1-" + fillFile("user0", "a text"));
+    long post = fillFile("user1", "a #secret");
+    commit(List.of(new Command.EditPost("user1", post, "another #secret", More.NONE)));
+    long upTo = fillFile("user0", "a text");
+    replica.store();
+    eventually().until(() -> Files.exists(folder.resolve("index." + (post + 1) + "-" + upTo)));
+    FileTime marker = FileTime.fromMillis(0);
+    Files.setLastModifiedTime(unrelated, marker);
+    long[] keys = {PostingKind.tag("secret"), PostingKind.edits(PostingKind.tag("secret"))};
+    assertThat(replica.reads.lengths(keys, upTo)).doesNotContain(0);
+
+    commit(List.of(new Command.RemoveUser("user1")));
+    replica.store();
+    if (withRestart) {
+      replica.close();
+      open(SIZES.get(0));
+    }
+
+    eventually().until(() -> Arrays.stream(replica.reads.lengths(keys, upTo)).sum() == 0);
+    replica.close();
+    assertThat(Files.getLastModifiedTime(unrelated)).isEqualTo(marker);
   }
 }
