@@ -8,9 +8,6 @@ import { shortly } from './text.js';
 
 const KNOWN_MAX = 5_000;
 
-/** The cluster counts no further. */
-const REPLIES_MAX = 1_000;
-
 const REACTIONS = {
   boost: { label: t('verb|Boost'), number: 'boostCount', key: 'b' },
   like: { label: t('verb|Like'), number: 'likeCount', key: 'l' },
@@ -69,24 +66,15 @@ function drawNumber(row, action, number, label) {
   button.querySelector('span').textContent = shortly(number);
 }
 
-function drawReplies(row, number) {
-  if (number < REPLIES_MAX) {
-    drawNumber(
-      row,
-      'reply',
-      number,
-      t('{count, plural, one {Reply, # reply} other {Reply, # replies}}', { count: number }),
-    );
-  } else {
-    drawNumber(row, 'reply', REPLIES_MAX, t('Reply, {count} replies or more', { count: REPLIES_MAX }));
-    row.querySelector('[data-action=reply] span').append('+');
-  }
-}
-
 function draw(row) {
   const index = row.dataset.reactions;
   const { replies, boosts, likes } = numbersOf(index);
-  drawReplies(row, replies);
+  drawNumber(
+    row,
+    'reply',
+    replies,
+    t('{count, plural, one {Reply, # reply} other {Reply, # replies}}', { count: replies }),
+  );
   if (row.querySelector('[data-action=boost]')) {
     drawNumber(
       row,
