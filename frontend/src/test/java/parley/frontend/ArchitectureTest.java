@@ -218,7 +218,7 @@ class ArchitectureTest {
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|AddressBook|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
+                  + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|PersonalRulesCache.*|GroupDeletion|PollEndTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()

@@ -69,6 +69,7 @@ import parley.proto.store.Profile;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.ReadConfirmed;
+import parley.proto.store.RecordsReply;
 import parley.proto.store.Registered;
 import parley.proto.store.Released;
 import parley.proto.store.StatusReply;
@@ -138,6 +139,7 @@ public final class FakeStore implements AutoCloseable {
   private boolean withholdsSettings;
   private boolean full;
   private boolean ignoresPostReaders;
+  private boolean listsOnlyOwners;
   private volatile UnaryOperator<LookupRequest> alterLookup = UnaryOperator.identity();
   private Duration searchTime = Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
@@ -380,6 +382,11 @@ public final class FakeStore implements AutoCloseable {
   /** From now on replicas get altered lookups, such as without fields that a release lacks. */
   public void alterLookups(UnaryOperator<LookupRequest> alter) {
     alterLookup = alter;
+  }
+
+  /** From now on replicas list owners without their records, like those of release 1.0. */
+  public synchronized void listOnlyOwners() {
+    listsOnlyOwners = true;
   }
 
   /** From now on each answer to a search for words takes this much simulated time. */
@@ -911,6 +918,9 @@ public final class FakeStore implements AutoCloseable {
           cut.removePosts(asked.getOldest() ? cut.getPostsCount() - 1 : 0).setCut(true);
         }
         return cut.build();
+      }
+      if (reply instanceof RecordsReply page && listsOnlyOwners && page.getOwnersCount() > 0) {
+        return page.toBuilder().clearRecords().build();
       }
       if (reply instanceof LookupReply found && ignoresPostReaders) {
         return found.toBuilder().clearPostViews().build();

@@ -33,6 +33,7 @@ final class Courier {
   private final Refusals refusals = new Refusals();
   private Optional<ClusterPushKey> key = Optional.empty();
   private long triedIndex;
+  private int inFlight;
 
   Courier(
       Executor loop,
@@ -54,6 +55,11 @@ final class Courier {
     return triedIndex;
   }
 
+  /** Returns how many attempts wait for their answer. */
+  int inFlight() {
+    return inFlight;
+  }
+
   /** See {@link Refusals#refusing}. */
   List<Refusals.Refusing> refusing() {
     return refusals.refusing(time.nowMs());
@@ -66,6 +72,7 @@ final class Courier {
 
   /** Makes one attempt, and continues when the phone has learned the answer. */
   void send(Recipient recipient, Ring ring, Runnable then) {
+    inFlight++;
     reachability.onAttempt(service(recipient), time.nowMs());
     Runnable go =
         () ->
@@ -120,6 +127,7 @@ final class Courier {
     long nowMs = time.nowMs();
     String service = service(recipient);
     Phone phone = recipient.phone();
+    inFlight--;
     triedIndex = Math.max(triedIndex, ring.index());
     reachability.onAnswer(service, answer, nowMs);
     refusals.onAnswer(service, recipient.subscribed().index(), answer, nowMs);

@@ -50,6 +50,7 @@ final class Phone {
   private long farewellMs;
   private long refusedSinceMs = NEVER;
   private boolean isUnheard;
+  private boolean isRetrying;
 
   /** The news of one urgency. They ring in the order of their indexes. */
   private static final class Lane {
@@ -123,6 +124,16 @@ final class Phone {
     return Math.min(urgent.doneIndex, others.doneIndex);
   }
 
+  /** Returns whether the phone has all news up to this index, and nothing else to remember. */
+  boolean isIdleAt(long index, long nowMs) {
+    return urgent.doneIndex == index
+        && others.doneIndex == index
+        && Math.max(restedMs, pausedUntilMs) <= nowMs
+        && farewellMs != NEVER
+        && !isRetrying
+        && !isRefused();
+  }
+
   /** Returns whether the phone would still take news before this index. */
   boolean takesOlder(long index) {
     return urgent.takes(index - 1) || others.takes(index - 1);
@@ -158,6 +169,7 @@ final class Phone {
    */
   boolean onAnswer(Ring ring, Answer answer, long nowMs) {
     isUnheard = answer.kind() == Answer.Kind.SILENCE;
+    isRetrying = isUnheard || answer.kind() == Answer.Kind.LATER;
     switch (answer.kind()) {
       case ACCEPTED -> {
         refusedSinceMs = NEVER;

@@ -1,6 +1,5 @@
 package parley.frontend.v1.push;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ final class Round implements PendingCall {
   private final Tools tools;
   private final String user;
   private final Language language;
-  private final Map<ByteString, Phone> phones;
+  private final Devices phones;
   private final Consumer<Rest> then;
   private final long upTo;
 
@@ -82,14 +81,9 @@ final class Round implements PendingCall {
   private boolean isDone;
 
   /**
-   * @param phones those of the user, by the digests of their tokens. The round keeps them current
+   * @param phones those of the user. The round keeps them current
    */
-  Round(
-      Tools tools,
-      String user,
-      Language language,
-      Map<ByteString, Phone> phones,
-      Consumer<Rest> then) {
+  Round(Tools tools, String user, Language language, Devices phones, Consumer<Rest> then) {
     this.tools = tools;
     this.user = user;
     this.language = language;
@@ -104,7 +98,7 @@ final class Round implements PendingCall {
   void begin(long announcedIndex) {
     Runnable onDeleted =
         () -> {
-          phones.clear();
+          phones.retain(List.of());
           end();
         };
     Consumer<PushAccount> found = account -> onAccount(account, announcedIndex);
@@ -116,9 +110,7 @@ final class Round implements PendingCall {
 
   private void onAccount(PushAccount account, long announcedIndex) {
     List<Recipient> recipients = withoutReplaced(recipients(account));
-    phones
-        .keySet()
-        .retainAll(recipients.stream().map(it -> it.subscribed().token().digest()).toList());
+    phones.retain(recipients.stream().map(it -> it.subscribed().token().digest()).toList());
     recipients.forEach(this::admit);
     if (ready.isEmpty()) {
       end();
@@ -178,9 +170,10 @@ final class Round implements PendingCall {
   private Phone phone(PushAccount.Subscribed subscribed) {
     long expiresMs = subscribed.token().expiresMs();
     Phone phone =
-        phones.computeIfAbsent(
+        phones.of(
             subscribed.token().digest(),
-            first -> new Phone(tools.markIndex(), expiresMs, tools.random()));
+            doneIndex ->
+                new Phone(Math.max(doneIndex, tools.markIndex()), expiresMs, tools.random()));
     phone.learn(subscribed);
     return phone;
   }

@@ -1,31 +1,25 @@
 package parley.frontend.v1.push;
 
-import com.google.protobuf.ByteString;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import parley.frontend.background.LogReplay;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
-import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.push.PushQueue.Priority;
+import parley.frontend.v1.push.PushQueue.Subscriber;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 
 /**
@@ -44,10 +38,34 @@ import parley.log.GroupRef;
  * </ol>
  */
 final class Shift {
-  private static final int USERS_AT_ONCE = 1_000;
+  private static final int USERS_AT_ONCE = 2_000;
   private static final long ROUND_PAUSE_MS = 1_000;
   private static final long MARK_PAUSE_MS = 1_000;
-  private static final long NEVER = Phone.NEVER;
+
+  /** Longer than a phone's rate limit remembers one message. */
+  private static final long COMPACT_MS = 15_000;
+
+  /** The mark follows the log at this distance even if nothing is sent, to keep replays short. */
+  private static final int MARK_LAG_MAX = LogReplay.ENTRIES_MAX / 5;
+
+  /** With more subscribers, all rounds but those of {@link Priority#NAMED} users are paced. */
+  static final int UNPACED_MAX = 2_000;
+
+  private static final long PACE_MS = 5;
+
+  /** Leaves connections for named users while push services are slow. */
+  private static final int PACED_ROUNDS_MAX = PushClient.AT_ONCE * 3 / 4;
+
+  /** Leaves the replica's readers to members' requests. */
+  private static final int PACED_READS_MAX = 4;
+
+  /**
+   * Only a round learns when a token expires. So subscribers without news get one too, this far
+   * apart, and well within the day by which the warning precedes the expiry.
+   */
+  private static final long FIRST_ROUND_SPACING_MS = 400;
+
+  private static final long FIRST_ROUND_MS_MAX = TimeUnit.HOURS.toMillis(12);
 
   private final FrontendLoop loop;
   private final FrontendServices services;
@@ -56,34 +74,19 @@ final class Shift {
   private final NotificationPages pages;
   private final Courier courier;
   private final Reachability reachability;
+  private final PushQueue queue = new PushQueue();
+  private final AlertIndex<String> alerts = new AlertIndex<>();
+  private final Broadcasts broadcasts;
 
-  /** All users who have a subscription, and some who had one. */
-  private final Map<String, Owner> owners = new HashMap<>();
-
-  private final AlertIndex<Owner> alerts = new AlertIndex<>();
-
-  /** The idle owners who need a round now, in the order in which they came. */
-  private final Set<Owner> due = new LinkedHashSet<>();
-
-  /** The idle owners who need one later, even without further news. */
-  private final NavigableSet<Owner> schedule =
-      new TreeSet<>(
-          Comparator.<Owner>comparingLong(owner -> owner.dueMs).thenComparing(owner -> owner.name));
-
-  /**
-   * The groups whose members are still to be woken, each with the index before its oldest such
-   * announcement.
-   */
-  private final Map<GroupRef, Long> announcing = new LinkedHashMap<>();
-
-  /** The same index for the group whose members are being read; {@link #NEVER} if there is none. */
-  private long wakingBehind = NEVER;
-
-  /** Empty until the mark and all owners are read. */
+  /** Empty until the mark and all subscribers are read. */
   private Optional<Round.Tools> tools = Optional.empty();
 
   private boolean isOn = true;
+  private boolean isPacing;
   private int rounds;
+
+  /** Whether all news after the previous shift's mark are queued. Until then, the mark stays. */
+  private boolean hasReplayed;
 
   /** The applied index at the last tick. News that come now are behind it. */
   private long heardIndex;
@@ -95,30 +98,6 @@ final class Shift {
 
   /** Whether a mark is under way, or the pause behind it lasts. */
   private boolean isMarking;
-
-  private enum State {
-    IDLE,
-    IN_ROUND,
-    RESTING
-  }
-
-  /** A user with phones. Each index is one behind which the user has news, or {@link #NEVER}. */
-  private static final class Owner {
-    final String name;
-    final Map<ByteString, Phone> phones = new HashMap<>(2);
-    long dueMs = NEVER;
-    State state = State.IDLE;
-
-    /** For news that no round has read yet. */
-    long unreadBehind = NEVER;
-
-    /** For the news of the present round. Between rounds, for those that got no answer. */
-    long unsentBehind = NEVER;
-
-    Owner(String name) {
-      this.name = name;
-    }
-  }
 
   Shift(
       FrontendLoop loop,
@@ -134,9 +113,10 @@ final class Shift {
     this.time = new SteadyTime(services.time());
     this.reachability = new Reachability(loop.random());
     this.courier = new Courier(loop, services, time, settings, client, reachability);
+    this.broadcasts = new Broadcasts(loop, services, queue, alerts, () -> isOn);
   }
 
-  /** Reads the mark, and the names of all users with subscriptions. */
+  /** Reads the mark, the names of all subscribers, and the log after the mark. */
   void begin() {
     services
         .access()
@@ -150,24 +130,45 @@ final class Shift {
 
   private void onMark(long index) {
     markIndex = index;
-    readOwners(0);
+    readSubscribers(0);
   }
 
-  private void readOwners(long from) {
-    ReplicaCallback<UserPage> then = new ReplicaCallback<>(() -> isOn, this::onOwners);
+  private void readSubscribers(long from) {
+    ReplicaCallback<UserPage> then = new ReplicaCallback<>(() -> isOn, this::onSubscribers);
     services.replicas().as(Reader.HOST).usersWithPush(appliedIndex(), from, USERS_AT_ONCE, then);
   }
 
-  private void onOwners(UserPage page) {
-    page.names().forEach(name -> wake(owners.computeIfAbsent(name, Owner::new), markIndex));
-    if (page.more()) {
-      readOwners(page.next());
-    } else {
-      tools =
-          Optional.of(
-              new Round.Tools(
-                  services, pages, courier, time, loop.random(), markIndex, () -> isOn));
+  private void onSubscribers(UserPage page) {
+    for (String name : page.names()) {
+      queue.add(
+          name, time.nowMs() + (queue.size() + 1) * FIRST_ROUND_SPACING_MS % FIRST_ROUND_MS_MAX);
     }
+    if (page.more()) {
+      readSubscribers(page.next());
+      return;
+    }
+    tools =
+        Optional.of(
+            new Round.Tools(services, pages, courier, time, loop.random(), markIndex, () -> isOn));
+    if (queue.size() == 0) {
+      hasReplayed = true;
+    } else {
+      LogReplay.read(loop, services.timeline(), markIndex, queue::contains, this::onReplayed);
+    }
+  }
+
+  private void onReplayed(LogReplay.Result found) {
+    found.users().forEach(user -> queue.wake(user, markIndex, Priority.RESUMED));
+    found
+        .announcedTo()
+        .forEach(group -> broadcasts.add(Broadcasts.ofAnnouncement(group), markIndex));
+    broadcasts.add(
+        found.isComplete() && services.knows(EntryCodec.MAIL_FORMAT)
+            ? new Broadcasts.AlertOwners()
+            : new Broadcasts.Everybody(),
+        markIndex);
+    hasReplayed = true;
+    broadcasts.advance();
   }
 
   /** Sends nothing more. Messages that are under way may still arrive. */
@@ -181,75 +182,29 @@ final class Shift {
   }
 
   void onNews(String user) {
-    Optional.ofNullable(owners.get(user)).ifPresent(owner -> wake(owner, heardIndex));
+    queue.wake(user, heardIndex, Priority.NAMED);
   }
 
   void onPosted(int source) {
-    alerts.of(source).forEach(owner -> wake(owner, heardIndex));
+    broadcasts.add(new Broadcasts.AlertedBy(source), heardIndex);
   }
 
   void onPushChanged(String user) {
-    wake(owners.computeIfAbsent(user, Owner::new), heardIndex);
+    queue.add(user, time.nowMs());
+    onNews(user);
   }
 
   void onAnnounced(long index, GroupRef group) {
     announcedIndex = index;
-    if (group.isNone()) {
-      owners.values().forEach(owner -> wake(owner, index - 1));
-    } else if (!owners.isEmpty()) {
-      announcing.putIfAbsent(group, index - 1);
-      maybeWakeGroup();
-    }
-  }
-
-  private void maybeWakeGroup() {
-    if (wakingBehind == NEVER && !announcing.isEmpty()) {
-      GroupRef group = announcing.keySet().iterator().next();
-      wakingBehind = announcing.remove(group);
-      readMembers(group, 0);
-    }
-  }
-
-  private void readMembers(GroupRef group, int from) {
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .groups(appliedIndex())
-        .listMembers(
-            group,
-            false,
-            from,
-            USERS_AT_ONCE,
-            new ReplicaCallback<>(() -> isOn, page -> onMembers(group, page)));
-  }
-
-  private void onMembers(GroupRef group, GroupView.Page<GroupView.Member> page) {
-    page.items().stream()
-        .map(member -> owners.get(member.profile().name()))
-        .filter(Objects::nonNull)
-        .forEach(owner -> wake(owner, wakingBehind));
-    if (page.more()) {
-      readMembers(group, page.next());
-    } else {
-      wakingBehind = NEVER;
-      maybeWakeGroup();
-    }
-  }
-
-  private void wake(Owner owner, long behind) {
-    owner.unreadBehind = Math.min(owner.unreadBehind, behind);
-    if (owner.state == State.IDLE) {
-      schedule.remove(owner);
-      due.add(owner);
-    }
+    broadcasts.add(Broadcasts.ofAnnouncement(group), index - 1);
+    broadcasts.advance();
   }
 
   /** Begins the rounds that are due, and moves the mark. Call it several times a second. */
   void tick() {
     heardIndex = appliedIndex();
-    while (!schedule.isEmpty() && schedule.first().dueMs <= time.nowMs()) {
-      due.add(schedule.pollFirst());
-    }
+    broadcasts.advance();
+    queue.advance(time.nowMs());
     if (tools.isPresent()) {
       beginRounds();
       maybeMark();
@@ -257,64 +212,79 @@ final class Shift {
   }
 
   private void beginRounds() {
-    while (rounds < PushClient.AT_ONCE && !due.isEmpty()) {
-      Owner owner = due.iterator().next();
-      due.remove(owner);
+    while (isOn
+        && rounds < PushClient.AT_ONCE
+        && queue.nextPriority().filter(this::admit).isPresent()) {
+      Subscriber next = queue.take();
       rounds++;
-      owner.state = State.IN_ROUND;
-      owner.unsentBehind = Math.min(owner.unsentBehind, owner.unreadBehind);
-      owner.unreadBehind = NEVER;
-      personal.read(owner.name, () -> isOn, rules -> beginRound(owner, rules));
+      personal.read(next.name, () -> isOn, rules -> beginRound(next, rules));
     }
+  }
+
+  /** Returns whether a round may begin now. A paced one gets one chance in each interval. */
+  private boolean admit(Priority priority) {
+    if (priority == Priority.NAMED || queue.size() <= UNPACED_MAX) {
+      return true;
+    }
+    if (isPacing) {
+      return false;
+    }
+    isPacing = true;
+    loop.after(
+        PACE_MS,
+        () -> {
+          isPacing = false;
+          beginRounds();
+        });
+    return rounds < PACED_ROUNDS_MAX && rounds - courier.inFlight() < PACED_READS_MAX;
   }
 
   /**
    * Listens for posts before the round fixes its last index, so that none falls between the two.
    */
-  private void beginRound(Owner owner, PersonalRules rules) {
-    alerts.put(owner, rules);
+  private void beginRound(Subscriber subscriber, PersonalRules rules) {
+    alerts.put(subscriber.name, rules);
     new Round(
             tools.orElseThrow(),
-            owner.name,
+            subscriber.name,
             rules.language(),
-            owner.phones,
-            rest -> onRoundEnded(owner, rest))
+            subscriber.devices,
+            rest -> onRoundEnded(subscriber, rest))
         .begin(announcedIndex);
   }
 
-  private void onRoundEnded(Owner owner, Round.Rest rest) {
+  private void onRoundEnded(Subscriber subscriber, Round.Rest rest) {
     rounds--;
-    owner.state = State.RESTING;
-    owner.dueMs = rest.againMs();
-    if (!rest.isStalled()) {
-      owner.unsentBehind = NEVER;
-    }
-    loop.after(ROUND_PAUSE_MS, () -> onRested(owner));
+    queue.onRoundEnded(subscriber, rest);
+    loop.after(ROUND_PAUSE_MS, () -> onRested(subscriber));
     beginRounds();
   }
 
-  private void onRested(Owner owner) {
-    owner.state = State.IDLE;
-    if (owner.unreadBehind != NEVER) {
-      due.add(owner);
-    } else if (owner.phones.isEmpty()) {
-      owners.remove(owner.name);
-      alerts.remove(owner);
-    } else if (owner.dueMs != NEVER) {
-      schedule.add(owner);
+  private void onRested(Subscriber subscriber) {
+    queue.onRested(subscriber);
+    if (queue.contains(subscriber.name)) {
+      loop.after(COMPACT_MS, () -> compact(subscriber));
+    } else {
+      alerts.remove(subscriber.name);
     }
   }
 
-  /** Only an attempt behind the mark makes a new one necessary. So a mark causes no other. */
+  private void compact(Subscriber subscriber) {
+    if (!subscriber.isBusy()) {
+      subscriber.devices.compact(time.nowMs());
+    }
+  }
+
+  /** Only an attempt after the mark, or a long lag, needs a new one. So a mark causes no other. */
   private void maybeMark() {
-    if (isMarking || courier.triedIndex() <= markIndex) {
+    boolean lags = queue.size() > 0 && appliedIndex() - markIndex > MARK_LAG_MAX;
+    if (isMarking || !hasReplayed || (courier.triedIndex() <= markIndex && !lags)) {
       return;
     }
     isMarking = true;
     Runnable pause = () -> loop.after(MARK_PAUSE_MS, () -> isMarking = false);
-    // The groups that still wait have later announcements.
-    long woken = Math.min(appliedIndex(), wakingBehind);
-    long index = owners.values().stream().mapToLong(this::holds).reduce(woken, Math::min);
+    long woken = Math.min(appliedIndex(), broadcasts.markLimit());
+    long index = Math.min(woken, queue.markLimit(reachability.isSilent()));
     if (index > markIndex) {
       markIndex = index;
       services
@@ -323,12 +293,6 @@ final class Shift {
     } else {
       pause.run();
     }
-  }
-
-  /** Returns the index that the mark must not pass because of this user. */
-  private long holds(Owner owner) {
-    boolean waitsForUnsent = owner.state == State.IN_ROUND || reachability.isSilent();
-    return Math.min(owner.unreadBehind, waitsForUnsent ? owner.unsentBehind : NEVER);
   }
 
   /** See {@link Reachability#lost}. */
