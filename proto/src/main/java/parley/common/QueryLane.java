@@ -59,7 +59,10 @@ public enum QueryLane {
   }
 
   private static QueryLane ofUsers(UsersRequest request) {
-    if (request.hasByGroups() || request.getSignedOn() || request.getLimit() > PAGE_MAX) {
+    if (request.hasByGroups()
+        || request.getDirectory().getByActivity()
+        || request.getSignedOn()
+        || request.getLimit() > PAGE_MAX) {
       return BULK;
     }
     return request.getContaining().isEmpty() ? ORDINARY : NAME_SEARCH;

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,9 +49,6 @@ public final class SearchQuery {
           "IS:REPLY", (post, more) -> more.isReply(),
           "IS:SENSITIVE",
               (post, more) -> more.message().getSensitive() || !more.warning().isEmpty());
-
-  private static final Pattern SPACE_IN_NAME =
-      Pattern.compile("(?<=[\\p{sc=Han}\\p{sc=Hira}\\p{sc=Kana}\\p{sc=Hang}ー])[ ・]");
 
   private final Set<String> terms = new LinkedHashSet<>();
   private final Set<String> from = new LinkedHashSet<>();
@@ -94,14 +90,9 @@ public final class SearchQuery {
     return new SearchQuery(text, withOperators);
   }
 
-  /**
-   * Returns a matcher for user names and display names. It also ignores the {@code @} before a
-   * name, and the space between East Asian family and given names.
-   */
-  public static Predicate<String> forNames(String text) {
-    SearchQuery query = parse(text.replaceAll("(?U)(?<!\\S)[@＠](?=\\S)", ""), false);
-    return name ->
-        query.matches(List.of(name, SPACE_IN_NAME.matcher(TextFolding.fold(name)).replaceAll("")));
+  /** Parses a query for user names and display names. */
+  public static NameQuery forNames(String text) {
+    return new NameQuery(text);
   }
 
   private static boolean isSentenceMark(String term) {

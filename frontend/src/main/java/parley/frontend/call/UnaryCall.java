@@ -172,9 +172,14 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
 
   /** Ends the call with a reply. */
   public void reply(R reply) {
+    reply(reply, new Metadata());
+  }
+
+  /** Does the same with response headers. */
+  public void reply(R reply, Metadata headers) {
     if (finish()) {
       fairRateLimit.takeAnswer(client, address, bytes(reply) / BYTES_PER_CALL);
-      call.sendHeaders(new Metadata());
+      call.sendHeaders(headers);
       call.sendMessage(reply);
       close(Status.OK);
     }

@@ -2,6 +2,7 @@ package parley.frontend.hw2;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import io.grpc.Metadata;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,10 @@ import parley.proto.hw2.ListReply;
 final class ListMethod {
   /** The default limit of gRPC's clients for one message. */
   static final int BYTES_MAX = 4 << 20;
+
+  /** Reports that names are missing, because the fixed reply has no field for that. */
+  static final Metadata.Key<String> TRUNCATED =
+      Metadata.Key.of("parley-truncated", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Names are added in portions of this size, completely or not at all. */
   static final int PORTION = 100;
@@ -130,7 +135,7 @@ final class ListMethod {
             ReplicaReader.NAMES_MAX,
             always(
                 page -> {
-                  page.names().forEach(this::add);
+                  add(page.names());
                   nextId = page.next();
                   if (page.more()) {
                     addAll(question);
@@ -140,27 +145,38 @@ final class ListMethod {
                 }));
   }
 
-  private void add(String name) {
-    ByteString encoded = encode(ListReply.ALL_ROOMS_FIELD_NUMBER, List.of(name), BYTES_MAX);
+  private void add(List<String> names) {
+    int from = 0;
+    while (from < names.size()) {
+      int to = Math.min(names.size(), from + PORTION - users % PORTION);
+      addToPortion(names.subList(from, to));
+      from = to;
+    }
+  }
+
+  private void addToPortion(List<String> names) {
+    ByteString encoded = encode(ListReply.ALL_ROOMS_FIELD_NUMBER, names, BYTES_MAX);
     int last = users / PORTION;
     if (last == portions.size()) {
       portions.add(encoded);
     } else {
       portions.set(last, ByteString.copyFrom(portions.get(last).concat(encoded).toByteArray()));
     }
-    users++;
+    users += names.size();
     bytes += encoded.size();
   }
 
   private void reply(Question question, ByteString joined) {
     ByteString reply = joined;
+    Metadata headers = new Metadata();
     for (ByteString portion : portions) {
       if (reply.size() + portion.size() > BYTES_MAX) {
+        headers.put(TRUNCATED, "the list exceeds 4 MB: use parley.v1.Parley/ListUsers");
         break;
       }
       reply = reply.concat(portion);
     }
-    question.call.reply(reply.toByteArray());
+    question.call.reply(reply.toByteArray(), headers);
     onAnswered();
   }
 

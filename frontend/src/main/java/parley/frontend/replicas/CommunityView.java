@@ -17,7 +17,8 @@ import parley.proto.store.CommunityReply;
  * @param linkUsedUp whether that link has admitted as many people as it may
  * @param invitations all that have a link that works, newest first, unless the question selects
  *     others
- * @param reports the indexes of the open reports, newest first; at most 10,000
+ * @param reports the indexes of the open reports that the question selects, newest first
+ * @param openReports how many reports are open
  * @param waiting how many users wait
  * @param suspended how many users are suspended
  * @param pushKey only hosts get its private part
@@ -34,6 +35,7 @@ public record CommunityView(
     boolean linkUsedUp,
     List<Invitation> invitations,
     List<Long> reports,
+    int openReports,
     int waiting,
     int suspended,
     Optional<Command.SetPushKey> pushKey,
@@ -103,6 +105,7 @@ public record CommunityView(
         reply.getLinkUsedUp(),
         reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),
         reply.getReportsList(),
+        Math.max(reply.getOpenReports(), reply.getReportsCount()),
         reply.getWaiting(),
         reply.getSuspended(),
         Optional.of(reply.getPushKey())

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import parley.frontend.delivery.Followees;
 import parley.log.Command;
@@ -415,7 +416,16 @@ public final class ReaderQuestions {
    * @param callback never learns of an unknown user
    */
   public void community(ByteString link, long asOfIndex, ReplicaCallback<CommunityView> callback) {
-    community(CommunityRequest.newBuilder().setLink(link), asOfIndex, callback);
+    community(CommunityRequest.newBuilder().setLink(link).setReportsLimit(0), asOfIndex, callback);
+  }
+
+  /** Reads the community with its newest open reports up to an index. */
+  public void reports(
+      long upToIndex, int limit, long asOfIndex, ReplicaCallback<CommunityView> callback) {
+    community(
+        CommunityRequest.newBuilder().setReportsUpTo(upToIndex).setReportsLimit(limit),
+        asOfIndex,
+        callback);
   }
 
   /**
@@ -426,7 +436,7 @@ public final class ReaderQuestions {
    */
   public void invitations(long only, long asOfIndex, ReplicaCallback<CommunityView> callback) {
     community(
-        CommunityRequest.newBuilder().setWithFinished(true).setInvitation(only),
+        CommunityRequest.newBuilder().setWithFinished(true).setInvitation(only).setReportsLimit(0),
         asOfIndex,
         callback);
   }
@@ -453,12 +463,45 @@ public final class ReaderQuestions {
         reply -> callback.onAnswer().accept(CommunityView.of(reply)));
   }
 
+  /**
+   * Reads the reader's directory of users from an offset on.
+   *
+   * @param callback gets no page from a replica of release 1.0 or older
+   */
+  public void directory(
+      boolean byActivity,
+      String viewer,
+      long asOfIndex,
+      long offset,
+      int limit,
+      ReplicaCallback<Optional<UserPage>> callback) {
+    UsersRequest.Builder which = UsersRequest.newBuilder().setWithProfiles(true).setViewer(viewer);
+    which.getDirectoryBuilder().setByActivity(byActivity);
+    users(
+        which,
+        asOfIndex,
+        offset,
+        limit,
+        callback,
+        reply -> reply.getIsDirectory() ? Optional.of(userPage(reply)) : Optional.empty());
+  }
+
   private void users(
       UsersRequest.Builder which,
       long asOfIndex,
       long from,
       int limit,
       ReplicaCallback<UserPage> callback) {
+    users(which, asOfIndex, from, limit, callback, ReaderQuestions::userPage);
+  }
+
+  private <A> void users(
+      UsersRequest.Builder which,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<A> callback,
+      Function<UsersReply, A> decode) {
     UsersRequest request =
         which
             .setCaller(reader.caller())
@@ -474,15 +517,15 @@ public final class ReaderQuestions {
         NAMES_WEIGHT,
         (replica, call) -> replica.users(request, call),
         UsersReply::getUnknownUser,
-        reply ->
-            callback
-                .onAnswer()
-                .accept(
-                    new UserPage(
-                        reply.getNamesList(),
-                        reply.getProfilesList().stream().map(ReaderQuestions::profile).toList(),
-                        reply.getNext(),
-                        reply.getMore())));
+        reply -> callback.onAnswer().accept(decode.apply(reply)));
+  }
+
+  private static UserPage userPage(UsersReply reply) {
+    return new UserPage(
+        reply.getNamesList(),
+        reply.getProfilesList().stream().map(ReaderQuestions::profile).toList(),
+        reply.getNext(),
+        reply.getMore());
   }
 
   /**

@@ -2,12 +2,16 @@ package parley.frontend.hw2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.proto.hw2.ListReply;
+import parley.proto.hw2.Request;
 
 /** List fills one message: first with the users whom its caller follows, then with others. */
 class ListMethodTest {
@@ -29,7 +33,16 @@ class ListMethodTest {
     cluster.store().follow(names[1], names[USERS - 1]);
     cluster.store().follow(names[1], names[0]);
 
-    ListReply reply = cluster.client(1).list(names[1]);
+    AtomicReference<Metadata> headers = new AtomicReference<>();
+    ListReply reply =
+        cluster
+            .client(1)
+            .stub()
+            .withInterceptors(
+                MetadataUtils.newCaptureMetadataInterceptor(headers, new AtomicReference<>()))
+            .list(Request.newBuilder().setUsername(names[1]).build());
+
+    assertThat(headers.get().get(ListMethod.TRUNCATED)).contains("4 MB");
 
     assertThat(reply.getJoinedRoomsList()).containsExactly(names[USERS - 1], names[0]);
     int told = reply.getAllRoomsCount();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRole;
+import parley.log.NameQuery;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
 import parley.log.SearchQuery;
@@ -95,16 +95,13 @@ final class GroupsQuery {
   }
 
   private Stream<Groups.Group> listed(GroupsRequest request) {
+    NameQuery called = SearchQuery.forNames(request.getContaining());
     IntStream ids =
         request.getMine()
             ? groups.of(graph.id(caller)).stream()
                 .mapToInt(own -> own.group().id())
                 .filter(id -> id >= request.getFrom())
-            : groups.ids(request.getFrom());
-    Predicate<String> called =
-        request.getContaining().isBlank()
-            ? name -> true
-            : SearchQuery.forNames(request.getContaining());
+            : groups.ids().and(graph.candidates(called)).from(request.getFrom());
     return ids.mapToObj(groups::find)
         .flatMap(Optional::stream)
         .filter(

@@ -1,23 +1,19 @@
 package parley.timelineservice.query;
 
-import com.google.protobuf.ByteString;
+import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Identity;
 import parley.log.LinkDigest;
-import parley.log.SearchQuery;
 import parley.log.Standing;
 import parley.log.TimelineSettings;
 import parley.log.TokenDigest;
@@ -44,7 +40,6 @@ import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
-import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.Invitations;
@@ -67,7 +62,6 @@ public final class TimelineQueries {
   private static final int MAX_HISTORIES = 16;
   private static final int HISTORIES_BYTES = 4 << 20;
   private static final int MAX_REPORTS = 10_000;
-  private static final int MAX_GROUPS_SHOWN = 20;
 
   private final int host;
   private final TimelineReads reads;
@@ -144,99 +138,9 @@ public final class TimelineQueries {
   public UsersReply users(UsersRequest request) {
     requireLimit(request.getLimit(), request.getWithProfiles() ? MAX_PROFILES : MAX_NAMES);
     requireApplied(request.getAppliedIndex());
-    if (request.getFrom() < 0) {
-      throw QueryException.invalid("no user has an id as high as from");
-    }
-    SocialGraph graph = reads.graph();
     Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
-    if (Stream.of(request.getFollowee(), request.getMutedBy(), request.getBlockedBy())
-        .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
-      return UsersReply.newBuilder().setUnknownUser(true).build();
-    }
-    Predicate<String> called =
-        request.getContaining().isBlank()
-            ? name -> true
-            : SearchQuery.forNames(request.getContaining());
-    SocialGraph.Page page =
-        graph.page(
-            graph.id(request.getFollowee()),
-            among(request, visibility),
-            called,
-            request.getFrom(),
-            request.getLimit());
-    UsersReply.Builder reply = UsersReply.newBuilder().setNext(page.next()).setMore(page.more());
-    page.ids().forEach(id -> reply.addNames(graph.name(id)));
-    if (request.getWithProfiles()) {
-      reply.addAllProfiles(profiles(page.ids(), request.getViewer(), visibility));
-    }
-    if (request.hasByGroups()) {
-      reply
-          .getProfilesBuilderList()
-          .forEach(user -> groupsOf(user.getId()).limit(MAX_GROUPS_SHOWN).forEach(user::addGroups));
-    }
-    return reply.build();
-  }
-
-  /** Returns which users a request wants, of those whom its caller knows. */
-  private IntPredicate among(UsersRequest request, Visibility visibility) {
-    IntPredicate among = visibility::knows;
-    if (request.hasStanding()) {
-      among = among.and(id -> visibility.standing(id).message() == request.getStanding());
-    } else {
-      among = among.and(id -> visibility.standing(id) != Standing.WAITING);
-    }
-    if (request.getRequestingViewer()) {
-      among = among.and(visibility::isRequesting);
-    }
-    if (request.getStaff()) {
-      among = among.and(id -> reads.graph().community().isStaff(reads.graph().name(id)));
-    }
-    if (!request.getMutedBy().isEmpty()) {
-      among =
-          among.and(admit(request.getCaller(), request.getMutedBy(), request.getNowMs())::isMuted);
-    }
-    if (!request.getBlockedBy().isEmpty()) {
-      among =
-          among.and(
-              admit(request.getCaller(), request.getBlockedBy(), request.getNowMs())::isBlocked);
-    }
-    if (request.hasByGroups()) {
-      among = among.and(id -> visibility.administers() && matches(id, request.getByGroups()));
-    }
-    if (request.getWithPush()) {
-      SocialGraph graph = reads.graph();
-      among =
-          among.and(
-              id ->
-                  visibility.isOwn(graph.name(id))
-                      && graph.community().phones().has(graph.name(id)));
-    }
-    if (request.getSignedOn()) {
-      among =
-          among.and(
-              id ->
-                  Deed.isHost(request.getCaller())
-                      && isSignedOn(reads.graph().account(id), request.getSession()));
-    }
-    return among;
-  }
-
-  private boolean matches(int user, UsersRequest.ByGroups wanted) {
-    String group = wanted.getGroup();
-    return (group.isEmpty() || groupsOf(user).anyMatch(group::equals))
-        && (!wanted.getNoOtherGroup() || groupsOf(user).allMatch(group::equals));
-  }
-
-  private Stream<String> groupsOf(int user) {
-    return reads.graph().groups().of(user).stream()
-        .filter(own -> own.role().isMember())
-        .map(own -> own.group().name());
-  }
-
-  private static boolean isSignedOn(Account account, ByteString session) {
-    return account.isLinked()
-        && account.tokens().stream()
-            .anyMatch(given -> session.isEmpty() || session.equals(given.token().session()));
+    return new UsersQuery(request, reads, visibility)
+        .answer(ids -> profiles(ids, request.getViewer(), visibility));
   }
 
   public ProfilesReply profiles(ProfilesRequest request) {
@@ -273,8 +177,8 @@ public final class TimelineQueries {
                 ReplyCodec.toProto(id, graph.user(id), graph.account(id))
                     .setPosts(graph.posts(id))
                     .setStaff(graph.community().isStaff(graph.name(id)))
-                    .setFollowedByViewer(follows(viewer, id))
-                    .setFollowsViewer(follows(id, viewer))
+                    .setFollowedByViewer(graph.follows(viewer, id))
+                    .setFollowsViewer(graph.follows(id, viewer))
                     .setLocked(graph.community().locks().isLocked(graph.name(id)))
                     .setRequestedByViewer(visibility.isRequested(id))
                     .setRequestsViewer(visibility.isRequesting(id))
@@ -287,12 +191,6 @@ public final class TimelineQueries {
                     .setJoinReason(visibility.joinReason(id))
                     .build())
         .toList();
-  }
-
-  private boolean follows(int follower, int followee) {
-    return follower != SocialGraph.UNKNOWN
-        && followee != SocialGraph.UNKNOWN
-        && reads.graph().followsSince(follower, followee) != 0;
   }
 
   public AccountReply account(AccountRequest request) {
@@ -426,8 +324,8 @@ public final class TimelineQueries {
       if (inForce.settings().closed()) {
         reply.setMembers(
             graph.presentUsers()
-                - community.users(Standing.WAITING).size()
-                - community.users(Standing.SUSPENDED).size());
+                - community.count(Standing.WAITING)
+                - community.count(Standing.SUSPENDED));
       }
     }
     Set<String> managed = managedGroups(request.getCaller());
@@ -444,10 +342,16 @@ public final class TimelineQueries {
           .forEach(one -> reply.addInvitations(describe(one, request, visibility)));
     }
     if (visibility.administers()) {
+      long upTo = request.getReportsUpTo() == 0 ? Long.MAX_VALUE : request.getReportsUpTo();
+      int limit =
+          request.hasReportsLimit()
+              ? Ints.constrainToRange(request.getReportsLimit(), 0, MAX_REPORTS)
+              : MAX_REPORTS;
       reply
-          .addAllReports(community.reportsFor(request.getCaller(), MAX_REPORTS))
-          .setWaiting(community.users(Standing.WAITING).size())
-          .setSuspended(community.users(Standing.SUSPENDED).size());
+          .addAllReports(community.reportsFor(request.getCaller(), upTo, limit))
+          .setOpenReports(community.reportCountFor(request.getCaller()))
+          .setWaiting(community.count(Standing.WAITING))
+          .setSuspended(community.count(Standing.SUSPENDED));
     }
     return reply.build();
   }

@@ -2,8 +2,10 @@ package parley.timelineservice.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import parley.log.Command;
 import parley.log.Identity;
 import parley.log.Picture;
@@ -37,11 +39,11 @@ public record Account(
   static final int TOKENS_MAX = 20;
 
   // Approximate sizes in a JVM with compressed pointers, without the texts.
-  private static final int ACCOUNT_BYTES = 100;
+  private static final int ACCOUNT_BYTES = 90;
   private static final int READ_MARKS_BYTES = 40;
   private static final int TOKEN_BYTES = 150;
   private static final int IDENTITY_BYTES = 150;
-  private static final int SESSION_BYTES = 72;
+  private static final int SESSION_BYTES = 136;
   private static final int PICTURE_BYTES = 120;
   private static final int TEXT_BYTES = 44;
 
@@ -129,12 +131,24 @@ public record Account(
 
   /** Returns the indexes of the commands whose texts are in this account. */
   public SortedSet<Long> sources() {
-    SortedSet<Long> sources = new TreeSet<>();
-    sources.add(profileIndex);
-    sources.add(passwordIndex);
-    tokens.forEach(token -> sources.add(token.index()));
-    sources.remove(0L);
+    NavigableSet<Long> sources = new TreeSet<>();
+    forEachSource(sources::add);
     return sources;
+  }
+
+  /** Passes on the same indexes, in any order and perhaps twice. */
+  void forEachSource(LongConsumer source) {
+    if (profileIndex != 0) {
+      source.accept(profileIndex);
+    }
+    if (passwordIndex != 0) {
+      source.accept(passwordIndex);
+    }
+    tokens.forEach(token -> source.accept(token.index()));
+  }
+
+  boolean isNone() {
+    return passwordIndex == 0 && equals(NONE);
   }
 
   /** Returns about how much memory this account takes. */
@@ -158,7 +172,10 @@ public record Account(
     if (text.isEmpty()) {
       return 0;
     }
-    boolean wide = text.chars().anyMatch(c -> c > 0xFF);
+    boolean wide = false;
+    for (int i = 0; i < text.length() && !wide; i++) {
+      wide = text.charAt(i) > 0xFF;
+    }
     return TEXT_BYTES + text.length() * (wide ? 2 : 1);
   }
 }

@@ -155,7 +155,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (joiners == Joiners.INVITED || create.password().isEmpty()) {
       return Outcome.NOT_INVITED;
     }
-    return community.users(Standing.WAITING).size() < WAITING_MAX ? Outcome.DONE : Outcome.TOO_MANY;
+    return community.count(Standing.WAITING) < WAITING_MAX ? Outcome.DONE : Outcome.TOO_MANY;
   }
 
   private Outcome naming(String name) {

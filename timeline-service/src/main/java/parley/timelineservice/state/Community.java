@@ -1,13 +1,18 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 import parley.log.Command;
 import parley.log.CommunitySettings;
@@ -55,13 +60,14 @@ public final class Community {
 
   private record Report(String name, String about) {}
 
-  /** An entry in force: the memory that it takes, and how it ends. */
-  private record InForce(int bytes, Runnable end) {}
+  /** An entry in force: its user, the memory that it takes, and how it ends. */
+  private record InForce(String user, int bytes, Runnable end) {}
 
   private final StateChecksum checksum;
   private final Groups groups;
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
-  private final Map<String, Status> standings = new TreeMap<>();
+  private final Map<String, Status> standings = new LinkedHashMap<>();
+  private final Map<Standing, Set<String>> byStanding = new EnumMap<>(Standing.class);
   private final Map<String, JoinReason> joinReasons = new TreeMap<>();
 
   /** The index of the SetStaff of each user who is staff. */
@@ -81,6 +87,8 @@ public final class Community {
   private final Records records = new Records();
   private final AccountLocks locks = new AccountLocks();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
+  private final Map<String, Set<Long>> reportsByUser = new LinkedHashMap<>();
+  private final Map<String, Integer> timesReported = new LinkedHashMap<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private long bytes;
 
@@ -157,10 +165,12 @@ public final class Community {
 
   /** Returns the users with a standing other than that of a plain member, by name. */
   public synchronized List<String> users(Standing standing) {
-    return standings.entrySet().stream()
-        .filter(user -> user.getValue().standing() == standing)
-        .map(Map.Entry::getKey)
-        .toList();
+    return List.copyOf(byStanding.getOrDefault(standing, Set.of()));
+  }
+
+  /** Returns the number of {@link #users} with a standing. */
+  public synchronized int count(Standing standing) {
+    return byStanding.getOrDefault(standing, Set.of()).size();
   }
 
   synchronized Optional<JoinReason> joinReason(String user) {
@@ -185,6 +195,11 @@ public final class Community {
     return List.copyOf(blockers.getOrDefault(user, Map.of()).keySet());
   }
 
+  /** Returns whether a user blocks anybody, or is blocked. */
+  synchronized boolean hasBlocks(String user) {
+    return blocks.containsKey(user) || blockers.containsKey(user);
+  }
+
   /** Returns whether one of two users blocks the other. */
   boolean parts(String user, String other) {
     return blocksSince(user, other) != 0 || blocksSince(other, user) != 0;
@@ -199,11 +214,21 @@ public final class Community {
    * Returns the indexes of the newest open reports, newest first. An administrator gets none that
    * is about this administrator.
    */
-  public synchronized List<Long> reportsFor(String administrator, int limit) {
-    return reports.descendingKeySet().stream()
+  public List<Long> reportsFor(String administrator, int limit) {
+    return reportsFor(administrator, Long.MAX_VALUE, limit);
+  }
+
+  /** Does the same for the reports up to an index. */
+  public synchronized List<Long> reportsFor(String administrator, long upToIndex, int limit) {
+    return Stream.iterate(reports.floorKey(upToIndex), Objects::nonNull, reports::lowerKey)
         .filter(index -> isOpenReportFor(administrator, index))
         .limit(limit)
         .toList();
+  }
+
+  /** Returns how many open reports are about somebody else. */
+  public synchronized int reportCountFor(String administrator) {
+    return reports.size() - timesReported.getOrDefault(administrator, 0);
   }
 
   /** Returns whether a report is open, and about somebody else. */
@@ -217,8 +242,8 @@ public final class Community {
   }
 
   /** Returns the indexes of the open reports by a user. */
-  List<Long> reportsBy(String user) {
-    return reports(report -> report.name().equals(user));
+  synchronized List<Long> reportsBy(String user) {
+    return List.copyOf(reportsByUser.getOrDefault(user, Set.of()));
   }
 
   synchronized boolean isInForce(long index) {
@@ -251,13 +276,18 @@ public final class Community {
 
   // ------------------------------------------------------------------ changing
 
-  synchronized void make(Change.CameIntoForce came) {
+  /** Returns the user whom the entry names. */
+  synchronized String make(Change.CameIntoForce came) {
     Entry entry = came.entry();
     InForce added =
-        new InForce(ENTRY_BYTES + contentBytes(entry.command()), begin(came.index(), entry));
+        new InForce(
+            entry.command().user(),
+            ENTRY_BYTES + contentBytes(entry.command()),
+            begin(came.index(), entry));
     inForce.put(came.index(), added);
     bytes += added.bytes();
     checksum.addInForce(came.index());
+    return added.user();
   }
 
   private static int contentBytes(Command command) {
@@ -285,11 +315,13 @@ public final class Community {
     return 0;
   }
 
-  synchronized void make(Change.ForceEnded ended) {
+  /** Returns the user whom the ended entry names. */
+  synchronized String make(Change.ForceEnded ended) {
     InForce removed = inForce.remove(ended.index());
     removed.end().run();
     bytes -= removed.bytes();
     checksum.removeInForce(ended.index());
+    return removed.user();
   }
 
   /** Gives an entry its effect, and returns what ends that effect. */
@@ -335,8 +367,7 @@ public final class Community {
     } else if (command instanceof Command.AnswerFollow approval) {
       return locks.begin(index, approval);
     } else if (command instanceof Command.Report report) {
-      reports.put(index, new Report(report.name(), report.about()));
-      return () -> reports.remove(index);
+      return open(new Report(report.name(), report.about()), index);
     } else if (command instanceof Command.SetPush set) {
       phones.add(index, set);
       return () -> phones.remove(index, set);
@@ -360,9 +391,30 @@ public final class Community {
         "the command at index %d cannot be in force".formatted(index));
   }
 
+  private Runnable open(Report report, long index) {
+    reports.put(index, report);
+    timesReported.merge(report.about(), 1, Integer::sum);
+    reportsByUser.computeIfAbsent(report.name(), first -> new TreeSet<>()).add(index);
+    return () -> {
+      reports.remove(index);
+      timesReported.computeIfPresent(
+          report.about(), (user, times) -> times == 1 ? null : times - 1);
+      reportsByUser.get(report.name()).remove(index);
+      reportsByUser.remove(report.name(), Set.of());
+    };
+  }
+
   private Runnable stand(String user, Status status) {
-    standings.put(user, status);
-    return () -> standings.remove(user, status);
+    Status before = standings.put(user, status);
+    if (before != null) {
+      byStanding.get(before.standing()).remove(user);
+    }
+    byStanding.computeIfAbsent(status.standing(), first -> new TreeSet<>()).add(user);
+    return () -> {
+      if (standings.remove(user, status)) {
+        byStanding.get(status.standing()).remove(user);
+      }
+    };
   }
 
   private Runnable block(String user, String blocked, long index) {

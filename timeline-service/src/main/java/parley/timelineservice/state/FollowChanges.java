@@ -30,8 +30,9 @@ final class FollowChanges {
   List<Change> withApprovals(List<Change> changes) {
     List<Change> all = new ArrayList<>(changes);
     for (Change change : changes) {
+      // Of the commands that begin a follow, only an approval stays in force.
       if (change instanceof Change.Unfollowed end
-          && locks.isApproved(graph.name(end.follower()), graph.name(end.followee()))) {
+          && graph.community().isInForce(end.sinceIndex())) {
         all.add(new Change.ForceEnded(end.sinceIndex()));
       }
     }

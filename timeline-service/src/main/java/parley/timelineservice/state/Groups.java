@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -90,9 +89,12 @@ public final class Groups {
   private final Int2ObjectHashMap<List<Membership>> byUser = new Int2ObjectHashMap<>();
 
   private final StateChecksum checksum;
+  private final NameIndex names;
+  private final RoaringBitmap present = new RoaringBitmap();
   private long memberships;
 
-  Groups(StateChecksum checksum) {
+  Groups(StateChecksum checksum, NameIndex names) {
+    this.names = names;
     this.checksum = checksum;
   }
 
@@ -135,20 +137,19 @@ public final class Groups {
     return byName.containsKey(NameTable.lowerCase(name));
   }
 
-  /** Returns the ids of groups from one id on, ascending, including deleted ones. */
-  public IntStream ids(int from) {
-    return IntStream.iterate(ceiling(from), id -> id >= 0, id -> ceiling(id + 1));
+  /** Returns a view of the groups that are not deleted. */
+  public IdSet ids() {
+    return IdSet.of(present, this);
   }
 
-  private synchronized int ceiling(int id) {
-    return Objects.requireNonNullElse(byId.ceilingKey(id), -1);
+  /** Returns a view of the users with a role. Managers also count as members. */
+  public synchronized IdSet users(int group, GroupRole role) {
+    return IdSet.of(byId.get(group).with(role), this);
   }
 
-  /** Returns the users with a role, from one id on, ascending. Managers also count as members. */
-  public synchronized IntStream users(int group, GroupRole role, int from) {
-    RoaringBitmap copy = byId.get(group).with(role).clone();
-    copy.remove(0L, from);
-    return copy.stream();
+  /** Returns the same users from one id on, ascending. */
+  public IntStream users(int group, GroupRole role, int from) {
+    return users(group, role).from(from);
   }
 
   /** Returns a user's memberships and requests, ordered by the group's id. */
@@ -201,6 +202,13 @@ public final class Groups {
     Roster roster = byName.get(NameTable.lowerCase(group));
     roster.settings = settings;
     roster.settingsIndex = index;
+    int id = roster.origin.group().id();
+    names.replace(id, group, settings.displayName());
+    if (settings.deleted()) {
+      present.remove(id);
+    } else {
+      present.add(id);
+    }
   }
 
   synchronized void make(Change.MembershipSet set) {

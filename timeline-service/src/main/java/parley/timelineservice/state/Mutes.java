@@ -16,7 +16,7 @@ public record Mutes(int[] ids, long[] untilMs) {
   public static final Mutes NONE = new Mutes(new int[0], new long[0]);
 
   private static final int OBJECTS_BYTES = 56;
-  private static final int MUTE_BYTES = Integer.BYTES + Long.BYTES;
+  private static final int MUTE_BYTES = 2 * Integer.BYTES + Long.BYTES;
 
   /**
    * Returns whether a user is muted.

@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
+import org.agrona.collections.LongArrayList;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import parley.log.GroupRole;
 import parley.log.Identity;
+import parley.log.NameQuery;
 
 /**
  * Users by name and id, with their accounts, follows and mutes. An id is the user's position in the
@@ -21,7 +21,7 @@ import parley.log.Identity;
  * an id and a name, too, but is never there as a user.
  *
  * <p>This part of the state is too large to be held twice. The replica's loop changes it, and any
- * thread may read it meanwhile. Each answer holds for one moment. No method blocks the others for
+ * thread may read it meanwhile. Each answer holds for one moment. No reader blocks the loop for
  * longer than it takes to copy one user's follows.
  */
 public final class SocialGraph {
@@ -34,33 +34,23 @@ public final class SocialGraph {
 
   // Approximate sizes in a JVM with compressed pointers: a user with an empty name, two arrays, a
   // follow.
-  private static final int USER_BYTES = 105;
+  private static final int USER_BYTES = 135 + NameIndex.ID_BYTES;
   private static final int NAME_BYTES = 44;
   private static final int ARRAYS_BYTES = 32;
-  private static final int FOLLOW_BYTES = Integer.BYTES + Long.BYTES;
-
-  /** How many users a search looks at before other threads get their turn. */
-  private static final int PORTION = 1_000;
-
-  /**
-   * The most users that one search looks at. There is no index by followee or by parts of names.
-   */
-  static final int LOOKED_AT_MAX = 100_000;
+  private static final int FOLLOW_BYTES = 2 * Integer.BYTES + Long.BYTES;
 
   private final NameTable names = new NameTable();
   private final List<Member> users = new ArrayList<>();
 
-  /**
-   * How many followers each user has. They have an array of their own, because a start counts
-   * millions of follows in random order.
-   */
-  private final IntArrayList followers = new IntArrayList();
+  private final NameIndex nameIndex = new NameIndex();
+  private final UserSets sets = new UserSets();
+  private final ReverseIndex muters = new ReverseIndex();
 
-  /** The accounts of the users who have one. */
-  private final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
+  /** Null while follows are being restored. Read it through {@link #followerIndex}. */
+  private ReverseIndex followers = new ReverseIndex();
 
   private final Map<Identity, Integer> linked = new LinkedHashMap<>();
-  private final Roaring64Bitmap sourcesOfAccounts = new Roaring64Bitmap();
+  private final Roaring64NavigableMap sourcesOfAccounts = new Roaring64NavigableMap();
   private final StateChecksum checksum;
   private final Removals removals;
   private final Community community;
@@ -76,7 +66,7 @@ public final class SocialGraph {
   SocialGraph(StateChecksum checksum, Removals removals) {
     this.checksum = checksum;
     this.removals = removals;
-    groups = new Groups(checksum);
+    groups = new Groups(checksum, nameIndex);
     community = new Community(checksum, groups);
     talks = new Talks(checksum);
   }
@@ -97,6 +87,7 @@ public final class SocialGraph {
     int follows;
 
     Mutes mutes = Mutes.NONE;
+    Account account = Account.NONE;
 
     Member(String name, int createdSeconds) {
       this.name = name;
@@ -131,14 +122,6 @@ public final class SocialGraph {
   }
 
   /**
-   * Some users by id.
-   *
-   * @param next the id at which the next page begins
-   * @param more whether there are further users now
-   */
-  public record Page(List<Integer> ids, int next, boolean more) {}
-
-  /**
    * The public facts of a user, without its profile.
    *
    * @param createdMs cluster time since 1970
@@ -159,6 +142,25 @@ public final class SocialGraph {
 
   public Groups groups() {
     return groups;
+  }
+
+  /** Returns the users by their properties. */
+  public UserSets sets() {
+    return sets;
+  }
+
+  /** Returns a superset of the users and groups whose name or display name matches. */
+  public IdSet candidates(NameQuery query) {
+    return nameIndex.candidates(query.terms());
+  }
+
+  /** Returns a view of a user's followers. */
+  public IdSet followers(int followee) {
+    return from -> {
+      synchronized (this) {
+        return followerIndex().ceiling(followee, from);
+      }
+    };
   }
 
   /** Returns whether an id belongs to a group, even a deleted one. */
@@ -212,12 +214,12 @@ public final class SocialGraph {
   public synchronized User user(int id) {
     Member user = users.get(id);
     long createdMs = Integer.toUnsignedLong(user.createdSeconds) * 1_000;
-    return new User(user.name, createdMs, followers.getInt(id), user.follows);
+    return new User(user.name, createdMs, followerIndex().count(id), user.follows);
   }
 
   /** Returns the user's account; {@link Account#NONE} if there is none. */
   public synchronized Account account(int id) {
-    return accounts.getOrDefault(id, Account.NONE);
+    return id >= 0 && id < users.size() ? users.get(id).account : Account.NONE;
   }
 
   /** Returns the id of the user who is linked to an identity, or {@link #UNKNOWN}. */
@@ -266,8 +268,12 @@ public final class SocialGraph {
   /** Returns the index at which a follow began; 0 if there is none. */
   public synchronized long followsSince(int follower, int followee) {
     Member user = users.get(follower);
-    int position = user.position(followee);
-    return position == UNKNOWN ? 0 : user.since[position];
+    return follows(follower, followee) ? user.since[user.position(followee)] : 0;
+  }
+
+  /** Returns whether one user follows another; false if either is {@link #UNKNOWN}. */
+  public synchronized boolean follows(int follower, int followee) {
+    return follower >= 0 && followee >= 0 && followerIndex().contains(follower, followee);
   }
 
   /**
@@ -284,18 +290,23 @@ public final class SocialGraph {
         Arrays.copyOfRange(user.followees, from, to), Arrays.copyOfRange(user.since, from, to));
   }
 
-  /** Returns the same of only those users whose id passes. */
-  public synchronized Followees followees(
-      int follower, long behindIndex, int limit, IntPredicate among) {
-    Member user = users.get(follower);
-    int[] kept =
-        IntStream.range(user.firstBehind(behindIndex), user.follows)
-            .filter(i -> among.test(user.followees[i]))
-            .limit(limit)
-            .toArray();
-    return new Followees(
-        Arrays.stream(kept).map(i -> user.followees[i]).toArray(),
-        Arrays.stream(kept).mapToLong(i -> user.since[i]).toArray());
+  /** Returns the same of only those users whose id passes. The test runs without the lock. */
+  public Followees followees(int follower, long behindIndex, int limit, IntPredicate among) {
+    IntArrayList ids = new IntArrayList();
+    LongArrayList since = new LongArrayList();
+    long after = behindIndex;
+    Followees some;
+    do {
+      some = followees(follower, after, limit);
+      for (int i = 0; i < some.ids().length && ids.size() < limit; i++) {
+        after = some.since()[i];
+        if (among.test(some.ids()[i])) {
+          ids.addInt(some.ids()[i]);
+          since.addLong(after);
+        }
+      }
+    } while (ids.size() < limit && some.ids().length == limit);
+    return new Followees(ids.toIntArray(), since.toLongArray());
   }
 
   /** Returns the users whom a user has muted; none for {@link #UNKNOWN}. */
@@ -304,65 +315,21 @@ public final class SocialGraph {
   }
 
   /**
-   * Returns users in order of creation, from an id on. A page may have fewer than {@code limit},
-   * even none, although there are more.
-   *
-   * @param followee only followers of this user; {@link #UNKNOWN} for all
-   * @param among only users whose id passes
-   * @param called only users whose name or display name passes
-   */
-  public Page page(
-      int followee, IntPredicate among, Predicate<String> called, int from, int limit) {
-    List<Integer> found = new ArrayList<>();
-    int next = from;
-    while (found.size() < limit && next < users() && next - from < LOOKED_AT_MAX) {
-      next = addSome(followee, among, called, next, limit, found);
-    }
-    return new Page(found, next, next < users());
-  }
-
-  private synchronized int addSome(
-      int followee,
-      IntPredicate among,
-      Predicate<String> called,
-      int from,
-      int limit,
-      List<Integer> found) {
-    int next = from;
-    for (int end = Math.min(from + PORTION, users.size()); next < end; next++) {
-      if (found.size() == limit) {
-        break;
-      }
-      boolean follows = followee == UNKNOWN || users.get(next).position(followee) != UNKNOWN;
-      if (follows && among.test(next) && isThere(next) && isCalled(next, called)) {
-        found.add(next);
-      }
-    }
-    return next;
-  }
-
-  private boolean isCalled(int id, Predicate<String> called) {
-    String displayName = account(id).profile().displayName();
-    return called.test(users.get(id).name) || !displayName.isEmpty() && called.test(displayName);
-  }
-
-  /**
    * Returns the changes that end the seats and memberships of a user, and all follows and mutes by
-   * it and of it. Looks at all users.
+   * it and of it.
    */
   synchronized List<Change> partings(int id) {
-    List<Change> partings = new ArrayList<>();
-    for (int other = 0; other < users.size(); other++) {
-      long since = followsSince(other, id);
-      if (since != 0) {
-        partings.add(new Change.Unfollowed(other, id, since));
-      }
-      if (mutes(other).end(id) != Mutes.NOT_MUTED) {
-        partings.add(new Change.Unmuted(other, id));
-      }
+    List<Change> partings = new ArrayList<>(followerIndex().count(id));
+    for (int follower : followerIndex().all(id)) {
+      Member other = users.get(follower);
+      partings.add(new Change.Unfollowed(follower, id, other.since[other.position(id)]));
+    }
+    for (int muter : muters.all(id)) {
+      partings.add(new Change.Unmuted(muter, id));
     }
     Member user = users.get(id);
-    for (int i = 0; i < user.follows; i++) {
+    // Newest first, so that ending one follow moves no others.
+    for (int i = user.follows - 1; i >= 0; i--) {
       partings.add(new Change.Unfollowed(id, user.followees[i], user.since[i]));
     }
     for (int other : user.mutes.ids()) {
@@ -377,7 +344,23 @@ public final class SocialGraph {
 
   synchronized void make(Change.GroupCreated created) {
     groupIds.set(created.group().id());
+    sets.remove(created.group().id());
     groups.make(created);
+  }
+
+  void make(Change.CameIntoForce came) {
+    updateSets(community.make(came));
+  }
+
+  void make(Change.ForceEnded ended) {
+    updateSets(community.make(ended));
+  }
+
+  private void updateSets(String name) {
+    int id = id(name);
+    if (id != UNKNOWN) {
+      sets.update(id, name, community);
+    }
   }
 
   synchronized void make(Change.UserCreated created) {
@@ -388,7 +371,10 @@ public final class SocialGraph {
     String name = created.name();
     names.add(name, created.id(), created.index());
     users.add(new Member(name, created.createdSeconds()));
-    followers.addInt(0);
+    nameIndex.add(created.id(), name);
+    if (isThere(created.id())) {
+      sets.update(created.id(), name, community);
+    }
     bytes += USER_BYTES + name.length();
     bytes += NameTable.lowerCase(name).equals(name) ? 0 : NAME_BYTES + name.length();
     checksum.add(created);
@@ -409,33 +395,74 @@ public final class SocialGraph {
     Member user = users.get(removed.id());
     posts -= user.posts;
     user.posts = 0;
+    sets.remove(removed.id());
   }
 
   synchronized void make(Change.AccountStands stands) {
-    Account before = account(stands.user());
-    if (!before.equals(Account.NONE)) {
-      accounts.remove(stands.user());
+    Member user = users.get(stands.user());
+    Account before = user.account;
+    Account after = stands.account();
+    user.account = after;
+    if (!before.isNone()) {
       linked.remove(before.identity());
-      before.sources().forEach(sourcesOfAccounts::removeLong);
+      before.forEachSource(sourcesOfAccounts::removeLong);
       bytes -= before.bytes();
       checksum.remove(new Change.AccountStands(stands.user(), before));
     }
-    if (!stands.account().equals(Account.NONE)) {
-      accounts.put(stands.user(), stands.account());
-      if (stands.account().isLinked()) {
-        linked.put(stands.account().identity(), stands.user());
+    if (!after.isNone()) {
+      if (after.isLinked()) {
+        linked.put(after.identity(), stands.user());
       }
-      stands.account().sources().forEach(sourcesOfAccounts::addLong);
-      bytes += stands.account().bytes();
+      after.forEachSource(sourcesOfAccounts::addLong);
+      bytes += after.bytes();
       checksum.add(stands);
+    }
+    sets.update(stands.user(), before, after);
+    String displayName = after.profile().displayName();
+    if (before.profile().displayName().isEmpty()) {
+      nameIndex.add(stands.user(), displayName);
+    } else if (!before.profile().displayName().equals(displayName)) {
+      nameIndex.replace(stands.user(), user.name, displayName);
     }
   }
 
-  private void countFollower(int followee, int more) {
-    followers.setInt(followee, followers.getInt(followee) + more);
+  /** Returns the followers of each user, and indexes restored follows first. */
+  synchronized ReverseIndex followerIndex() {
+    if (followers == null) {
+      followers = sortByFollowee();
+    }
+    return followers;
+  }
+
+  /** Uses a counting sort, which is many times faster than adding follows one by one. */
+  private ReverseIndex sortByFollowee() {
+    int[] bounds = new int[users.size() + 1];
+    for (Member user : users) {
+      for (int i = 0; i < user.follows; i++) {
+        bounds[user.followees[i]]++;
+      }
+    }
+    for (int id = 1; id < bounds.length; id++) {
+      bounds[id] += bounds[id - 1];
+    }
+    int[] sorted = new int[bounds[users.size()]];
+    for (int id = users.size() - 1; id >= 0; id--) {
+      Member user = users.get(id);
+      for (int i = 0; i < user.follows; i++) {
+        sorted[--bounds[user.followees[i]]] = id;
+      }
+    }
+    ReverseIndex index = new ReverseIndex();
+    for (int id = 0; id < users.size(); id++) {
+      if (bounds[id] < bounds[id + 1]) {
+        index.set(id, Arrays.copyOfRange(sorted, bounds[id], bounds[id + 1]));
+      }
+    }
+    return index;
   }
 
   synchronized void make(Change.Followed follow) {
+    followerIndex().add(follow.follower(), follow.followee());
     Member user = users.get(follow.follower());
     if (user.follows == user.followees.length) {
       // Grow the arrays by a fifth only, since most users follow few others.
@@ -446,7 +473,7 @@ public final class SocialGraph {
     }
     user.followees[user.follows] = follow.followee();
     user.since[user.follows++] = follow.sinceIndex();
-    countFollower(follow.followee(), 1);
+
     checksum.add(follow);
   }
 
@@ -468,32 +495,33 @@ public final class SocialGraph {
     bytes += (long) FOLLOW_BYTES * more.ids().length;
     for (int i = 0; i < more.ids().length; i++) {
       checksum.addFollow(follower, more.ids()[i], more.since()[i]);
-      countFollower(more.ids()[i], 1);
     }
+    followers = null;
   }
 
   synchronized void make(Change.Unfollowed unfollow) {
     Member user = users.get(unfollow.follower());
-    int position = user.position(unfollow.followee());
-    if (position == UNKNOWN || user.since[position] != unfollow.sinceIndex()) {
+    int position = Arrays.binarySearch(user.since, 0, user.follows, unfollow.sinceIndex());
+    if (position < 0 || user.followees[position] != unfollow.followee()) {
       throw new IllegalStateException("unfollowed who was not followed: " + unfollow);
     }
+    followerIndex().remove(unfollow.follower(), unfollow.followee());
     int behind = --user.follows - position;
     System.arraycopy(user.followees, position + 1, user.followees, position, behind);
     System.arraycopy(user.since, position + 1, user.since, position, behind);
-    countFollower(unfollow.followee(), -1);
-    checksum.remove(
-        new Change.Followed(unfollow.follower(), unfollow.followee(), unfollow.sinceIndex()));
+    checksum.removeFollow(unfollow.follower(), unfollow.followee(), unfollow.sinceIndex());
   }
 
   synchronized void make(Change.Muted mute) {
     setMutes(mute.user(), mutes(mute.user()).with(mute.other(), mute.untilMs()));
+    muters.add(mute.user(), mute.other());
     checksum.add(mute);
   }
 
   synchronized void make(Change.Unmuted unmute) {
     Mutes before = mutes(unmute.user());
     setMutes(unmute.user(), before.without(unmute.other()));
+    muters.remove(unmute.user(), unmute.other());
     checksum.remove(new Change.Muted(unmute.user(), unmute.other(), before.end(unmute.other())));
   }
 
@@ -501,6 +529,7 @@ public final class SocialGraph {
   synchronized void restore(int user, Mutes mutes) {
     setMutes(user, mutes);
     for (int other : mutes.ids()) {
+      muters.add(user, other);
       checksum.add(new Change.Muted(user, other, mutes.end(other)));
     }
   }

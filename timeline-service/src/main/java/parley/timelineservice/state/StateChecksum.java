@@ -20,6 +20,10 @@ final class StateChecksum implements StateSink {
     sum += hash(2, follower, followee, sinceIndex);
   }
 
+  void removeFollow(int follower, int followee, long sinceIndex) {
+    sum -= hash(2, follower, followee, sinceIndex);
+  }
+
   /** Adds an entry in force. Its index says which one it is. */
   void addInForce(long index) {
     sum += hash(16, index, 0, 0);

@@ -76,6 +76,11 @@ public final class StateMachine implements StateSink {
     edits.add(post, editIndex);
   }
 
+  /** Indexes the restored follows now. Otherwise the first slot or query has to wait for that. */
+  public void finishRestore() {
+    graph.followerIndex();
+  }
+
   /**
    * Counts posts of a user, after all removals are restored. Any thread may call this while the
    * loop applies slots.
@@ -322,12 +327,12 @@ public final class StateMachine implements StateSink {
 
     @Override
     public void on(Change.CameIntoForce came) {
-      graph.community().make(came);
+      graph.make(came);
     }
 
     @Override
     public void on(Change.ForceEnded ended) {
-      graph.community().make(ended);
+      graph.make(ended);
     }
 
     @Override

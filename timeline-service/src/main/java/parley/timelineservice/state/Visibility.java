@@ -1,8 +1,6 @@
 package parley.timelineservice.state;
 
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -322,14 +320,12 @@ public final class Visibility {
   private final class UserFacts implements ReadRule.Facts<String> {
     private final String user;
     private final int id;
-    private final Set<String> blocked;
-    private final Set<String> blockers;
+    private final boolean hasBlocks;
 
     UserFacts(String user) {
       this.user = user;
       id = graph.id(user);
-      blocked = new LinkedHashSet<>(community.blockedBy(user));
-      blockers = new LinkedHashSet<>(community.blockersOf(user));
+      hasBlocks = community.hasBlocks(user);
     }
 
     @Override
@@ -366,16 +362,16 @@ public final class Visibility {
 
     @Override
     public boolean blocks(String author) {
-      return blocked.contains(author);
+      return hasBlocks && community.blocksSince(user, author) != 0;
     }
 
     @Override
     public boolean isBlockedBy(String author) {
-      return blockers.contains(author);
+      return hasBlocks && community.blocksSince(author, user) != 0;
     }
 
     boolean hasBlocks() {
-      return !blocked.isEmpty() || !blockers.isEmpty();
+      return hasBlocks;
     }
 
     boolean knows(String other) {

@@ -303,7 +303,7 @@ class CommunityQueriesTest {
         forAnybody.toBuilder().addAdministrators("ann").setMembers(5).build();
     assertThat(community("bob", 0, 0)).isEqualTo(forMembers);
     CommunityReply.Builder all =
-        forMembers.toBuilder().addReports(REPORT).setWaiting(1).setSuspended(1);
+        forMembers.toBuilder().addReports(REPORT).setOpenReports(1).setWaiting(1).setSuspended(1);
     assertThat(community(HOST, 0, LINKS_END_MS)).isEqualTo(all.build());
     all.addInvitationsBuilder()
         .setIndex(INVITATION)

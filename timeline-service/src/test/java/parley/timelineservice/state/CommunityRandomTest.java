@@ -37,7 +37,7 @@ class CommunityRandomTest {
           old removals free names | USER_REMOVED | CommandChanges.java \
             | format >= EntryCodec.SAFEGUARD_FORMAT && | ''
           blocks hold one way | is hidden | Visibility.java \
-            | return blockers.contains(author); | return false;
+            | return hasBlocks && community.blocksSince(author, user) != 0; | return false;
           """)
   void brokenVariantIsNoticed(String what, String check, String source, String from, String to)
       throws Exception {

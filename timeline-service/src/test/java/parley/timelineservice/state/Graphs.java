@@ -17,9 +17,7 @@ public final class Graphs {
 
   /** All users in order of creation. */
   public static List<String> users(SocialGraph graph) {
-    SocialGraph.Page all =
-        graph.page(SocialGraph.UNKNOWN, id -> true, name -> true, 0, Integer.MAX_VALUE);
-    return all.ids().stream().map(graph::name).toList();
+    return graph.sets().with(UserSets.Kind.PRESENT).from(0).mapToObj(graph::name).toList();
   }
 
   /** All that is known of each user, removed ones included, but for whom it follows. */
@@ -46,6 +44,10 @@ public final class Graphs {
       facts.add(
           List.of(
               user, community.status(user), community.blockedBy(user), community.blockersOf(user)));
+      facts.add(graph.followers(id).from(0).boxed().toList());
+    }
+    for (UserSets.Kind kind : UserSets.Kind.values()) {
+      facts.add(graph.sets().with(kind).from(0).boxed().toList());
     }
     return facts;
   }

@@ -123,7 +123,7 @@ class GroupsTest extends TimelineTest {
         new Command.SetPassword("Class", "hash"),
         new Command.RemoveUser("Class"));
     assertThat(graph.presentUsers()).isEqualTo(5);
-    assertThat(graph.page(SocialGraph.UNKNOWN, id -> true, name -> true, 0, 9).ids()).hasSize(5);
+    assertThat(Graphs.users(graph)).hasSize(5);
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Identity;
@@ -18,10 +20,6 @@ class SocialGraphTest {
     return new SocialGraph(checksum, new Removals(checksum));
   }
 
-  private SocialGraph.Page page(int followee, int from, int limit) {
-    return graph.page(followee, id -> true, name -> true, from, limit);
-  }
-
   private void create(int users) {
     for (int id = 0; id < users; id++) {
       graph.make(new Change.UserCreated(id, "u" + id, id + 1L, 0));
@@ -29,18 +27,48 @@ class SocialGraphTest {
   }
 
   @Test
-  void followersAreSearchedForInPortions() {
-    int users = SocialGraph.LOOKED_AT_MAX + 20_000;
+  void followersMatchTheFollowsAlsoAfterARestore() {
+    int users = 3 * ReverseIndex.ARRAY_MAX;
     create(users);
-    graph.make(new Change.Followed(users - 1, 0, users + 1L));
-    graph.make(new Change.Followed(users - 2, 0, users + 2L));
+    Random random = new Random(1);
+    for (long index = 1; index <= 6L * users; index++) {
+      int follower = 10 + random.nextInt(users - 10);
+      int followee = random.nextBoolean() ? 0 : random.nextInt(10);
+      long since = graph.followsSince(follower, followee);
+      if (since == 0) {
+        graph.make(new Change.Followed(follower, followee, index));
+      } else {
+        graph.make(new Change.Unfollowed(follower, followee, since));
+      }
+    }
+    SocialGraph applied = graph;
+    graph = emptyGraph();
+    create(users);
+    IntStream.range(0, users).forEach(id -> graph.restore(id, applied.followees(id, 0, users)));
 
-    SocialGraph.Page first = page(0, 0, 1);
-    assertThat(first.ids()).isEmpty();
-    SocialGraph.Page second = page(0, first.next(), 1);
-    assertThat(second.ids()).containsExactly(users - 2);
-    SocialGraph.Page last = page(0, second.next(), 1);
-    assertThat(last).isEqualTo(new SocialGraph.Page(List.of(users - 1), users, false));
+    assertThat(graph.user(0).followers()).isGreaterThan(ReverseIndex.ARRAY_MAX);
+    for (int followee : new int[] {0, 1, 9, users - 1}) {
+      int[] scanned =
+          IntStream.range(0, users)
+              .filter(
+                  id ->
+                      IntStream.of(applied.followees(id, 0, users).ids())
+                          .anyMatch(it -> it == followee))
+              .toArray();
+      for (SocialGraph each : List.of(applied, graph)) {
+        assertThat(each.followers(followee).from(0).toArray()).isEqualTo(scanned);
+        assertThat(each.user(followee).followers()).isEqualTo(scanned.length);
+      }
+    }
+  }
+
+  @Test
+  void aReadersFilterRunsWithoutTheLock() {
+    create(9);
+    IntStream.range(1, 9).forEach(id -> graph.make(new Change.Followed(0, id, 10L + id)));
+
+    assertThat(graph.followees(0, 0, 2, id -> id % 3 == 0 && !Thread.holdsLock(graph)).ids())
+        .containsExactly(3, 6);
   }
 
   /** By which a host knows when it is full: too small a number would end its process. */

@@ -1,25 +1,17 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.protobuf.util.Timestamps;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import parley.frontend.mastodon.entities.Entities;
-import parley.frontend.mastodon.entities.Json;
+import com.google.common.primitives.Ints;
+import java.util.List;
 import parley.frontend.mastodon.request.AppRequest;
-import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListUsersRequest;
-import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
 
 /** Answers Mastodon's profile directory, in which people browse the members of a server. */
 final class DirectoryEndpoint {
   private static final int PAGE_MAX = 80;
-
-  /** Each page of the directory reads and sorts all of its users, so it has only the first ones. */
-  private static final int USERS_MAX = 2_000;
 
   private DirectoryEndpoint() {}
 
@@ -28,27 +20,17 @@ final class DirectoryEndpoint {
    * first, or with {@code order=new} those who joined last.
    */
   static Response list(AppRequest request) {
-    int limit = PageLinks.of(request, PAGE_MAX).limit();
-    long offset = request.number("offset", 0);
-    Comparator<User> byId = Comparator.comparingLong(User::getId);
-    Comparator<User> order =
-        request.value("order").equals("new")
-            ? byId
-            : Comparator.comparing(User::getLastPostTime, Timestamps.comparator())
-                .thenComparing(byId);
-    ForwardPage.Source<User> everybody =
-        ForwardPage.source(
-            request,
-            ParleyGrpc.getListUsersMethod(),
-            ListUsersRequest.newBuilder().setViewer(request.viewer()).build(),
-            ListUsersResponse::getUsersList);
-    Entities entities =
-        request.naming(
-            ForwardPage.first(everybody, USERS_MAX).stream()
-                .filter(user -> !user.getMutedByViewer() && !user.getBlockedByViewer())
-                .map(User::getName));
-    Stream<User> page =
-        entities.users().values().stream().sorted(order.reversed()).skip(offset).limit(limit);
-    return Response.json(Json.array(page.map(entities.accounts()::account).toList()));
+    ListUsersRequest page =
+        ListUsersRequest.newBuilder()
+            .setOrder(
+                request.value("order").equals("new")
+                    ? ListUsersRequest.Order.NEWEST
+                    : ListUsersRequest.Order.ACTIVE)
+            .setSkip(Ints.saturatedCast(request.number("offset", 0)))
+            .setPageSize(PageLinks.of(request, PAGE_MAX).limit())
+            .build();
+    List<User> users = request.call(ParleyGrpc.getListUsersMethod(), page).getUsersList();
+    return Response.json(
+        AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
   }
 }

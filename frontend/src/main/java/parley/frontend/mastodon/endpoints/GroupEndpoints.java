@@ -5,7 +5,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.List;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AccountEntities;
@@ -13,6 +12,7 @@ import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.GroupLookup;
+import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.mastodon.request.Routes;
 import parley.frontend.web.Response;
 import parley.proto.v1.Group;
@@ -138,14 +138,17 @@ final class GroupEndpoints {
         : empty(request, group);
   }
 
-  /** Lists a page of the members, or the first 1,000 for {@code limit=0}. */
+  /** Lists a page of the members, or 1,000 of them for {@code limit=0}. */
   static Response listMembers(AppRequest request, Group group) {
     if (request.number("limit", 1) > 0) {
       return followers(request, group);
     }
-    List<User> users = ForwardPage.first(members(request, group), ForwardPage.WIDEST);
-    return Response.json(
-        AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
+    PageLinks links = new PageLinks(request, ForwardPage.WIDEST);
+    ForwardPage<User> page = ForwardPage.read(links, User::getId, members(request, group));
+    return links.answer(
+        page,
+        User::getId,
+        AccountEndpoints.accounts(request, page.items(), request.entities().accounts()::account));
   }
 
   private static ForwardPage.Source<User> members(AppRequest request, Group group) {

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import parley.frontend.error.AppErrors;
 
 /**
  * A page of a list that {@code parley.v1} reads only forward. Apps also go back.
@@ -21,6 +22,9 @@ public record ForwardPage<T>(List<T> items, String next) {
 
   /** The largest page of {@code parley.v1}. */
   public static final int WIDEST = 1_000;
+
+  /** Going back reads the list from its beginning, but no further than this. */
+  private static final int BACK_MAX = 10_000;
 
   /** Reads the list from a token on; an empty token stands for its beginning. */
   public interface Source<T> {
@@ -117,8 +121,16 @@ public record ForwardPage<T>(List<T> items, String next) {
     long end = pageLinks.first();
     Queue<T> nearest = EvictingQueue.create(pageLinks.limit());
     String token = "";
+    int read = 0;
     do {
-      ForwardPage<T> page = source.read(WIDEST, token);
+      if (read >= BACK_MAX) {
+        throw AppErrors.impossible(
+            "the id %d is not among the first %d of this list: follow the next links from its beginning"
+                .formatted(end, BACK_MAX));
+      }
+      int size = Math.min(WIDEST, read + pageLinks.limit());
+      read += size;
+      ForwardPage<T> page = source.read(size, token);
       for (T item : page.items) {
         if (id.applyAsLong(item) == end) {
           return List.copyOf(nearest);

@@ -1,6 +1,7 @@
 package parley.frontend.v1.accounts;
 
 import com.google.common.collect.Streams;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,10 +139,12 @@ public record UserMethods(Pages pages) {
       call.rules().checkAsked("group", request.getGroup());
     }
     Viewer.check(call.rules(), request.getViewer());
+    if (request.getOrderValue() != 0 || request.getSkip() != 0) {
+      return directory(call, request, size);
+    }
     Optional<Standing> standing = Standings.read(request.getStanding());
     long from = pages.resume(call, ResumeToken.USERS, request.getPageToken());
-    boolean byGroups =
-        request.getWithGroups() || request.getNoOtherGroup() || !request.getGroup().isEmpty();
+    boolean byGroups = isByGroups(request);
     if ((byGroups || !standing.map(Standing::isMember).orElse(true))
         && !call.caller().administers()) {
       throw CallError.notAdministrator(call.caller());
@@ -169,10 +172,50 @@ public record UserMethods(Pages pages) {
                     replica.usersWith(query, viewer, asOf, from, size, then);
                   }
                 });
+    return response(call, request, found);
+  }
+
+  private ListUsersResponse directory(Call call, ListUsersRequest request, int size) {
+    boolean byActivity = request.getOrder() == ListUsersRequest.Order.ACTIVE;
+    if (!byActivity && request.getOrder() != ListUsersRequest.Order.NEWEST) {
+      throw new InvalidInput(
+          "order",
+          "the order is %d and skip is %d: use NEWEST or ACTIVE, or leave both out"
+              .formatted(request.getOrderValue(), request.getSkip()));
+    }
+    if (request.getSkip() < 0) {
+      throw new InvalidInput("skip", "skip is %d: use 0 or more".formatted(request.getSkip()));
+    }
+    if (!request.getQuery().isEmpty()
+        || request.getStandingValue() != 0
+        || request.getStaff()
+        || isByGroups(request)) {
+      throw new InvalidInput("order", "an order can't be combined with a filter: leave one out");
+    }
+    long offset =
+        Math.min(Integer.MAX_VALUE, pages.resume(call, ResumeToken.USERS, request.getPageToken()))
+            + request.getSkip();
+    Optional<UserPage> found =
+        call.ask(
+            call.reader(),
+            (replica, then) ->
+                replica.directory(
+                    byActivity, request.getViewer(), call.asOf(), offset, size, then));
+    Status upgrading =
+        Status.UNAVAILABLE.withDescription(
+            "the directory needs a host that is upgraded: try again later");
+    return response(call, request, found.orElseThrow(upgrading::asRuntimeException));
+  }
+
+  private ListUsersResponse response(Call call, ListUsersRequest request, UserPage found) {
     return ListUsersResponse.newBuilder()
-        .addAllUsers(Profiles.encodeFor(call, viewer, found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.USERS, found, asOf))
+        .addAllUsers(Profiles.encodeFor(call, request.getViewer(), found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.USERS, found, call.asOf()))
         .build();
+  }
+
+  private static boolean isByGroups(ListUsersRequest request) {
+    return request.getWithGroups() || request.getNoOtherGroup() || !request.getGroup().isEmpty();
   }
 
   private static UserPage listByGroups(Call call, ListUsersRequest request, long from, int size) {

@@ -133,7 +133,7 @@ public record CommunityMethods(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.linkUsedUp())
             .setWaiting(view.waiting())
-            .setOpenReports(view.reports().size());
+            .setOpenReports(view.openReports());
     if (services.knows(EntryCodec.STAFF_FORMAT)) {
       encoded
           .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())

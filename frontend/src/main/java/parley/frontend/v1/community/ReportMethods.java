@@ -191,8 +191,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   private ListReportsResponse list(Call call, ListReportsRequest request) {
     int size = Math.min(AT_ONCE, PageSize.of(request.getPageSize()));
     Stretch stretch = pages.range(call, ResumeToken.REPORTS, request.getPageToken());
-    List<Long> rest =
-        call.community().reports().stream().filter(index -> index <= stretch.upTo()).toList();
+    List<Long> rest = call.openReports(stretch.upTo(), size + 1);
     List<Long> wanted = rest.subList(0, Math.min(size, rest.size()));
     Map<Long, Command> found = call.commands(call.reader(), wanted);
     ListReportsResponse.Builder page = ListReportsResponse.newBuilder();

@@ -1,6 +1,5 @@
 package parley.frontend.v1.steps;
 
-import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -256,10 +255,25 @@ public final class Call implements PendingCall {
 
   /** Returns whether an open report that the caller may read has a copy of this post or message. */
   public boolean isReported(long index) {
-    List<Long> later = community().reports().stream().filter(at -> at > index).toList();
-    return Lists.partition(later, REPORTS_AT_ONCE).stream()
-        .flatMap(reports -> commands(reader(), reports).values().stream())
-        .anyMatch(it -> it instanceof Command.Report report && report.posts().contains(index));
+    List<Long> page = openReports(asOf(), REPORTS_AT_ONCE);
+    while (!page.isEmpty() && page.get(0) > index) {
+      if (commands(reader(), page).values().stream()
+          .anyMatch(it -> it instanceof Command.Report report && report.posts().contains(index))) {
+        return true;
+      }
+      page = openReports(page.get(page.size() - 1) - 1, REPORTS_AT_ONCE);
+    }
+    return false;
+  }
+
+  /**
+   * Returns the indexes of the open reports up to an index that the caller may read, newest first.
+   */
+  public List<Long> openReports(long upToIndex, int limit) {
+    CommunityView view =
+        ask(reader(), (replica, then) -> replica.reports(upToIndex, limit, asOf(), then));
+    // A replica of release 1.0 or older ignores both bounds.
+    return view.reports().stream().filter(at -> at <= upToIndex).limit(limit).toList();
   }
 
   /** Reads as much of the community as the caller may know. */

@@ -1,0 +1,100 @@
+package parley.timelineservice.query;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.roaringbitmap.RoaringBitmap;
+import parley.concurrent.Cancellation;
+import parley.log.PostingKind;
+import parley.proto.store.UsersRequest;
+import parley.timelineservice.state.Mutes;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+
+/**
+ * Finds a page of the member directory by its offset. Recent authors may come first, and all other
+ * users follow, the newest account first. For one thread and one request.
+ */
+record DirectoryQuery(UsersRequest request, TimelineReads reads) {
+
+  /** With more users than this, only the authors of so many of the newest posts are ranked. */
+  static final int RANKED_MAX = 2_000;
+
+  private static final int POSTS_PER_READ = 100;
+
+  UsersQuery.Page page() {
+    RoaringBitmap listed = listed();
+    int total = listed.getCardinality();
+    int end = (int) Math.min(total, (long) request.getFrom() + request.getLimit());
+    List<Integer> ranked = List.of();
+    if (request.getDirectory().getByActivity()) {
+      ranked = total <= RANKED_MAX ? byLastPost(listed.toArray()) : recentAuthors(listed, end);
+    }
+    ranked.forEach(listed::remove);
+    List<Integer> ids = new ArrayList<>();
+    for (int position = request.getFrom(); position < end; position++) {
+      ids.add(
+          position < ranked.size() ? ranked.get(position) : listed.select(total - 1 - position));
+    }
+    return new UsersQuery.Page(ids, end, end < total);
+  }
+
+  /** Returns the users whom neither a mute nor a block hides from the caller. */
+  private RoaringBitmap listed() {
+    SocialGraph graph = reads.graph();
+    String caller = request.getCaller();
+    RoaringBitmap listed = graph.sets().admitted();
+    Mutes mutes = graph.mutes(graph.id(caller));
+    Arrays.stream(mutes.ids())
+        .filter(id -> mutes.include(id, request.getNowMs()))
+        .forEach(listed::remove);
+    Stream.of(graph.community().blockedBy(caller), graph.community().blockersOf(caller))
+        .flatMap(List::stream)
+        .forEach(name -> listed.remove(graph.idEver(name)));
+    return listed;
+  }
+
+  private List<Integer> byLastPost(int[] users) {
+    long[] keys = Arrays.stream(users).mapToLong(PostingKind.POSTS::key).toArray();
+    List<List<Long>> newest =
+        reads.lists(new TimelineReads.Lists(keys, 0, reads.appliedIndex(), 1, false));
+    Map<Long, Integer> byIndex = new TreeMap<>(Comparator.reverseOrder());
+    for (int i = 0; i < users.length; i++) {
+      for (long index : newest.get(i)) {
+        byIndex.put(index, users[i]);
+      }
+    }
+    return List.copyOf(byIndex.values());
+  }
+
+  private List<Integer> recentAuthors(RoaringBitmap listed, int wanted) {
+    Set<Integer> authors = new LinkedHashSet<>();
+    long upTo = reads.appliedIndex();
+    for (int read = 0;
+        read < RANKED_MAX && upTo > 0 && authors.size() < wanted;
+        read += POSTS_PER_READ) {
+      Cancellation.check();
+      TimelineReads.Found found =
+          reads.posts(
+              new TimelineReads.Selection(
+                  Optional.empty(), 0, upTo, POSTS_PER_READ, false, false, Optional.empty()));
+      Lists.reverse(found.posts()).stream()
+          .map(post -> reads.graph().id(post.post().author()))
+          .filter(listed::contains)
+          .forEach(authors::add);
+      upTo =
+          found.posts().size() == POSTS_PER_READ
+              ? found.posts().get(0).index() - 1
+              : found.goOnAt();
+    }
+    return List.copyOf(authors);
+  }
+}

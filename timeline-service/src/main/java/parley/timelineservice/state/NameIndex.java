@@ -1,0 +1,126 @@
+package parley.timelineservice.state;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import parley.log.Hash64;
+import parley.log.NameQuery;
+import parley.log.TextFolding;
+
+/**
+ * Proposes the users and groups whose names may contain some terms, so that a search reads few
+ * names. It is a bit-sliced signature index: each id has a Bloom filter of its names' substrings of
+ * one to three characters, and one word holds the same bit of 64 filters. It may propose too many,
+ * but never misses a match.
+ *
+ * <p>The replica's loop changes it. Readers take no lock: a change never clears a bit that the new
+ * names need, and readers see all changes up to the applied index that they have read.
+ */
+final class NameIndex {
+
+  private static final int FILTER_BITS = 512;
+
+  /** The memory for each id. */
+  static final int ID_BYTES = FILTER_BITS / Byte.SIZE;
+
+  /** ASCII characters are so frequent that they would fill any bits that they shared. */
+  private static final int ASCII_BITS = 64;
+
+  private static final int GRAM_MAX = 3;
+  private static final int ROW_WORDS = 64;
+  private static final int SEGMENT_IDS = ROW_WORDS * Long.SIZE;
+
+  /** The padding keeps the rows of one id out of each other's cache sets. */
+  private static final int ROW_STRIDE = ROW_WORDS + 1;
+
+  /** Each segment has one row for each bit of the filters. */
+  private volatile long[][] segments = {};
+
+  /** Adds a name to those of an id. */
+  void add(int id, String name) {
+    long[] segment = segmentOf(id);
+    int word = id % SEGMENT_IDS / Long.SIZE;
+    forEachBit(TextFolding.fold(name), bit -> segment[bit * ROW_STRIDE + word] |= 1L << id);
+  }
+
+  /** Replaces all names of an id. */
+  void replace(int id, String name, String displayName) {
+    BitSet filter = new BitSet(FILTER_BITS);
+    forEachBit(TextFolding.fold(name), filter::set);
+    forEachBit(TextFolding.fold(displayName), filter::set);
+    long[] segment = segmentOf(id);
+    for (int bit = 0; bit < FILTER_BITS; bit++) {
+      int at = bit * ROW_STRIDE + id % SEGMENT_IDS / Long.SIZE;
+      segment[at] = filter.get(bit) ? segment[at] | 1L << id : segment[at] & ~(1L << id);
+    }
+  }
+
+  private long[] segmentOf(int id) {
+    while (id / SEGMENT_IDS >= segments.length) {
+      long[][] more = Arrays.copyOf(segments, segments.length + 1);
+      more[segments.length] = new long[FILTER_BITS * ROW_STRIDE];
+      segments = more;
+    }
+    return segments[id / SEGMENT_IDS];
+  }
+
+  /** Returns a superset of the ids whose names contain all of these folded terms. */
+  IdSet candidates(List<String> terms) {
+    BitSet wanted = new BitSet(FILTER_BITS);
+    terms.forEach(term -> forEachBit(term, wanted::set));
+    // Descending, because the bits of ASCII characters exclude the fewest ids.
+    int[] rows =
+        IntStream.iterate(
+                wanted.length() - 1, bit -> bit >= 0, bit -> wanted.previousSetBit(bit - 1))
+            .map(bit -> bit * ROW_STRIDE)
+            .toArray();
+    return from -> ceiling(rows, from);
+  }
+
+  private int ceiling(int[] rows, int from) {
+    long[][] all = segments;
+    long ids = -1L << from;
+    for (int word = from / Long.SIZE; word < all.length * ROW_WORDS; word++, ids = -1L) {
+      long[] segment = all[word / ROW_WORDS];
+      int column = word % ROW_WORDS;
+      for (int i = 0; i < rows.length && ids != 0; i++) {
+        ids &= segment[rows[i] + column];
+      }
+      if (ids != 0) {
+        return word * Long.SIZE + Long.numberOfTrailingZeros(ids);
+      }
+    }
+    return IdSet.END;
+  }
+
+  private static void forEachBit(String folded, IntConsumer bits) {
+    long recent = 0;
+    int length = 0;
+    for (int i = 0; i < folded.length(); i++) {
+      char c = folded.charAt(i);
+      if (NameQuery.isSeparator(c)) {
+        continue;
+      }
+      recent = recent << Character.SIZE | c;
+      length = Math.min(length + 1, GRAM_MAX);
+      if (c < 0x80) {
+        bits.accept(c % ASCII_BITS);
+      } else {
+        // One Chinese character is a whole query, so it needs more bits than other substrings.
+        hash(c, 4, bits);
+      }
+      for (int gram = 2; gram <= length; gram++) {
+        hash(recent & (1L << gram * Character.SIZE) - 1, 2, bits);
+      }
+    }
+  }
+
+  private static void hash(long gram, int count, IntConsumer bits) {
+    long hash = Hash64.mix(gram);
+    for (int i = 0; i < count; i++, hash >>>= Character.SIZE) {
+      bits.accept(ASCII_BITS + ((char) hash * (FILTER_BITS - ASCII_BITS) >>> Character.SIZE));
+    }
+  }
+}
