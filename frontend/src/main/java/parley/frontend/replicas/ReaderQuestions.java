@@ -195,6 +195,27 @@ public final class ReaderQuestions {
             callback.isWanted(), reply -> callback.onAnswer().accept(reply.getVotersMap())));
   }
 
+  /**
+   * Counts the posts of 1 to 100 tags. A replica of release 1.0 or older returns an empty list.
+   *
+   * @param firstDay in days since 1970
+   */
+  public void tagDays(
+      List<String> tags, int firstDay, long asOfIndex, ReplicaCallback<List<TagDays>> callback) {
+    lookup(
+        new Lookup(asOfIndex)
+            .request(reader, replicas.nowMs()).toBuilder()
+                .addAllCountedTags(tags)
+                .setFirstDay(firstDay)
+                .build(),
+        new ReplicaCallback<>(
+            callback.isWanted(),
+            reply ->
+                callback
+                    .onAnswer()
+                    .accept(reply.getTagWeeksList().stream().map(TagDays::of).toList())));
+  }
+
   /** Asks for talks. A reader without messages has none. */
   public void talks(Lookup lookup, ReplicaCallback<FoundTalks> callback) {
     lookup(

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import parley.log.Command;
 
 /** A hashtag's history counts the posts that all members may read. */
 class TagHistoryTest extends MastodonTest {
@@ -53,5 +55,53 @@ class TagHistoryTest extends MastodonTest {
     json(alice, "PUT /api/v1/statuses/" + post(alice, "#tea"), "status", "#coffee");
 
     assertThat(days(json(alice, TAG), "uses")).startsWith("1");
+  }
+
+  private void postOften(int count) {
+    setDay(10);
+    Command post =
+        new Command.Post("alice", "#tea", 0, 0, false).at(Duration.ofDays(10).toMillis());
+    Collections.nCopies(count, post).forEach(cluster.store()::commit);
+  }
+
+  @Test
+  void countsMoreThanAThousandPostsInSeveralRounds() throws Exception {
+    cluster.store().lookAtMost(300);
+    postOften(1_001);
+    post(bob, "#tea");
+
+    JsonElement tag = json(bob, TAG);
+
+    assertThat(days(tag, "uses", "accounts")).startsWith("1002 2");
+    assertThat(tag.getAsJsonObject().has("incomplete")).isFalse();
+  }
+
+  @Test
+  void anOlderReplicasLimitIsReported() throws Exception {
+    cluster.store().alterLookups(lookup -> lookup.toBuilder().clearCountedTags().build());
+    postOften(20);
+    assertThat(days(json(bob, TAG), "uses", "accounts")).startsWith("20 1");
+    postOften(1_000);
+
+    JsonElement tag = json(bob, TAG);
+
+    assertThat(days(tag, "uses")).startsWith("1000");
+    assertThat(tag.getAsJsonObject().get("incomplete").getAsBoolean()).isTrue();
+  }
+
+  @Test
+  void aBlockHidesPostsInBothDirections() throws Exception {
+    postOften(3);
+    post(bob, "#tea");
+    String id =
+        json(alice, "GET /api/v1/accounts/verify_credentials")
+            .getAsJsonObject()
+            .get("id")
+            .getAsString();
+    json(bob, "POST /api/v1/accounts/" + id + "/block");
+
+    assertThat(days(json(bob, TAG), "uses", "accounts")).startsWith("1 1");
+    assertThat(days(json(alice, TAG), "uses", "accounts")).startsWith("3 1");
+    assertThat(days(json("", TAG), "uses", "accounts")).startsWith("4 2");
   }
 }

@@ -124,15 +124,12 @@ public final class TimelineQueries {
   public LookupReply lookup(LookupRequest request) {
     LookupQuery.requireBounds(request);
     requireApplied(Math.max(request.getAppliedIndex(), request.getUpToIndex()));
-    return new LookupQuery(
-            request,
-            reads,
-            admit(
-                request.getCaller(),
-                request.getViewer(),
-                request.getNowMs(),
-                request.getWithGroups()))
-        .answer();
+    Visibility visibility =
+        admit(
+            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
+    return request.getCountedTagsCount() > 0
+        ? new TagWeeksQuery(request, reads, visibility).answer()
+        : new LookupQuery(request, reads, visibility).answer();
   }
 
   public UsersReply users(UsersRequest request) {

@@ -61,6 +61,7 @@ public final class MemoryTimeline {
 
   private long edits;
   private int lookedAtMax = Integer.MAX_VALUE;
+  private long tagsCountedUpTo;
   private long strangeWriters;
 
   /** Runs before each read of a run or of posts, and may throw as a disk does. */
@@ -170,7 +171,7 @@ public final class MemoryTimeline {
     return EntryCodec.decode(left).get(0);
   }
 
-  /** Lets each search for posts stop after so many indexes from now on. */
+  /** Lets each search for posts and each count of tags stop after so many indexes from now on. */
   public synchronized void lookAtMost(int indexes) {
     lookedAtMax = indexes;
   }
@@ -317,10 +318,16 @@ public final class MemoryTimeline {
             .count();
   }
 
+  private synchronized TagWeek.Progress countMoreTags() {
+    tagsCountedUpTo = Math.min(entries.size(), tagsCountedUpTo + lookedAtMax);
+    return tagsCountedUpTo < entries.size() ? TagWeek.Progress.COUNTING : TagWeek.Progress.COMPLETE;
+  }
+
   private synchronized TagWeek.Day tagDay(String tag, int day, Set<Integer> hiddenAuthors) {
     List<Integer> authors = new ArrayList<>();
     for (long index : postings.getOrDefault(PostingKind.tag(tag), new TreeSet<>())) {
-      if (entry(index).command() instanceof Command.Post post
+      if (index <= tagsCountedUpTo
+          && entry(index).command() instanceof Command.Post post
           && TimeUnit.MILLISECONDS.toDays(post.timeMs()) == day) {
         authors.add(state.graph().idAt(post.author(), index));
       }
@@ -405,13 +412,14 @@ public final class MemoryTimeline {
 
     @Override
     public List<TagWeek> tagWeeks(List<String> tags, int firstDay, Set<Integer> hiddenAuthors) {
+      TagWeek.Progress progress = countMoreTags();
       return tags.stream()
           .map(
               tag ->
                   IntStream.range(firstDay, firstDay + TagWeek.DAYS)
                       .mapToObj(day -> tagDay(tag, day, hiddenAuthors))
                       .toList())
-          .map(days -> new TagWeek(days, TagWeek.Progress.COMPLETE))
+          .map(days -> new TagWeek(days, progress))
           .toList();
     }
 

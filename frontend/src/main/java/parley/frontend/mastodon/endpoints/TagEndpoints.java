@@ -123,6 +123,9 @@ final class TagEndpoints {
         tag.add(
             "history",
             Json.array(histories.get(i).getDaysList().stream().map(TagEndpoints::day).toList()));
+        if (histories.get(i).getIncomplete()) {
+          tag.addProperty("incomplete", true);
+        }
       }
       tags.add(tag);
     }
