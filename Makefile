@@ -99,7 +99,7 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
-evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams,opening (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary or opening with another build
+evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams,opening (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, opening or million with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities
 	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading))$(findstring pages,$(EXPERIMENTS)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(or $(EXPERIMENTS),opening)),scripts/install_tools.sh opening)
@@ -107,6 +107,7 @@ evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,r
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
 	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
+	  $(if $(COMMUNITIES),--communities '$(COMMUNITIES)') \
 	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS))
 
 chaos: build ## Inject random faults under load for MINUTES=10, check what users saw, then run hostile clients; SEED=n repeats a run; SPARE=3 spares the processes of host 3 and reports their resource growth

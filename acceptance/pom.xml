@@ -56,12 +56,13 @@
       <artifactId>VectorGraphics2D</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- The library is tested with real frontends, on the fakes of their tests. -->
+    <!-- The generator of large communities runs with the libraries of the measured build. -->
     <dependency>
       <groupId>parley</groupId>
       <artifactId>parley-timeline-service</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
+    <!-- The library is tested with real frontends, on the fakes of their tests. -->
     <dependency>
       <groupId>parley</groupId>
       <artifactId>parley-timeline-service</artifactId>

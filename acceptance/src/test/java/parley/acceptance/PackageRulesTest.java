@@ -24,7 +24,8 @@ class PackageRulesTest {
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =
       noClasses()
           .that()
-          .resideOutsideOfPackage("parley.acceptance.fake")
+          .resideOutsideOfPackages(
+              "parley.acceptance.fake", "parley.acceptance.evaluation.million.generator")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.evaluation.million.Million;
 import parley.acceptance.evaluation.page.PageLoad;
 import parley.acceptance.evaluation.reading.Reading;
 import parley.acceptance.evaluation.reading.Streams;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
       "  pages      the main rows of reading, at one size",
       "  streams    15,000 live streams at one frontend, which is then killed",
       "  opening    how fast the web UI opens on a phone's link",
+      "  million    a million members, against a hundredth of them",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -46,6 +48,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class EvaluationMain implements Callable<Integer> {
   private static final String OPENING = "opening";
+  private static final String MILLION = "million";
   private static final String FAULTS = "faults";
   private static final long REPLAYED_BEFORE_KILL = 30_000;
 
@@ -96,19 +99,26 @@ final class EvaluationMain implements Callable<Integer> {
       paramLabel = "N",
       description =
           "How many people read (12,000, or a tenth of --posts if that is less). A frontend caches"
-              + " 10,000.")
+              + " 10,000. For million, the members (1,000,000).")
   private Integer people;
 
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary and the faults clients-* also"
-              + " measure.")
+          "Another built Parley, which reading, pages, ordinary, million and the faults clients-*"
+              + " also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
   private Path trace;
+
+  @Option(
+      names = "--communities",
+      defaultValue = "target/communities",
+      paramLabel = "DIR",
+      description = "Where million keeps the data that it generates (${DEFAULT-VALUE}).")
+  private Path communities;
 
   @Mixin private FaultCosts faults;
 
@@ -155,6 +165,7 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());
     names.add(OPENING);
+    names.add(MILLION);
     names.add(FAULTS);
     if (!names.containsAll(chosen)
         || chosen.contains("growth") && largest < Writes.SMALLEST
@@ -168,12 +179,19 @@ final class EvaluationMain implements Callable<Integer> {
     if (chosen.contains("reading") || chosen.contains("pages")) {
       readingPlan(); // Refuses wrong options before any experiment runs.
     }
+    if (chosen.contains(MILLION)) {
+      millionPlan();
+    }
     Report report = new Report(folder, new Progress());
     boolean good = true;
     for (String name : chosen) {
       report.say("%s", name);
       if (name.equals(OPENING)) {
         report.add(OPENING, PageLoad.run(home, Optional.ofNullable(baseline), report.progress()));
+        continue;
+      }
+      if (name.equals(MILLION)) {
+        good &= million(report);
         continue;
       }
       if (name.equals(FAULTS)) {
@@ -190,6 +208,28 @@ final class EvaluationMain implements Callable<Integer> {
       }
     }
     return good ? 0 : 1;
+  }
+
+  private Million millionPlan() {
+    try {
+      return new Million(
+          communities,
+          people == null ? 1_000_000 : people,
+          spec.findOption("--cells").getValue(),
+          seconds);
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether all rows were measured and right. Those of the baseline need not be. */
+  private boolean million(Report report) throws IOException, InterruptedException {
+    Million.Result result = millionPlan().run(home, report.progress());
+    report.add(MILLION, result.table());
+    if (baseline != null) {
+      report.add(MILLION + "-baseline", millionPlan().run(baseline, report.progress()).table());
+    }
+    return result.isComplete();
   }
 
   private Reading.Plan readingPlan() {

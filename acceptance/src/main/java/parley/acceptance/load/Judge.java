@@ -3,7 +3,9 @@ package parley.acceptance.load;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.history.Event;
@@ -12,6 +14,11 @@ import parley.acceptance.history.HistoryCheck.Findings;
 import parley.acceptance.history.HostLog;
 import parley.acceptance.history.PostText;
 import parley.client.ReplicaStatus;
+import parley.client.v1.Page;
+import parley.client.v1.PageRequest;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import parley.client.v1.Post;
 
 /** Compares a history with the posts that the hosts have taken since it began. */
 public final class Judge {
@@ -43,6 +50,41 @@ public final class Judge {
       logs.add(log);
     }
     return new HistoryCheck(SHOWN_MAX).check(HistoryFile.read(historyFile), logs);
+  }
+
+  /**
+   * Judges a history by the posts that each frontend lists for its users, without scanning the log.
+   */
+  public Findings judgeByAuthors(Path historyFile, List<String> authors)
+      throws IOException, InterruptedException {
+    hosts.awaitServing();
+    List<HostLog> logs = new ArrayList<>();
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      HostLog log = new HostLog("host " + host);
+      listedPosts(host, authors).forEach(post -> log.add(post.index(), post.author(), post.text()));
+      logs.add(log);
+    }
+    return new HistoryCheck(SHOWN_MAX).check(HistoryFile.read(historyFile), logs);
+  }
+
+  private List<Post> listedPosts(int host, List<String> authors)
+      throws IOException, InterruptedException {
+    List<Post> posts = new ArrayList<>();
+    try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {
+      for (String author : authors) {
+        Optional<String> token = Optional.of("");
+        while (token.isPresent()) {
+          Page<Post> page =
+              ParleyClient.await(client.posts(author, new PageRequest(1_000, token.get())));
+          posts.addAll(page.items());
+          token = page.next();
+        }
+      }
+    } catch (ParleyException e) {
+      throw new IOException("host " + host + " did not list the posts: " + e.getMessage(), e);
+    }
+    posts.sort(Comparator.comparingLong(Post::index));
+    return posts;
   }
 
   /**

@@ -156,6 +156,11 @@ public final class Load implements AutoCloseable {
     return all;
   }
 
+  /** Returns the names of all users. */
+  public List<String> users() {
+    return everybody().stream().map(user -> user.plan.user()).toList();
+  }
+
   /** Measures what the clients of one host's frontend notice. */
   public PauseMeter pulse(int host) {
     return recorder.pulse(host);

@@ -48,7 +48,9 @@ public final class FaultCosts {
       split = ",",
       defaultValue = "*",
       paramLabel = "CELL",
-      description = "Only these faults, named as in --list; STOP* means all that begin so.")
+      description =
+          "Only these faults, named as in --list; STOP* means all that begin so. For million, only"
+              + " these rows.")
   private List<String> chosen;
 
   @Option(

@@ -34,14 +34,16 @@ import parley.client.ServerAddress;
  * One user's live stream, from a loopback address of its own. After a failure it tries the next
  * host, with the pauses of the page's {@code net.js}. On its event loop only.
  */
-final class LiveStream {
+public final class LiveStream {
   private static final String MARK = "Post number ";
   private static final int BUSY_ANSWER_S = 60;
   private static final int FIRST_ADDRESS = 0x7f_ff_00_01;
 
   /** The kinds of clients, with the seconds that they wait for a stream to open, and for data. */
-  enum Kind {
+  public enum Kind {
     PAGE(8, 15),
+    /** The page of release 1.0, whose frontends reject {@code fewerNotices}. */
+    OLDER_PAGE(8, 15),
     APP(60, 60);
 
     private final int answerS;
@@ -54,11 +56,11 @@ final class LiveStream {
   }
 
   /** Sums over all streams. Any thread may read them. */
-  static final class Counts {
-    final AtomicLong opened = new AtomicLong();
+  public static final class Counts {
+    public final AtomicLong opened = new AtomicLong();
 
     /** Streams that were open and have ended. */
-    final AtomicLong broken = new AtomicLong();
+    public final AtomicLong broken = new AtomicLong();
 
     final AtomicLong failedAttempts = new AtomicLong();
 
@@ -70,13 +72,14 @@ final class LiveStream {
     /** Posts that came twice or out of order. */
     final AtomicLong repeated = new AtomicLong();
 
-    final AtomicLong edits = new AtomicLong();
+    public final AtomicLong edits = new AtomicLong();
     volatile long lastOpenedNanos;
     volatile String lastError = "none";
   }
 
   private final Kind kind;
   private final int user;
+  private final String token;
   private final List<ServerAddress> hosts;
   private final EventLoop loop;
   private final Counts counts;
@@ -90,9 +93,11 @@ final class LiveStream {
   /**
    * @param hosts in the order in which they are tried
    */
-  LiveStream(Kind kind, int user, List<ServerAddress> hosts, EventLoop loop, Counts counts) {
+  public LiveStream(
+      Kind kind, int user, String token, List<ServerAddress> hosts, EventLoop loop, Counts counts) {
     this.kind = kind;
     this.user = user;
+    this.token = token;
     this.hosts = hosts;
     this.loop = loop;
     this.counts = counts;
@@ -108,7 +113,7 @@ final class LiveStream {
   }
 
   /** Connects, and keeps reconnecting until the event loop shuts down. */
-  void connect() {
+  public void connect() {
     Connection connection = new Connection(hosts.get(connections++ % hosts.size()));
     new Bootstrap()
         .group(loop)
@@ -167,10 +172,7 @@ final class LiveStream {
         WebSocketClientProtocolConfig socket =
             WebSocketClientProtocolConfig.newBuilder()
                 .webSocketUri(
-                    "ws://"
-                        + host
-                        + "/api/v1/streaming?stream=user&access_token="
-                        + Dataset.token(user))
+                    "ws://" + host + "/api/v1/streaming?stream=user&access_token=" + token)
                 .handshakeTimeoutMillis(TimeUnit.SECONDS.toMillis(kind.answerS))
                 .build();
         channel
@@ -191,7 +193,7 @@ final class LiveStream {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-      if (kind == Kind.PAGE) {
+      if (kind != Kind.APP) {
         context.writeAndFlush(pageRequest());
       }
     }
@@ -200,14 +202,17 @@ final class LiveStream {
     private HttpRequest pageRequest() {
       String path =
           "/v1/users/"
-              + Dataset.name(user)
+              + token.substring(0, token.lastIndexOf('.'))
               + "/home/events?withOwn=true&withBoosts=true&fewerReplies=true&withInbox=true&withMessages=true"
+              + "&withHiddenGroups=true&withFilters=true&withPostAlerts=true&withReportResults=true"
+              + "&withTimedEvents=true&withAnnouncements=true&countAnnouncements=true"
+              + (kind == Kind.PAGE ? "&fewerNotices=true" : "")
               + (cursor.isEmpty() ? "" : "&cursor=" + cursor);
       HttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
       request
           .headers()
           .add("Host", host.toString())
-          .add("Authorization", "Bearer " + Dataset.token(user))
+          .add("Authorization", "Bearer " + token)
           .add("Accept", "text/event-stream")
           .add("Accept-Encoding", "gzip, deflate, br, zstd")
           .add("Accept-Language", "en-US,en;q=0.5")

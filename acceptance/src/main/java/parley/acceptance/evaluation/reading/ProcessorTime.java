@@ -8,8 +8,8 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ServiceProcess;
 
 /** The processor time of each process of a cluster at one moment. */
-record ProcessorTime(Map<ServiceProcess, Duration> totals, long atNanos) {
-  static ProcessorTime of(LocalCluster hosts) {
+public record ProcessorTime(Map<ServiceProcess, Duration> totals, long atNanos) {
+  public static ProcessorTime of(LocalCluster hosts) {
     Map<ServiceProcess, Duration> totals = new LinkedHashMap<>();
     for (ServiceProcess process : hosts.processes()) {
       ProcessHandle.of(process.pid())
@@ -22,7 +22,7 @@ record ProcessorTime(Map<ServiceProcess, Duration> totals, long atNanos) {
   /**
    * Returns what some processes have used; not a number if one has ended, since its time is lost.
    */
-  double msSince(ProcessorTime earlier, Predicate<ServiceProcess> which) {
+  public double msSince(ProcessorTime earlier, Predicate<ServiceProcess> which) {
     return earlier.totals.keySet().stream()
         .filter(which)
         .mapToDouble(
@@ -33,7 +33,7 @@ record ProcessorTime(Map<ServiceProcess, Duration> totals, long atNanos) {
         .sum();
   }
 
-  double secondsSince(ProcessorTime earlier) {
+  public double secondsSince(ProcessorTime earlier) {
     return (atNanos - earlier.atNanos) / 1e9;
   }
 }

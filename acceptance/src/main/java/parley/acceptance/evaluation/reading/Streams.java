@@ -158,7 +158,8 @@ public final class Streams implements AutoCloseable {
           user - OPENING_AT_ONCE);
       List<ServerAddress> order =
           List.of(hosts.web(1), hosts.web(2 + user % 2), hosts.web(3 - user % 2));
-      thread.execute(new LiveStream(kind, user, order, thread.next(), counts)::connect);
+      thread.execute(
+          new LiveStream(kind, user, Dataset.token(user), order, thread.next(), counts)::connect);
     }
     await("streams are open", counts.opened, people);
     note("opening all, s", secondsSince(start));

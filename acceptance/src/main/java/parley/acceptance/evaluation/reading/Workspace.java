@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import parley.acceptance.cluster.CommandRun;
 
 /** A temporary folder in which tools run. Closing it deletes it. */
-record Workspace(Path path) implements AutoCloseable {
+public record Workspace(Path path) implements AutoCloseable {
   private static final Duration TOOL_TIMEOUT = Duration.ofHours(1);
 
-  static Workspace create() throws IOException {
+  public static Workspace create() throws IOException {
     return new Workspace(Files.createTempDirectory("parley-reading"));
   }
 
@@ -42,7 +42,7 @@ record Workspace(Path path) implements AutoCloseable {
   }
 
   /** Runs a command as {@link #start} does, and returns its output. */
-  String run(String words, Object... arguments) throws IOException, InterruptedException {
+  public String run(String words, Object... arguments) throws IOException, InterruptedException {
     return output(start(words, arguments));
   }
 
@@ -51,7 +51,7 @@ record Workspace(Path path) implements AutoCloseable {
     return command.await(TOOL_TIMEOUT).orThrow().output();
   }
 
-  static void delete(Path folder) throws IOException {
+  public static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }

@@ -1,0 +1,67 @@
+package parley.acceptance.evaluation.million;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.evaluation.million.generator.Manifest;
+import parley.acceptance.evaluation.million.generator.Population;
+import parley.acceptance.evaluation.reading.Workspace;
+import parley.common.config.HostFolder;
+
+/**
+ * The generated data of three hosts, which no run changes.
+ *
+ * @param build the Parley whose libraries write the data
+ */
+record KeptCommunity(Path folder, Path build) {
+  Manifest generateIfMissing(Population population) throws IOException, InterruptedException {
+    if (!Manifest.existsIn(folder)) {
+      if (Files.exists(folder)) {
+        throw new IOException(
+            folder + " is incomplete: delete it, unless another run is generating it");
+      }
+      run("GeneratorMain", List.of(Integer.toString(population.people())));
+    }
+    return Manifest.read(folder);
+  }
+
+  void copyTo(LocalCluster hosts) throws IOException, InterruptedException {
+    try (Workspace tools = Workspace.create()) {
+      List<String> copies = new ArrayList<>();
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        tools.run("cp -a", HostFolder.of(folder, host).path(), hosts.data(host));
+        copies.add(HostFolder.of(hosts.data(host), host).path().toString());
+      }
+      run("PostingsMain", copies);
+      tools.run("sync -f ."); // Otherwise the first commits wait for the copies.
+    }
+  }
+
+  /** Takes the name of the class, because this JVM lacks the libraries to load it. */
+  private void run(String main, List<String> arguments) throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseParallelGC",
+                "-XX:MaxRAMPercentage=40",
+                "-cp",
+                build.resolve("lib/*") + File.pathSeparator + System.getProperty("java.class.path"),
+                Manifest.class.getPackageName() + "." + main,
+                folder.toString()));
+    command.addAll(arguments);
+    Process process = new ProcessBuilder(command).inheritIO().start();
+    try {
+      if (process.waitFor() != 0) {
+        throw new IOException(
+            "%s ended with status %d for %s".formatted(main, process.exitValue(), folder));
+      }
+    } finally {
+      process.destroy();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package parley.acceptance.evaluation.million;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.evaluation.million.generator.Population;
+import parley.acceptance.evaluation.reading.ProcessorTime;
+import parley.acceptance.evaluation.reading.Workspace;
+import parley.acceptance.history.HistoryCheck.Findings;
+import parley.acceptance.load.Judge;
+import parley.acceptance.load.Load;
+import parley.acceptance.load.Pace;
+import parley.acceptance.load.UserPlan;
+import parley.acceptance.load.UserPlans;
+
+/**
+ * Offers the manual's peak for a million members, 700 pages and 83 writes a second, at any size.
+ * Kills the primary halfway, and checks every delivery and like.
+ */
+record Peak(Testbed testbed) {
+  private static final int PAGES_PER_SECOND = 700;
+
+  /** The checked load adds 15 posts and 6 reactions. */
+  private static final int LIKES_PER_SECOND = 62;
+
+  private static final int HW2_POSTS_PER_HOST = 3;
+  private static final Pace LIBRARY_PACE = due -> due + TimeUnit.MILLISECONDS.toNanos(500);
+  private static final int PAGE_CLIENTS = 48;
+  private static final int LIKE_CLIENTS = 48;
+  private static final int HALF_UNITS = 4;
+  private static final String NAME = "peak";
+
+  void run() throws IOException, InterruptedException {
+    testbed.settle();
+    Judge judge = new Judge(testbed.hosts());
+    try (Workspace folder = Workspace.create()) {
+      Path history = folder.path().resolve("history");
+      try (Load load = Load.start(NAME, testbed.hosts(), plans(), history)) {
+        testbed.figures().attempt("peak: pages and likes", () -> offer(load));
+        testbed
+            .figures()
+            .expect(
+                "peak: stalled clients",
+                load.finish(new ProgressWait(Duration.ofMinutes(1))),
+                List.of());
+        testbed.awaitServing();
+        Findings findings = judge.judgeByAuthors(history, load.users());
+        if (!findings.verdict().isClean()) {
+          throw new IOException(findings + " " + findings.verdict().examples());
+        }
+        testbed.figures().note("peak: deliveries", findings.verdict());
+      }
+    }
+  }
+
+  private static List<UserPlan> plans() {
+    return UserPlans.steady(NAME, List.of(1, 2, 3), 1, HW2_POSTS_PER_HOST, List.of()).stream()
+        .map(
+            plan ->
+                plan.ofLibrary()
+                    ? new UserPlan(plan.user(), true, plan.hosts(), plan.followees(), LIBRARY_PACE)
+                    : plan)
+        .toList();
+  }
+
+  private void offer(Load load) throws IOException, InterruptedException {
+    Figures figures = testbed.figures();
+    try (Clients warmUp = Clients.repeating(PAGE_CLIENTS, n -> page(Integer.MAX_VALUE - n))) {
+      testbed.pass(1);
+      warmUp.stop().requireSuccess();
+    }
+    String post = "/api/v1/statuses/" + testbed.members().post(1);
+    Set<Integer> likers = ConcurrentHashMap.newKeySet();
+    try (Clients pages = Clients.paced(PAGE_CLIENTS, PAGES_PER_SECOND, this::page);
+        Clients likes =
+            Clients.paced(LIKE_CLIENTS, LIKES_PER_SECOND, n -> likers.add(like(post, n)))) {
+      half("peak, before the kill", load, pages);
+      testbed.hosts().killPrimary();
+      half("peak, after the kill", load, pages);
+      figures.note("peak: page, median, ms", pages.stop().waitMs(0.5));
+      figures.note("peak: page, p99, ms", pages.waitMs(0.99));
+      figures.note("peak: like, longest wait, ms", likes.stop().waitMs(1));
+      int counted =
+          testbed
+              .members()
+              .json(Population.BYSTANDER, post)
+              .getAsJsonObject()
+              .get("favourites_count")
+              .getAsInt();
+      figures.expect("peak: likes acknowledged and counted", counted, likers.size());
+      pages.requireSuccess();
+      likes.requireSuccess();
+    }
+  }
+
+  private void half(String name, Load load, Clients pages) throws InterruptedException {
+    long firstIndex = testbed.members().post(1);
+    long pagesBefore = pages.successes();
+    ProcessorTime before = ProcessorTime.of(testbed.hosts());
+    testbed.pass(HALF_UNITS);
+    long writes = testbed.members().post(1) - firstIndex;
+    ProcessorTime after = ProcessorTime.of(testbed.hosts());
+    double seconds = after.secondsSince(before);
+    Figures figures = testbed.figures();
+    figures.note(name + ": pages/s", (double) (pages.successes() - pagesBefore) / seconds);
+    figures.note(name + ": writes/s", (double) writes / seconds);
+    figures.note(
+        name + ": cores of all hosts", after.msSince(before, process -> true) / seconds / 1_000);
+    figures.note(
+        name + ": delivery, p99, ms",
+        load.delays().delayMs(0.99, before.atNanos(), after.atNanos()));
+  }
+
+  /** Reads Home for one of the 5 % of members who are online, each at her own host. */
+  private void page(int n) throws IOException {
+    int online = n % (testbed.population().people() / 20);
+    testbed
+        .members()
+        .http(
+            1 + online % LocalCluster.COUNT,
+            testbed.population().reader(online),
+            "GET",
+            ReadCosts.HOME);
+  }
+
+  private int like(String post, int n) throws IOException {
+    int member = n % testbed.population().people();
+    testbed.members().http(1 + n % LocalCluster.COUNT, member, "POST", post + "/favourite");
+    return member;
+  }
+}

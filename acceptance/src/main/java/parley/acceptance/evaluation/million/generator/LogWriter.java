@@ -1,0 +1,90 @@
+package parley.acceptance.evaluation.million.generator;
+
+import java.util.ArrayList;
+import java.util.List;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.timelineservice.paxos.Batch;
+import parley.timelineservice.paxos.Epoch;
+import parley.timelineservice.paxos.Write;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.store.ReplicaStorage;
+
+/**
+ * Appends commands to an empty storage and applies them, as a restore does. Fails if a command has
+ * no effect. For one thread.
+ */
+final class LogWriter {
+  /** The format of release 1.0, which can thus be the baseline. */
+  private static final int FORMAT = EntryCodec.PROTECTED_FORMAT;
+
+  private static final Epoch EPOCH = new Epoch(1, 1, 0);
+  private static final long PRODUCER = 1;
+  private static final int SLOT_ENTRIES = 50;
+  private static final int SLOTS_PER_WRITE = 400;
+
+  private final ReplicaStorage storage;
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Write> writes = new ArrayList<>();
+  private final List<AppliedSlot> applied = new ArrayList<>();
+  private long lastIndex;
+
+  LogWriter(ReplicaStorage storage) {
+    this.storage = storage;
+    entries.add(new Entry(0, 0, new Command.RaiseFormat(FORMAT)));
+    entries.add(new Entry(PRODUCER, 0, new Command.Register(1, 0)));
+    endSlot();
+  }
+
+  long lastIndex() {
+    return lastIndex;
+  }
+
+  /** Appends a command, and returns its index. */
+  long add(Command command) {
+    return add(Deed.NONE, GroupRef.NONE, command);
+  }
+
+  long add(Deed deed, GroupRef group, Command command) {
+    entries.add(new Entry(PRODUCER, ++lastIndex, true, deed, group, command));
+    if (entries.size() == SLOT_ENTRIES) {
+      endSlot();
+    }
+    return lastIndex;
+  }
+
+  void flush() {
+    if (!entries.isEmpty()) {
+      endSlot();
+    }
+    write();
+  }
+
+  private void endSlot() {
+    Batch batch = new Batch(entries.size(), EntryCodec.encode(entries));
+    long number = storage.timeline().appliedSlot() + 1;
+    AppliedSlot slot = storage.timeline().apply(number, List.copyOf(entries));
+    for (int position : slot.ineffective()) {
+      Entry entry = entries.get(position);
+      if (entry.sequence() != 0) {
+        throw new IllegalStateException(entry + " had no effect: " + slot.results().get(position));
+      }
+    }
+    storage.reads().applied(slot, batch);
+    writes.add(new Write.Copied(number, EPOCH, batch));
+    applied.add(slot);
+    entries.clear();
+    if (writes.size() == SLOTS_PER_WRITE) {
+      write();
+    }
+  }
+
+  private void write() {
+    storage.write(writes, applied);
+    writes.clear();
+    applied.clear();
+  }
+}

@@ -1,0 +1,50 @@
+package parley.acceptance.evaluation.million.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.common.config.HostFolder;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.search.Machine;
+import parley.timelineservice.store.search.SearchIndexer;
+
+@Tag("system")
+class GeneratorTest {
+  @Test
+  void copiedHostHoldsTheCommunityAndAcceptsBothIndexes(@TempDir Path folder) throws Exception {
+    GeneratorMain.generate(folder, new Population(1_000));
+    HostFolder copy = HostFolder.of(folder, 2);
+    PostingsMain.main(
+        new String[] {
+          folder.toString(), folder.resolve("host1").toString(), copy.path().toString()
+        });
+    Path postings = copy.timeline().resolve("index.1-" + Manifest.read(folder).lastIndex());
+    Path original = Files.createLink(folder.resolve("original"), postings);
+
+    try (ReplicaStorage storage =
+            ReplicaStorage.open(copy.timeline(), copy.acknowledged(), () -> 1);
+        SearchIndexer indexer = storage.reads().indexIn(copy.search(), Machine.LOCAL)) {
+      assertThat(storage.durableState().incarnation()).isEqualTo(GeneratorMain.INCARNATIONS.get(2));
+      assertThat(Files.isSameFile(postings, original))
+          .as("the posting file is not rebuilt")
+          .isTrue();
+      indexer.step();
+      assertThat(indexer.status().lag()).isZero();
+
+      SocialGraph graph = storage.timeline().graph();
+      assertThat(graph.presentUsers()).isEqualTo(1_000);
+      assertThat(IntStream.range(0, 1_000).map(id -> graph.user(id).followees()).sum())
+          .isEqualTo(20_000);
+      assertThat(graph.user(Population.STAR).followers()).isEqualTo(500);
+      assertThat(graph.user(Population.BYSTANDER).followers()).isZero();
+      assertThat(graph.posts()).as("3,000 posts, less those in the group").isEqualTo(2_996);
+      assertThat(graph.groups().find(Population.GROUP).orElseThrow().members()).isEqualTo(50);
+    }
+  }
+}
