@@ -1,9 +1,12 @@
 package parley.frontend.replicas;
 
+import com.google.common.collect.Maps;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.Command.React;
@@ -11,6 +14,8 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.NoticeGroup;
+import parley.log.PostingKind;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
@@ -39,6 +44,8 @@ public final class Lookup {
    *     answered
    * @param roots see {@link #root}
    * @param polls by post, without deleted and hidden ones
+   * @param threadNext see {@link Lookup#threadAfter}; empty if an older replica has ignored that
+   * @param summaries by the keys of {@link Lookup#summaries}; empty from an older replica
    */
   public record Found(
       List<List<Long>> lists,
@@ -49,7 +56,9 @@ public final class Lookup {
       long cutBehind,
       Map<Long, Long> gaps,
       Map<Long, Long> roots,
-      Map<Long, PollResults> polls) {
+      Map<Long, PollResults> polls,
+      Optional<ThreadCursor> threadNext,
+      Map<String, NoticeSummary> summaries) {
     /** Returns the first post of a post's thread, if the question was {@link Lookup#withRoots}. */
     public long root(long post) {
       return roots.getOrDefault(post, post);
@@ -76,6 +85,25 @@ public final class Lookup {
           : PostPlace.NONE;
     }
   }
+
+  /**
+   * A position in a thread's reading order: after the reply at an index.
+   *
+   * @param skipsReplies whether it is also after the replies below that one
+   */
+  public record ThreadCursor(long index, boolean skipsReplies) {
+    /** The start of a thread in a question, and its end in an answer. */
+    public static final ThreadCursor NONE = new ThreadCursor(0, false);
+  }
+
+  /** Describes a {@link NoticeGroup}. An index is 0 if the replica found no visible member. */
+  public record NoticeSummary(
+      int count,
+      List<String> users,
+      long newestIndex,
+      long pageOldestIndex,
+      long pageNewestIndex,
+      long pageNewestTimeMs) {}
 
   /** Creates a question about the timeline up to an index that this frontend has applied. */
   public Lookup(long asOfIndex) {
@@ -153,6 +181,38 @@ public final class Lookup {
   public Lookup threadSlice(long upToIndex, int start, int end) {
     request.setThreadStart(start).setThreadEnd(end);
     return withThreads().part(0, upToIndex, true, Math.min(end, LIMIT_MAX));
+  }
+
+  /** Lets the {@link #threadSlice} begin at a cursor. Its list then has only the slice. */
+  public Lookup threadAfter(ThreadCursor cursor) {
+    request
+        .getThreadCursorBuilder()
+        .setIndex(cursor.index())
+        .setSkipsReplies(cursor.skipsReplies());
+    return this;
+  }
+
+  /**
+   * Narrows a list of notifications. An older replica ignores this, so the caller must also filter.
+   *
+   * @param grouped of these kinds, only the first member of each group is needed
+   * @param groupKey the only {@link NoticeGroup} that is needed; empty for all
+   */
+  public Lookup notices(List<PostingKind> kinds, List<PostingKind> grouped, String groupKey) {
+    request
+        .getNoticeFilterBuilder()
+        .addAllKinds(kinds.stream().map(PostingKind::ordinal).toList())
+        .addAllGroupedKinds(grouped.stream().map(PostingKind::ordinal).toList())
+        .setGroup(groupKey);
+    return this;
+  }
+
+  /**
+   * Asks for summaries of groups of the reader's notifications. The {@link #part} is their page.
+   */
+  public Lookup summaries(Collection<String> groupKeys, long clearedIndex) {
+    request.getNoticeGroupsBuilder().addAllKeys(groupKeys).setClearedIndex(clearedIndex);
+    return this;
   }
 
   /** Asks for the first post of the thread of each post in the answer. */
@@ -243,6 +303,21 @@ public final class Lookup {
         reply.getCutBehind(),
         reply.getGapsMap(),
         reply.getRootsMap(),
-        PollResults.byPost(reply.getPollsMap()));
+        PollResults.byPost(reply.getPollsMap()),
+        reply.hasThreadNext()
+            ? Optional.of(
+                new ThreadCursor(
+                    reply.getThreadNext().getIndex(), reply.getThreadNext().getSkipsReplies()))
+            : Optional.empty(),
+        Maps.transformValues(
+            reply.getNoticeSummariesMap(),
+            group ->
+                new NoticeSummary(
+                    group.getCount(),
+                    group.getUsersList(),
+                    group.getNewestIndex(),
+                    group.getPageOldestIndex(),
+                    group.getPageNewestIndex(),
+                    group.getPageNewestTimeMs())));
   }
 }

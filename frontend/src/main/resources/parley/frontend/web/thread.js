@@ -12,6 +12,8 @@ import { exactly } from './text.js';
 import { unsentList } from './unsent.js';
 
 const IN_THREAD = { inThread: true, context: 'THREAD' };
+const PAGE_SIZE = 200;
+const PAGE_SIZE_MAX = 1000;
 const POLL_MS = 10_000;
 const REPLIES_PER_POLL = 100; // longer threads are polled less often
 
@@ -45,8 +47,8 @@ function withGaps(replies, gaps) {
   });
 }
 
-async function load(index, pageToken) {
-  const answer = await call('GET', path`/v1/posts/${index}/thread` + query({ viewer: me(), pageToken }));
+async function load(index, pageToken, pageSize = PAGE_SIZE) {
+  const answer = await call('GET', path`/v1/posts/${index}/thread` + query({ viewer: me(), pageSize, pageToken }));
   const { ancestors = [], post, replies = [], gaps = [] } = answer;
   await meetPosts([...ancestors, ...(post ? [post] : []), ...replies]);
   return { ancestors, post, replies: withGaps(replies, gaps), next: answer.nextPageToken };
@@ -107,9 +109,11 @@ export async function threadView({ name, index }) {
     asking = true;
     const before = replies.indexes;
     try {
-      const page = await load(index);
+      const page = await load(index, undefined, Math.min(before.length + (next ? 1 : PAGE_SIZE), PAGE_SIZE_MAX));
       const there = new Set(page.replies.filter(reply => !reply.isGap).map(reply => reply.index));
-      waiting = page.replies;
+      // Replies after the loaded ones are not new while another page follows.
+      const loaded = page.replies.map(reply => replies.has(reply.index)).lastIndexOf(true) + 1;
+      waiting = next ? page.replies.slice(0, loaded) : page.replies;
       before.filter(known => !page.next && !there.has(known)).forEach(known => replies.remove(known));
       drawReactions(element);
       draw();

@@ -2,6 +2,7 @@ package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.More;
 
-/** Apps cannot page through a context, so one answer has all of a long thread or talk. */
+/** Apps cannot page through a context, so it has a whole thread or talk, or leads to the rest. */
 class ContextTest extends MastodonTest {
   private static final String LONG = "x".repeat(3_800);
 
@@ -52,14 +53,14 @@ class ContextTest extends MastodonTest {
   }
 
   @Test
-  void theFirst4096RepliesInReadingOrderCountEvenIfMuted() throws Exception {
+  void mutedRepliesDoNotCrowdOutOthers() throws Exception {
     store.createUsers("bot");
     json(alice, "POST /api/v1/accounts/3/mute");
     List<Long> direct = replies(3, "bob", "Me", post);
     replies(4_092, "bot", "Spam", direct.get(0));
     List<Long> nested = replies(2, "bob", "Stop", direct.get(0));
     assertThat(context(post).descendants())
-        .containsExactly(direct.get(0), nested.get(0), nested.get(1), direct.get(1));
+        .containsExactly(direct.get(0), nested.get(0), nested.get(1), direct.get(1), direct.get(2));
   }
 
   @Test
@@ -82,5 +83,44 @@ class ContextTest extends MastodonTest {
     }
     assertThat(context(talk.get(80)))
         .isEqualTo(new Context(talk.subList(0, 80), talk.subList(81, 160)));
+  }
+
+  private JsonElement descendants(String id) throws Exception {
+    return json(alice, "GET /api/v1/statuses/%s/context".formatted(id))
+        .getAsJsonObject()
+        .get("descendants");
+  }
+
+  @Test
+  void aThreadThatCannotFitComesInShortContextsThatLeadToEachOther() throws Exception {
+    List<Long> replies = replies(4_100, "bob", "Me", post);
+
+    List<Long> reached = new ArrayList<>();
+    String opened = Long.toString(post);
+    while (opened != null) {
+      JsonElement page = descendants(opened);
+      assertThat(fieldsOfEach(page, "in_reply_to_id"))
+          .hasSizeLessThanOrEqualTo(201)
+          .containsOnly(opened);
+      List<String> ids = fieldsOfEach(page, "id");
+      ids.stream().limit(200).map(Long::valueOf).forEach(reached::add);
+      opened = ids.size() > 200 ? ids.get(200) : null;
+    }
+
+    assertThat(reached).isEqualTo(replies);
+  }
+
+  @Test
+  void aContextThatReaches4096RepliesEndsWithAStatusThatHasTheRest() throws Exception {
+    List<Long> nested = replies(4_096, "bob", "Me", store.reply("bob", "Who else?", post));
+
+    List<String> ids = fieldsOfEach(descendants(Long.toString(post)), "id");
+
+    assertThat(ids).hasSize(4_097);
+    String more = ids.get(4_096);
+    assertThat(json(alice, "GET /api/v1/statuses/" + more).toString())
+        .contains(more, "<p>Show more replies</p>");
+    assertThat(fieldsOfEach(descendants(more), "id", "in_reply_to_id"))
+        .containsExactly(nested.get(4_095) + " " + more);
   }
 }

@@ -2,6 +2,7 @@ package parley.timelineservice.query;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -11,12 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.More;
+import parley.log.NoticeGroup;
 import parley.log.PostingKind;
 import parley.log.ReadRule;
 import parley.proto.store.IndexedEntry;
@@ -85,6 +88,10 @@ final class LookupQuery {
     requireAtMost("the number of counted_keys", request.getCountedKeysCount(), LISTED_MAX);
     requireAtMost("the number of indexes", request.getIndexesCount(), INDEXES_MAX);
     requireAtMost("the number of post_alerts", request.getPostAlertsCount(), INDEXES_MAX);
+    requireAtMost(
+        "the number of notice_groups",
+        request.getNoticeGroups().getKeysCount(),
+        NoticeGroup.PAGE_MAX);
     requireAtMost("the number of polls", request.getPollsCount(), LISTED_MAX);
     requireAtMost("the number of post_readers", request.getPostReadersCount(), INDEXES_MAX);
     if (request.getPostReadersCount() > 0
@@ -94,6 +101,9 @@ final class LookupQuery {
   }
 
   private static int limit(LookupRequest request) {
+    if (request.hasThreadCursor()) {
+      return Math.max(1, request.getThreadEnd() - request.getThreadStart());
+    }
     return request.getThreadEnd() == 0 ? request.getLimit() : request.getThreadEnd();
   }
 
@@ -110,9 +120,10 @@ final class LookupQuery {
     if (request.getPostAlertsCount() > 0) {
       lists.add(alertedPosts());
     }
+    int start = request.hasThreadCursor() ? 0 : request.getThreadStart();
     for (List<Long> list : lists) {
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
-      listed.addAll(list.subList(Math.min(request.getThreadStart(), list.size()), list.size()));
+      listed.addAll(list.subList(Math.min(start, list.size()), list.size()));
     }
 
     Arrays.stream(visible.lengths(request.getCountedKeysList())).forEach(reply::addLengths);
@@ -139,6 +150,17 @@ final class LookupQuery {
       reply.putAllVoters(
           new PollQuery(reads, visibility, request.getAppliedIndex())
               .voters(request.getVotersOf(), request.getBehindIndex(), request.getLimit()));
+    }
+    if (request.hasNoticeGroups()) {
+      NoticeQuery notices =
+          new NoticeQuery(request, reads, visibility, reads.graph().id(request.getViewer()));
+      request
+          .getNoticeGroups()
+          .getKeysList()
+          .forEach(key -> reply.putNoticeSummaries(key, notices.summary(key)));
+    }
+    if (request.hasThreadCursor()) {
+      reply.setThreadNext(threads.next());
     }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
@@ -167,6 +189,10 @@ final class LookupQuery {
   private List<List<Long>> lists() {
     if (!request.getWithThreads()) {
       return visible.lists(request.getKeysList());
+    }
+    // A client can forge a cursor that points into another thread.
+    if (!visible.mayRead(PostingKind.REPLIES.key(request.getThreadCursor().getIndex()))) {
+      return Collections.nCopies(request.getKeysCount(), List.of());
     }
     return request.getKeysList().stream()
         .map(
@@ -266,6 +292,7 @@ final class LookupQuery {
     SortedSet<Long> leadTo = new TreeSet<>();
     Iterator<Long> left = indexes.iterator();
     while (left.hasNext()) {
+      Cancellation.check();
       SortedSet<Long> some = new TreeSet<>();
       while (left.hasNext() && some.size() < READ_AT_ONCE) {
         some.add(left.next());

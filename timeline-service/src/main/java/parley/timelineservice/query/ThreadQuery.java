@@ -2,7 +2,6 @@ package parley.timelineservice.query;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +9,11 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
+import parley.proto.store.ThreadCursor;
 import parley.timelineservice.state.TimelineReads;
 
 /**
@@ -27,20 +28,49 @@ import parley.timelineservice.state.TimelineReads;
 final class ThreadQuery {
 
   /**
-   * The most deleted replies that one question looks at. Replies below further ones are left out.
+   * The most steps of one walk that find no reply. A walk with a cursor then ends its page, and one
+   * without leaves out the replies below further deleted ones.
    */
-  private static final int DELETED_MAX = 10_000;
+  private static final int IDLE_STEPS_MAX = 10_000;
+
+  private static final int CHILDREN_AT_ONCE = 128;
+
+  /** The most removals of replies from before format 7 that one question reads. */
+  private static final int REMOVALS_MAX = 10_000;
 
   /** The most posts that one question reads to find the first posts of threads. */
   private static final int ANCESTORS_MAX = 10_000;
 
-  /** A post, and the one that it answers; null for the post at which the walk begins. */
-  private record Node(long index, boolean isDeleted, Node parent) {}
+  /** A post on the path of the walk. */
+  private static final class Node {
+    final long index;
+    final long parentIndex;
+    final boolean isDeleted;
+    final Deque<Node> nextChildren = new ArrayDeque<>();
+
+    /** Where the children after {@link #nextChildren} are. */
+    IndexRange unread;
+
+    /** Null until the walk needs it, if an earlier page has reached this post. */
+    Node parent;
+
+    boolean isOnEarlierPage;
+
+    Node(long index, long parentIndex, boolean isDeleted, IndexRange unread) {
+      this.index = index;
+      this.parentIndex = parentIndex;
+      this.isDeleted = isDeleted;
+      this.unread = unread;
+    }
+  }
 
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Map<Long, Long> gaps = new TreeMap<>();
-  private int deletedLeft = DELETED_MAX;
+  private final Map<Long, List<Long>> removedReplies = new HashMap<>();
+  private int removalsLeft = REMOVALS_MAX;
+  private int idleSteps;
+  private ThreadCursor next = ThreadCursor.getDefaultInstance();
 
   ThreadQuery(LookupRequest request, TimelineReads reads) {
     this.request = request;
@@ -52,76 +82,147 @@ final class ThreadQuery {
     return gaps;
   }
 
-  /** Returns the replies and gaps below a post, depth first, up to the request's limit. */
+  /** Returns where the walk of {@link #below} continues; with index 0 if it is complete. */
+  ThreadCursor next() {
+    return next;
+  }
+
+  /**
+   * Returns the replies and gaps below a post, depth first, from the request's cursor up to its
+   * limit. With a cursor, the gaps above the last reply may exceed the limit.
+   */
   List<Long> below(long post) {
     List<Long> thread = new ArrayList<>();
-    Deque<Node> next = new ArrayDeque<>(children(new Node(post, false, null), request.getLimit()));
-    while (!next.isEmpty() && thread.size() < request.getLimit()) {
-      Node node = next.remove();
-      if (!node.isDeleted()) {
-        thread.addAll(newGapsAbove(node));
-        thread.add(node.index());
+    ThreadCursor.Builder cursor = request.getThreadCursor().toBuilder();
+    Node node = resume(post, cursor.getIndex() == 0 ? post : cursor.getIndex());
+    if (node != null && cursor.getSkipsReplies()) {
+      node = parent(post, node);
+    }
+    while (node != null && !(request.hasThreadCursor() && idleSteps >= IDLE_STEPS_MAX)) {
+      Cancellation.check();
+      Node child = nextChild(node);
+      if (child == null) {
+        cursor.setIndex(node.index).setSkipsReplies(true);
+        node = parent(post, node);
+        continue;
       }
-      List<Node> children = children(node, request.getLimit() - thread.size());
-      for (int i = children.size() - 1; i >= 0; i--) {
-        next.addFirst(children.get(i));
+      if (child.isDeleted) {
+        idleSteps++;
+      } else if (thread.size() < request.getLimit()) {
+        thread.addAll(newGapsAbove(post, child));
+        thread.add(child.index);
+      } else {
+        break;
+      }
+      cursor.setIndex(child.index).setSkipsReplies(false);
+      node = child;
+    }
+    next = node == null ? ThreadCursor.getDefaultInstance() : cursor.build();
+    return request.hasThreadCursor()
+        ? thread
+        : thread.subList(0, Math.min(thread.size(), request.getLimit()));
+  }
+
+  /** Reads a node on the path from a post to the cursor; null for an index that cannot be there. */
+  private Node resume(long post, long index) {
+    if (index == post) {
+      return new Node(post, 0, false, IndexRange.of(request));
+    }
+    if (index < post || index > reads.appliedIndex()) {
+      return null;
+    }
+    idleSteps++;
+    List<TimelineReads.IndexedEntry> found = reads.commands(new TreeSet<>(List.of(index)));
+    long parent =
+        found.isEmpty()
+            ? parentOfDeleted(index)
+            : LookupQuery.answered(found.get(0).entry().command());
+    Node node = new Node(index, parent, found.isEmpty(), IndexRange.of(request));
+    node.isOnEarlierPage = true;
+    return node;
+  }
+
+  /** Returns null above the post. It reads the path lazily, so a deep cursor costs no more. */
+  private Node parent(long post, Node node) {
+    if (node.parent == null && node.index != post) {
+      node.parent = resume(post, node.parentIndex);
+      if (node.parent != null) {
+        node.parent.unread = node.parent.unread.after(node.index);
       }
     }
-    return thread.subList(0, Math.min(thread.size(), request.getLimit()));
+    return node.parent;
   }
 
   /**
    * A deleted reply is listed only before its first remaining descendant, so most are never listed.
    */
-  private Deque<Long> newGapsAbove(Node reply) {
+  private Deque<Long> newGapsAbove(long post, Node reply) {
     Deque<Long> above = new ArrayDeque<>();
-    for (Node gap = reply.parent();
-        gap.isDeleted() && !gaps.containsKey(gap.index());
-        gap = gap.parent()) {
-      gaps.put(gap.index(), gap.parent().index());
-      above.addFirst(gap.index());
+    for (Node gap = reply.parent;
+        gap != null
+            && gap.isDeleted
+            && !gaps.containsKey(gap.index)
+            && gaps.size() < IDLE_STEPS_MAX;
+        gap = parent(post, gap)) {
+      gaps.put(gap.index, gap.parentIndex);
+      if (!gap.isOnEarlierPage) {
+        above.addFirst(gap.index);
+      }
     }
     return above;
   }
 
-  /**
-   * Returns up to {@code limit} remaining replies to a post, and the deleted ones, in the request's
-   * order.
-   */
-  private List<Node> children(Node post, int limit) {
-    if (limit <= 0) {
-      return List.of();
+  /** Returns the next reply to a post, which may be deleted; null after the last one. */
+  private Node nextChild(Node post) {
+    if (post.nextChildren.isEmpty() && !post.unread.isEmpty()) {
+      readChildren(post);
     }
-    // Remaining replies first: one that is deleted between the two reads then appears in both.
-    List<Long> remaining = list(PostingKind.REPLIES, post.index(), limit);
-    Comparator<Long> order =
-        request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder();
-    Map<Long, Node> children = new TreeMap<>(order);
-    remaining.forEach(index -> children.put(index, new Node(index, false, post)));
-    deletedReplies(post.index()).forEach(index -> children.put(index, new Node(index, true, post)));
-    return List.copyOf(children.values());
+    return post.nextChildren.poll();
   }
 
-  private List<Long> deletedReplies(long post) {
-    List<Long> deleted = new ArrayList<>(list(PostingKind.DELETED_REPLIES, post, deletedLeft));
-    deletedLeft -= deleted.size();
-    for (long index : list(PostingKind.REPLY_REMOVALS, post, deletedLeft)) {
-      deletedLeft--;
+  private void readChildren(Node post) {
+    // Remaining replies first: one that is deleted between the two reads then appears in both.
+    List<Long> remaining =
+        post.unread.list(reads, PostingKind.REPLIES.key(post.index), CHILDREN_AT_ONCE);
+    IndexRange covered = coveredBy(remaining, post.unread);
+    Map<Long, Boolean> isDeleted = new TreeMap<>(covered.order());
+    remaining.forEach(index -> isDeleted.put(index, false));
+    if (idleSteps < IDLE_STEPS_MAX) {
+      List<Long> deleted =
+          covered.list(reads, PostingKind.DELETED_REPLIES.key(post.index), CHILDREN_AT_ONCE);
+      covered = coveredBy(deleted, covered);
+      deleted.forEach(index -> isDeleted.put(index, true));
+      removedReplies
+          .computeIfAbsent(post.index, this::readRemovals)
+          .forEach(index -> isDeleted.put(index, true));
+    }
+    for (Map.Entry<Long, Boolean> reply : isDeleted.entrySet()) {
+      if (covered.contains(reply.getKey())) {
+        Node child = new Node(reply.getKey(), post.index, reply.getValue(), IndexRange.of(request));
+        child.parent = post;
+        post.nextChildren.add(child);
+      }
+    }
+    post.unread = post.unread.after(covered.last());
+  }
+
+  /** Returns the part of a range of which a batch has all indexes. */
+  private static IndexRange coveredBy(List<Long> batch, IndexRange range) {
+    return batch.size() < CHILDREN_AT_ONCE ? range : range.through(batch.get(batch.size() - 1));
+  }
+
+  /** Returns the deleted replies to a post whose parent only their removal names. */
+  private List<Long> readRemovals(long post) {
+    List<Long> deleted = new ArrayList<>();
+    for (long index :
+        IndexRange.of(request).list(reads, PostingKind.REPLY_REMOVALS.key(post), removalsLeft)) {
+      removalsLeft--;
       Command.RemovePost removal = (Command.RemovePost) reads.withoutTexts(index).command();
-      if (removal.parent() == post && removal.index() > request.getBehindIndex()) {
+      if (removal.parent() == post) {
         deleted.add(removal.index());
       }
     }
     return deleted;
-  }
-
-  private List<Long> list(PostingKind kind, long post, int limit) {
-    long[] key = {kind.key(post)};
-    return reads
-        .lists(
-            new TimelineReads.Lists(
-                key, request.getBehindIndex(), request.getUpToIndex(), limit, request.getOldest()))
-        .get(0);
   }
 
   /** Returns the parents of those of these posts that are deleted, and notes these as gaps. */
@@ -144,6 +245,7 @@ final class ThreadQuery {
     Map<Long, Long> parents = new TreeMap<>();
     SortedSet<Long> level = indexes;
     while (!level.isEmpty() && parents.size() < ANCESTORS_MAX) {
+      Cancellation.check();
       for (TimelineReads.IndexedEntry found : reads.commands(level)) {
         parents.put(found.index(), LookupQuery.answered(found.entry().command()));
       }
@@ -173,9 +275,9 @@ final class ThreadQuery {
     long[] key = {PostingKind.REPLY_REMOVALS.key(post)};
     for (long index :
         reads
-            .lists(new TimelineReads.Lists(key, 0, request.getUpToIndex(), deletedLeft, true))
+            .lists(new TimelineReads.Lists(key, 0, request.getUpToIndex(), removalsLeft, true))
             .get(0)) {
-      deletedLeft--;
+      removalsLeft--;
       if (reads.withoutTexts(index).command() instanceof Command.RemovePost removal
           && removal.index() == post) {
         return removal.parent();

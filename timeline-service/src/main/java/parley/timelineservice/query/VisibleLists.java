@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Deed;
 import parley.log.EntryCodec;
@@ -30,15 +31,22 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   List<List<Long>> lists(List<Long> keys) {
     List<List<Long>> lists = new ArrayList<>(read(Longs.toArray(keys)));
     for (int i = 0; i < keys.size(); i++) {
-      long[] counterparts = counterparts(keys.get(i));
-      if (counterparts.length > 0) {
+      long key = keys.get(i);
+      long[] counterparts = counterparts(key);
+      int user = (int) key;
+      if (key == PostingKind.NOTICES.key(user)) {
+        lists.set(
+            i,
+            new NoticeQuery(request, reads, visibility, user)
+                .list(LongStream.concat(LongStream.of(key), Arrays.stream(counterparts))));
+      } else if (counterparts.length > 0) {
         lists.set(
             i,
             Stream.concat(lists.get(i).stream(), read(counterparts).stream().flatMap(List::stream))
                 .sorted(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder())
                 .limit(request.getLimit())
                 .toList());
-      } else if (!lists.get(i).isEmpty() && !mayRead(keys.get(i))) {
+      } else if (!lists.get(i).isEmpty() && !mayRead(key)) {
         lists.set(i, List.of());
       }
     }
@@ -46,13 +54,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   }
 
   private List<List<Long>> read(long[] keys) {
-    return reads.lists(
-        new TimelineReads.Lists(
-            keys,
-            request.getBehindIndex(),
-            request.getUpToIndex(),
-            request.getLimit(),
-            request.getOldest()));
+    return IndexRange.of(request).lists(reads, keys, request.getLimit());
   }
 
   int[] lengths(List<Long> keys) {
@@ -101,7 +103,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   }
 
   /** Returns the groups and followers-only audiences in which the caller reads a user's lists. */
-  Stream<GroupRef> audiences(int user) {
+  private Stream<GroupRef> audiences(int user) {
     return Stream.concat(
         visibility.groupsOf(user).stream().map(own -> own.group()),
         visibility.audiencesOf(user).stream());

@@ -1,12 +1,17 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
@@ -25,7 +30,14 @@ import parley.proto.v1.TalkMessage;
  * are read asynchronously, so that a slow reader of a long context holds no thread.
  */
 final class ContextEndpoint {
-  // GetThread has the same two limits for posts.
+  /** Mastodon's limit for one context. {@link MoreReplies} leads to the rest. */
+  private static final int REPLIES_MAX = 4_096;
+
+  private static final int REPLIES_PER_PART = 200;
+
+  /** Bounds a context whose replies are mostly hidden. */
+  private static final int PARTS_MAX = 512;
+
   private static final int EARLIER_MESSAGES_MAX = 1_000;
   private static final int LATER_MESSAGES_MAX = 4_096;
 
@@ -34,39 +46,92 @@ final class ContextEndpoint {
   private ContextEndpoint() {}
 
   static Response answer(AppRequest request) {
+    Optional<MoreReplies> more = MoreReplies.inPath(request);
+    if (more.isPresent()) {
+      return continuation(request, more.get()).response();
+    }
     return MessageEndpoints.orMessage(
             request,
             request.id(),
-            () -> request.await(() -> thread(request, "")),
+            () -> request.await(() -> thread(request)),
             found -> talk(request, found.message()))
         .response();
   }
 
-  private static CompletionStage<ContextPart> thread(AppRequest request, String pageToken) {
-    return request
-        .callAsync(
-            ParleyGrpc.getGetThreadMethod(),
-            GetThreadRequest.newBuilder()
-                .setIndex(request.id())
-                .setViewer(request.viewer())
-                .setWholeThread(true)
-                .setPageToken(pageToken)
-                .build())
-        .thenCompose(page -> threadPart(request, page));
+  private static CompletionStage<GetThreadResponse> page(
+      AppRequest request, long post, String pageToken, int room) {
+    return request.callAsync(
+        ParleyGrpc.getGetThreadMethod(),
+        GetThreadRequest.newBuilder()
+            .setIndex(post)
+            .setViewer(request.viewer())
+            .setWholeThread(true)
+            .setPageSize(Math.min(room, REPLIES_PER_PART))
+            .setPageToken(pageToken)
+            .build());
   }
 
+  /** A thread that cannot fit into one context is cut early, because few readers want it all. */
+  private static CompletionStage<ContextPart> thread(AppRequest request) {
+    return page(request, request.id(), "", REPLIES_PER_PART)
+        .thenCompose(
+            first -> {
+              Post post = first.getPost();
+              int room = post.getReplyCount() > REPLIES_MAX ? REPLIES_PER_PART : REPLIES_MAX;
+              return threadPart(request, post, first, room, PARTS_MAX);
+            });
+  }
+
+  /**
+   * Converts a page of a thread.
+   *
+   * @param room how many replies the context may still get, including those of this page
+   * @param parts the same for parts
+   */
   private static CompletionStage<ContextPart> threadPart(
-      AppRequest request, GetThreadResponse page) {
-    String next = page.getNextPageToken();
+      AppRequest request, Post post, GetThreadResponse page, int room, int parts) {
+    String token = page.getNextPageToken();
+    int left = room - page.getRepliesCount();
+    boolean isLast = token.isEmpty() || left == 0 || parts == 1;
+    Supplier<CompletionStage<ContextPart>> next =
+        () ->
+            page(request, post.getIndex(), token, left)
+                .thenCompose(following -> threadPart(request, post, following, left, parts - 1));
     return request
         .namingAsync(
             Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names))
         .thenApply(
-            entities ->
-                new ContextPart(
-                    entities.statuses(page.getAncestorsList()),
-                    entities.statuses(repliesAcrossGaps(page)),
-                    next.isEmpty() ? Optional.empty() : Optional.of(() -> thread(request, next))));
+            entities -> {
+              JsonArray replies = entities.statuses(repliesAcrossGaps(page));
+              if (isLast && !token.isEmpty()) {
+                replies.add(new MoreReplies(post.getIndex(), token).status(request, post));
+              }
+              return new ContextPart(
+                  entities.statuses(page.getAncestorsList()),
+                  replies,
+                  isLast ? Optional.empty() : Optional.of(next));
+            });
+  }
+
+  /** Reads the replies after a cut. Those whose parent is missing answer the opened status. */
+  private static ContextPart continuation(AppRequest request, MoreReplies opened) {
+    Post post = request.post(opened.post());
+    JsonArray replies =
+        request
+            .await(
+                () ->
+                    page(request, post.getIndex(), opened.pageToken(), REPLIES_PER_PART)
+                        .thenCompose(page -> threadPart(request, post, page, REPLIES_PER_PART, 1)))
+            .descendants();
+    Set<JsonElement> ids = new HashSet<>();
+    for (JsonElement each : replies) {
+      JsonObject reply = each.getAsJsonObject();
+      if (!ids.contains(reply.get("in_reply_to_id"))) {
+        reply.addProperty("in_reply_to_id", opened.id());
+      }
+      ids.add(reply.get("id"));
+    }
+    return new ContextPart(request.statuses(List.of(post)), replies, Optional.empty());
   }
 
   /**

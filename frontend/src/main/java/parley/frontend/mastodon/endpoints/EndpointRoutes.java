@@ -186,7 +186,7 @@ public final class EndpointRoutes {
     add("GET /api/v1/notifications/{id}", NotificationEndpoints::one);
     add("POST /api/v1/notifications/{id}/dismiss", r -> NotificationEndpoints.dismiss(r, r.id()));
     add("GET /api/v2/notifications", NotificationGroups::list);
-    add("GET /api/v2/notifications/unread_count", NotificationEndpoints::countUnread);
+    add("GET /api/v2/notifications/unread_count", NotificationGroups::countUnread);
     add("POST /api/v2/notifications/clear", NotificationEndpoints::clear);
     add("GET /api/v2/notifications/{id}", NotificationGroups::one);
     add("GET /api/v2/notifications/{id}/accounts", NotificationGroups::accounts);

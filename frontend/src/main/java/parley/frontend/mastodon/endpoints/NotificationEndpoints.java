@@ -4,16 +4,18 @@ import static parley.frontend.mastodon.entities.Json.object;
 
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.NotificationEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
+import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Range;
@@ -30,21 +32,13 @@ final class NotificationEndpoints {
   private NotificationEndpoints() {}
 
   static Response list(AppRequest request) {
-    return list(request, all -> all);
-  }
 
-  /**
-   * Answers with a page of notifications.
-   *
-   * @param form makes the body of the answer from them
-   */
-  static Response list(AppRequest request, Function<JsonArray, JsonElement> form) {
     PageLinks pageLinks = PageLinks.of(request, NotificationLookup.PAGE_MAX);
     ListNotificationsResponse page =
         read(request, pageLinks.range(), pageLinks.limit(), kinds(request));
     return pageLinks.answer(
         Lists.transform(page.getNotificationsList(), Notification::getIndex),
-        form.apply(entities(request, page.getNotificationsList())),
+        entities(request, page.getNotificationsList()),
         !page.getNextPageToken().isEmpty());
   }
 
@@ -80,7 +74,7 @@ final class NotificationEndpoints {
   /**
    * Returns the kinds that the app wants. Mastodon has more, and some of its names stand for two.
    */
-  private static List<Notification.Kind> kinds(AppRequest request) {
+  static List<Notification.Kind> kinds(AppRequest request) {
     if (!request.value("account_id").isEmpty()) {
       throw AppErrors.impossible("notifications cannot be listed for one account_id");
     }
@@ -101,8 +95,26 @@ final class NotificationEndpoints {
     return request.await(() -> NotificationLookup.readAsync(request, range, limit, kinds));
   }
 
+  /** Returns the pages that answer a request. Reading them blocks. */
+  static ForwardPage.Source<Notification> source(
+      AppRequest request, ListNotificationsRequest.Builder question) {
+    return (size, token) -> {
+      ListNotificationsRequest asked = ForwardPage.forPage(question.build(), size, token);
+      ListNotificationsResponse page =
+          request.await(() -> NotificationLookup.readAsync(request, asked));
+      return new ForwardPage<>(page.getNotificationsList(), page.getNextPageToken());
+    };
+  }
+
+  /** Returns the same pages without the groups that recur. Use the result once. */
+  private static ForwardPage.Source<Notification> distinct(
+      ForwardPage.Source<Notification> source) {
+    Set<String> seen = new HashSet<>();
+    return source.filter(one -> !one.hasSummary() || seen.add(one.getSummary().getKey()));
+  }
+
   /** Converts notifications for apps. */
-  private static JsonArray entities(AppRequest request, List<Notification> all) {
+  static JsonArray entities(AppRequest request, List<Notification> all) {
     return request.await(() -> NotificationLookup.entitiesAsync(request, all));
   }
 
@@ -111,15 +123,19 @@ final class NotificationEndpoints {
    * neither messages nor announcements.
    */
   static Response countUnread(AppRequest request) {
-    List<Notification.Kind> kinds = kinds(request);
-    Range unread = Range.newBuilder().setAfter(readIndex(request)).build();
+    return countUnread(request, NotificationLookup.question(request, kinds(request)));
+  }
+
+  static Response countUnread(AppRequest request, ListNotificationsRequest.Builder question) {
+    question.getRangeBuilder().setAfter(readIndex(request));
     return Response.json(
-        object("count", read(request, unread, UNREAD_MAX, kinds).getNotificationsCount()));
+        object("count", ForwardPage.first(distinct(source(request, question)), UNREAD_MAX).size()));
   }
 
   /** Returns the index up to which the user has read the notifications. */
   static long readIndex(AppRequest request) {
-    return newest(request, Range.getDefaultInstance()).getReadIndex();
+    Range empty = Range.newBuilder().setBefore(1).build();
+    return newest(request, empty).getReadIndex();
   }
 
   static Response clear(AppRequest request) {
@@ -138,11 +154,16 @@ final class NotificationEndpoints {
   /**
    * Hides the oldest notification. Others cannot be hidden alone, because Parley only stores an
    * index up to which all are hidden.
+   *
+   * @param grouped if the notification has one of these kinds, the older members of its group go
+   *     with it
    */
-  static Response dismiss(AppRequest request, long id) {
-    List<Notification> found =
-        read(request, Range.newBuilder().setBefore(id + 1).build(), 2, NotificationLookup.KINDS)
-            .getNotificationsList();
+  static Response dismiss(AppRequest request, long id, Notification.Kind... grouped) {
+    ListNotificationsRequest.Builder upToIt =
+        NotificationLookup.question(request, NotificationLookup.KINDS)
+            .addAllGroupedKinds(List.of(grouped))
+            .setRange(Range.newBuilder().setBefore(id + 1));
+    List<Notification> found = ForwardPage.first(distinct(source(request, upToIt)), 2);
     if (found.isEmpty() || found.get(0).getIndex() != id) {
       throw unknown(id);
     }

@@ -30,7 +30,10 @@ final class StatusEndpoints {
   private StatusEndpoints() {}
 
   static Response one(AppRequest request) {
-    return Response.json(inPath(request));
+    return Response.json(
+        MoreReplies.inPath(request)
+            .map(more -> more.status(request, request.post(more.post())))
+            .orElseGet(() -> inPath(request)));
   }
 
   static Response mute(AppRequest request) {

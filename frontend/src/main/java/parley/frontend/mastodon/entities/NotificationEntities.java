@@ -9,6 +9,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import parley.log.NoticeGroup;
+import parley.log.PostingKind;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Report;
 import parley.proto.v1.TalkMessage;
@@ -16,7 +19,7 @@ import parley.proto.v1.User;
 
 /** Converts notifications, and the reports in them, into Mastodon's objects. */
 public record NotificationEntities(Entities entities) {
-  /** Begins the key of a notification's group, which ends with its id. */
+  /** Begins the group key of a single notification, which ends with its id. */
   public static final String GROUP = "ungrouped-";
 
   /** Converts a report into Mastodon's. Its category and its rules are part of its text. */
@@ -68,7 +71,7 @@ public record NotificationEntities(Entities entities) {
     JsonObject entity =
         object(
             "id", id(notification.getIndex()),
-            "group_key", GROUP + notification.getIndex(),
+            "group_key", groupKey(notification),
             "type", type(notification.getKind()),
             "created_at", time(notification.getTime()),
             "account", entities.accounts().account(orDeleted(notification.getUser())));
@@ -98,6 +101,19 @@ public record NotificationEntities(Entities entities) {
         .getOrDefault(
             name,
             User.newBuilder().setId(id).setName(name).setDisplayName(name + " (deleted)").build());
+  }
+
+  /** Apps add a streamed notification to the group with this key. */
+  private static String groupKey(Notification notification) {
+    long post = notification.getPost().getIndex();
+    return switch (notification.getKind()) {
+      case LIKED -> new NoticeGroup(PostingKind.LIKE_NOTICES, post).key();
+      case BOOSTED -> new NoticeGroup(PostingKind.BOOST_NOTICES, post).key();
+      case FOLLOWED ->
+          NoticeGroup.ofFollowAt(TimeUnit.SECONDS.toMillis(notification.getTime().getSeconds()))
+              .key();
+      default -> GROUP + notification.getIndex();
+    };
   }
 
   /** Returns Mastodon's name for a kind of notifications. */

@@ -58,27 +58,44 @@ public final class NotificationLookup {
 
   public static CompletionStage<ListNotificationsResponse> readAsync(
       AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
-    if (kinds.isEmpty()) {
+    return readAsync(request, question(request, kinds).setRange(range).setPageSize(limit).build());
+  }
+
+  /**
+   * Reads the first page that has a notification, because apps take an empty page for the last one.
+   */
+  public static CompletionStage<ListNotificationsResponse> readAsync(
+      AppRequest request, ListNotificationsRequest question) {
+    if (question.getKindsCount() == 0) {
       return CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance());
     }
-    ListNotificationsRequest.Builder question =
-        ListNotificationsRequest.newBuilder()
-            .setUser(request.self())
-            .setPageSize(limit)
-            .setRange(range)
-            .setWithTimedEvents(
-                kinds.contains(Notification.Kind.POLL_CLOSED)
-                    || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
-            .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
-            .addAllKinds(kinds);
     return withMessagesIfAllowed(
-        allowed ->
-            request.callAsync(
-                ParleyGrpc.getListNotificationsMethod(),
-                question
-                    .setWithMessages(allowed && kinds.contains(Notification.Kind.MESSAGE))
-                    .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
-                    .build()));
+            allowed ->
+                request.callAsync(
+                    ParleyGrpc.getListNotificationsMethod(),
+                    allowed ? question : question.toBuilder().clearWithMessages().build()))
+        .thenCompose(
+            page ->
+                page.getNotificationsCount() > 0 || page.getNextPageToken().isEmpty()
+                    ? CompletableFuture.completedStage(page)
+                    : readAsync(
+                        request,
+                        ForwardPage.forPage(
+                            question, question.getPageSize(), page.getNextPageToken())));
+  }
+
+  /** Begins a request for some kinds of the user's notifications. */
+  public static ListNotificationsRequest.Builder question(
+      AppRequest request, List<Notification.Kind> kinds) {
+    return ListNotificationsRequest.newBuilder()
+        .setUser(request.self())
+        .setWithTimedEvents(
+            kinds.contains(Notification.Kind.POLL_CLOSED)
+                || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
+        .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
+        .setWithMessages(kinds.contains(Notification.Kind.MESSAGE))
+        .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
+        .addAllKinds(kinds);
   }
 
   public static CompletionStage<JsonArray> entitiesAsync(

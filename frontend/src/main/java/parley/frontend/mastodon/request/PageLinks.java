@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import parley.frontend.error.AppErrors;
 import parley.frontend.web.Response;
 import parley.proto.v1.Range;
 
@@ -61,6 +62,11 @@ public record PageLinks(AppRequest request, int limit) {
   /** Reads the results of a search that the app wants: the page after the first {@code offset}. */
   public <T> List<T> results(ForwardPage.Source<T> source) {
     long offset = id("offset");
+    if (offset >= RESULTS_MAX && ForwardPage.first(source, RESULTS_MAX + 1).size() > RESULTS_MAX) {
+      throw AppErrors.impossible(
+          "the offset is %d, but a search ends after %d results: narrow the search"
+              .formatted(offset, RESULTS_MAX));
+    }
     return offset >= RESULTS_MAX
         ? List.of()
         : ForwardPage.first(source, (int) offset + limit).stream()

@@ -2,14 +2,15 @@ package parley.frontend.v1.notifications;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
@@ -30,9 +31,8 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkNews;
 import parley.log.Command;
-import parley.log.Command.React;
 import parley.log.GroupRef;
-import parley.log.GroupRole;
+import parley.log.NoticeGroup;
 import parley.log.ScheduledPosts;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
@@ -62,14 +62,7 @@ public record NotificationMethods(
   private ListNotificationsResponse list(Call call, ListNotificationsRequest request) {
     NamedUser user = call.user("user", request.getUser());
     int size = PageSize.of(request.getPageSize());
-    List<Kind> kinds = request.getKindsList();
-    if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
-      throw new InvalidInput(
-          "kinds",
-          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED, REPORT_CLOSED,"
-              + " GROUP_REQUEST and GROUP_JOINED");
-    }
+    NotificationFilter filter = NotificationFilter.of(user.name(), request);
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
     PrivateAccount account = call.actAs(user);
@@ -103,10 +96,15 @@ public record NotificationMethods(
         rules.select(
             account.id(),
             reader.readsGroups() ? reader : call.reader().withoutGroups(),
-            posting -> kinds.isEmpty() || kinds.contains(kind(posting, user.name())),
-            news.size(),
+            filter,
+            filter.isGrouping() ? Math.min(news.size(), NoticeGroup.PAGE_MAX) : news.size(),
             PageSize.BYTES_MAX);
-    Pages.Postings page = pages.postings(call, selection, uncleared, others);
+    NotificationPage page = NotificationPage.read(call, selection, filter, uncleared, others);
+    Optional<Map<Long, Notification.Summary>> summaries =
+        page.summaries(call, selection.reader(), filter, account.clearedIndex());
+    if (summaries.isEmpty()) {
+      return list(call, request.toBuilder().clearGroupedKinds().build());
+    }
     UnaryOperator<Post> detailed = pages.details(call, viewer, PostingPage.posts(page.entries()));
     return ListNotificationsResponse.newBuilder()
         .addAllNotifications(
@@ -116,11 +114,19 @@ public record NotificationMethods(
                 page.entries().stream()
                     .map(one -> encode(one, user.name(), detailed, news))
                     .filter(rules::keeps)
+                    .map(one -> withSummary(one, summaries.get()))
                     .toList()))
-        .setNextPageToken(page.nextPageToken())
+        .setNextPageToken(uncleared.token(page.next()))
         .setUnread(unread.count())
+        .setUnreadPartial(unread.isPartial())
         .setReadIndex(unread.readIndex())
         .build();
+  }
+
+  private static Notification withSummary(
+      Notification one, Map<Long, Notification.Summary> summaries) {
+    Notification.Summary summary = summaries.get(one.getIndex());
+    return summary == null ? one : one.toBuilder().setSummary(summary).build();
   }
 
   /** A user can report somebody by id whose name a block hides. The result must not reveal it. */
@@ -147,11 +153,26 @@ public record NotificationMethods(
       PrivateAccount account,
       Stretch stretch,
       ObjLongConsumer<List<Notification>> then) {
+    readForPhones(call, user, account, stretch, Set.of(), then);
+  }
+
+  /** Does the same for some kinds, at no cost for the others. An empty set stands for all. */
+  public void readForPhones(
+      PendingCall call,
+      String user,
+      PrivateAccount account,
+      Stretch stretch,
+      Set<Kind> kinds,
+      ObjLongConsumer<List<Notification>> then) {
     BiConsumer<TalkNews.Page, NotificationRules> read =
         (news, rules) -> {
           PostingPage.Selection all =
               rules.select(
-                  account.id(), call.reader(), posting -> true, news.size(), PageSize.BYTES_MAX);
+                  account.id(),
+                  call.reader(),
+                  new NotificationFilter(user, kinds),
+                  news.size(),
+                  PageSize.BYTES_MAX);
           Function<Posting, Notification> plain = one -> encode(one, user, post -> post, news);
           PostingPage.Receiver found =
               (postings, next) ->
@@ -182,7 +203,7 @@ public record NotificationMethods(
     Notification.Builder notification =
         Notification.newBuilder()
             .setIndex(posting.index())
-            .setKind(kind(posting, user))
+            .setKind(NotificationFilter.kind(posting, user))
             .setGroup(posting.group().name());
     if (notification.getKind() == Kind.MODERATED) {
       notification.setRule(posting.deed().rule());
@@ -210,35 +231,5 @@ public record NotificationMethods(
         .ifPresent(failed -> notification.setTime(PostMapping.time(failed.getFailureMs())));
     posting.post().map(detailed).ifPresent(notification::setPost);
     return notification.build();
-  }
-
-  private static Kind kind(Posting posting, String user) {
-    if (posting.command() instanceof React react) {
-      return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
-    } else if (posting.command() instanceof Command.CreateUser) {
-      return Kind.WAITS;
-    } else if (posting.command() instanceof Command.RequestFollow) {
-      return Kind.FOLLOW_REQUEST;
-    } else if (posting.command() instanceof Command.SetMembership set) {
-      return set.role() == GroupRole.REQUESTED ? Kind.GROUP_REQUEST : Kind.GROUP_JOINED;
-    } else if (posting.command() instanceof Command.Report) {
-      return Kind.REPORTED;
-    } else if (posting.command() instanceof Command.CloseReport) {
-      return Kind.REPORT_CLOSED;
-    } else if (posting.command() instanceof Command.RemovePost) {
-      return Kind.MODERATED;
-    } else if (posting.command() instanceof Command.EndPoll) {
-      return Kind.POLL_CLOSED;
-    } else if (ScheduledPosts.isFailure(posting.command())) {
-      return Kind.SCHEDULE_FAILED;
-    } else if (posting.command() instanceof Command.TalkMessage) {
-      return Kind.MESSAGE;
-    } else if (posting.source() == PostingPage.Source.POST_ALERTS) {
-      return Kind.POSTED;
-    }
-    return posting
-        .post()
-        .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
-        .orElse(Kind.FOLLOWED);
   }
 }

@@ -2,7 +2,6 @@ package parley.frontend.v1.notifications;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
@@ -27,18 +26,22 @@ record NotificationRules(
     boolean withTimedEvents,
     boolean withReportResults) {
 
-  /** Selects the user's notifications, as far as they pass a further test. */
+  /** Selects the user's notifications, as far as they pass a filter. */
   PostingPage.Selection select(
-      int userId, Reader reader, Predicate<Posting> test, int size, int bytesMax) {
+      int userId, Reader reader, NotificationFilter filter, int size, int bytesMax) {
     return new PostingPage.Selection(
         List.of(PostingKind.NOTICES.key(userId)),
         reader.withoutMutedBy(user),
-        test.and(this::isListed),
+        posting -> filter.matches(posting) && isListed(posting) && filter.admit(posting),
         size,
         bytesMax,
         lookup ->
-            (rules.hasMutedThreads() ? lookup.withRoots() : lookup)
-                .postAlerts(withPostAlerts ? rules.postAlerts() : Map.of()));
+            filter
+                .narrow(rules.hasMutedThreads() ? lookup.withRoots() : lookup)
+                .postAlerts(
+                    withPostAlerts && filter.wants(Notification.Kind.POSTED)
+                        ? rules.postAlerts()
+                        : Map.of()));
   }
 
   private boolean isListed(Posting posting) {

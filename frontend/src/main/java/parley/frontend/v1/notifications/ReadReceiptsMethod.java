@@ -39,7 +39,7 @@ public record ReadReceiptsMethod(Pages pages) {
               .since(EntryCodec.SAFEGUARD_FORMAT));
 
   private static final int BATCH_MEMBERS = 1_000;
-  private static final int BATCHES_MAX = 10;
+  private static final int EXAMINED_MAX = 10_000;
 
   private ReadReceipts get(Call call, GetReadReceiptsRequest request) {
     NamedUser author = call.user("author", request.getAuthor());
@@ -67,10 +67,13 @@ public record ReadReceiptsMethod(Pages pages) {
       int memberCount = 0;
       int readCount = 0;
       UserPage batch = new UserPage(List.of(), List.of(), from, true);
-      for (int i = 0;
-          i < BATCHES_MAX && batch.more() && (withCounts || unread.size() <= size);
-          i++) {
-        batch = users(batch.next());
+      int examined = 0;
+      while (examined < EXAMINED_MAX && batch.more() && (withCounts || unread.size() <= size)) {
+        // Without counts, the first batch may fill the page. Each further one is twice as large.
+        int wanted = withCounts ? BATCH_MEMBERS : Math.min(BATCH_MEMBERS, examined + size + 1);
+        int limit = Math.min(wanted, EXAMINED_MAX - examined);
+        examined += limit;
+        batch = users(batch.next(), limit);
         List<PublicProfile> members = batch.profiles().stream().filter(this::isAddressed).toList();
         List<PublicProfile> missing = withoutDismissal(members);
         memberCount += members.size();
@@ -102,17 +105,16 @@ public record ReadReceiptsMethod(Pages pages) {
           .sum();
     }
 
-    private UserPage users(long from) {
+    private UserPage users(long from, int limit) {
       if (group.isNone()) {
         return call.ask(
-            author,
-            (replica, then) -> replica.usersWith("", "", call.asOf(), from, BATCH_MEMBERS, then));
+            author, (replica, then) -> replica.usersWith("", "", call.asOf(), from, limit, then));
       }
       GroupView.Page<GroupView.Member> page =
           call.ask(
               author,
               (replica, then) ->
-                  replica.groups(call.asOf()).listMembers(group, false, from, BATCH_MEMBERS, then));
+                  replica.groups(call.asOf()).listMembers(group, false, from, limit, then));
       List<PublicProfile> profiles = page.items().stream().map(GroupView.Member::profile).toList();
       return new UserPage(
           Lists.transform(profiles, PublicProfile::name), profiles, page.next(), page.more());

@@ -35,8 +35,9 @@ public final class UnreadCount {
    *
    * @param postings newest first; at most {@link #MAX}
    * @param readIndex the user has read all notifications up to here
+   * @param isPartial whether counting stopped early, among many hidden notifications
    */
-  public record Unread(List<Posting> postings, long readIndex) {
+  public record Unread(List<Posting> postings, long readIndex, boolean isPartial) {
     public int count() {
       return postings.size();
     }
@@ -56,7 +57,7 @@ public final class UnreadCount {
     private Unread with(Stream<Posting> more) {
       Map<Long, Posting> all = new TreeMap<>(Comparator.reverseOrder());
       Stream.concat(postings.stream(), more).forEach(one -> all.put(one.index(), one));
-      return new Unread(all.values().stream().limit(MAX).toList(), readIndex);
+      return new Unread(all.values().stream().limit(MAX).toList(), readIndex, isPartial);
     }
   }
 
@@ -148,8 +149,14 @@ public final class UnreadCount {
     new PostingPage(
             services,
             isWanted,
-            rules.select(privateAccount.id(), user, posting -> true, MAX, Integer.MAX_VALUE),
-            (postings, next) -> then.accept(new Unread(postings, readIndex)))
+            rules.select(
+                privateAccount.id(),
+                user,
+                new NotificationFilter(rules.user(), List.of()),
+                MAX,
+                Integer.MAX_VALUE),
+            (postings, next) ->
+                then.accept(new Unread(postings, readIndex, next != 0 && postings.size() < MAX)))
         .read(privateAccount.seenIndex(), services.timeline().appliedIndex(), false);
   }
 }

@@ -30,7 +30,10 @@ public final class PostingPage {
   /** This many posts of any length fit into one answer of a replica. */
   private static final int AT_ONCE = 100;
 
-  /** After this many answers, the page ends early. The next page continues there. */
+  /**
+   * After this many answers, the page ends early. The next page continues there. A page of the
+   * oldest entries has no token, so it never ends early.
+   */
   private static final int ANSWERS_MAX = 20;
 
   /**
@@ -156,7 +159,8 @@ public final class PostingPage {
       return;
     }
     oldest = oldestWanted;
-    int limit = Math.min(AT_ONCE, selection.size() + 1);
+    // Many entries may be hidden, so each further answer is twice as long.
+    int limit = (int) Math.min(AT_ONCE, (selection.size() + 1L) << Math.min(answers, ANSWERS_MAX));
     Lookup lookup =
         new Lookup(services.timeline().appliedIndex())
             .part(behind, upTo, oldest, limit)
@@ -176,7 +180,7 @@ public final class PostingPage {
       end(last);
     } else if (indexes.size() < limit) {
       end(0);
-    } else if (++answers == ANSWERS_MAX) {
+    } else if (++answers == ANSWERS_MAX && !oldest) {
       end(indexes.get(limit - 1));
     } else if (oldest) {
       read(indexes.get(limit - 1), upTo, true);

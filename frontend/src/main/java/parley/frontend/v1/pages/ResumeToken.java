@@ -64,10 +64,10 @@ public enum ResumeToken {
   /** For GetThread: the next page has replies to the post behind this index. */
   THREAD("d1", 1),
   /**
-   * For GetThread with whole_thread: the last ancestor so far, the number of replies so far, and
-   * the index as of which page 1 was read.
+   * For slices of GetThread: the last ancestor so far, the number of replies so far, the index that
+   * a frontend needs, and the cursor if there is one.
    */
-  WHOLE_THREAD("d2", 3),
+  WHOLE_THREAD("d2", 3, true),
   /** For live home timelines: they continue behind this index. */
   CURSOR("c1", 1);
 
@@ -143,6 +143,11 @@ public enum ResumeToken {
       throw invalid(field, token);
     }
     return new Place(cluster, field, values);
+  }
+
+  /** Tells whether a token claims to be of this kind. */
+  public boolean isKindOf(String token) {
+    return token.startsWith(name + SEPARATOR);
   }
 
   static InvalidInput invalid(String field, String token) {

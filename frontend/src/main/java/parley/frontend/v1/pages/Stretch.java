@@ -21,6 +21,11 @@ public record Stretch(
     return new Stretch(kind, cluster, Math.max(behind, index), upTo, oldest, asOf);
   }
 
+  /** Returns as much of this part as comes before an index. */
+  public Stretch before(long index) {
+    return new Stretch(kind, cluster, behind, Math.min(upTo, index - 1), oldest, asOf);
+  }
+
   /**
    * Returns the token for the next page; empty if there is none.
    *

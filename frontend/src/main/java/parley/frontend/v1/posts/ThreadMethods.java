@@ -43,6 +43,8 @@ public record ThreadMethods(Pages pages) {
 
   private static final PostQuery.Filter WITH_BOOSTS = PostQuery.Filter.of(true, false, false);
 
+  private static final int WHOLE_THREAD_PAGE = 256;
+
   private Post getPost(Call call, GetPostRequest request) {
     InputRules.checkIndex("index", request.getIndex());
     Viewer.check(call.rules(), request.getViewer());
@@ -75,7 +77,13 @@ public record ThreadMethods(Pages pages) {
     InputRules.checkIndex("index", request.getIndex());
     Viewer.check(call.rules(), request.getViewer());
     String token = request.getPageToken();
-    ThreadSlice.Position from = request.getWholeThread() ? resumeSlice(call, token) : null;
+    int size = pageSize(request);
+    boolean isSliced =
+        request.getWholeThread()
+            || (token.isEmpty()
+                ? request.getPageSize() > 0
+                : ResumeToken.WHOLE_THREAD.isKindOf(token));
+    ThreadSlice.Position from = isSliced ? ThreadSlice.Position.resume(call, token) : null;
     long after = from == null ? pages.resume(call, ResumeToken.THREAD, token) : 0;
     Post post = find(call, request.getIndex()).toBuilder().clearBoost().build();
     Viewer viewer = Viewer.find(call, request.getViewer());
@@ -89,7 +97,7 @@ public record ThreadMethods(Pages pages) {
     Lookup.Found around =
         from == null
             ? addBranches(call, viewer, post.getIndex(), after, page)
-            : addSlice(call, viewer, post.getIndex(), from, page);
+            : addSlice(call, viewer, post.getIndex(), from, size, request.getWholeThread(), page);
     List<Post.Builder> posts = new ArrayList<>(page.getAncestorsBuilderList());
     if (page.hasPost()) {
       posts.add(page.getPostBuilder());
@@ -101,16 +109,11 @@ public record ThreadMethods(Pages pages) {
     return page.addAllGaps(gaps(plain, around)).build();
   }
 
-  private static ThreadSlice.Position resumeSlice(Call call, String pageToken) {
-    if (pageToken.isEmpty()) {
-      call.sync();
-      return new ThreadSlice.Position(0, 0, call.asOf());
+  private static int pageSize(GetThreadRequest request) {
+    if (request.getPageSize() != 0) {
+      return PageSize.of(request.getPageSize());
     }
-    ResumeToken.Place token = ResumeToken.WHOLE_THREAD.read("page_token", pageToken);
-    long[] numbers = token.numbers();
-    call.syncTo(token.cluster(), numbers[2]);
-    return new ThreadSlice.Position(
-        numbers[0], (int) Math.min(numbers[1], ThreadSlice.REPLIES_MAX), numbers[2]);
+    return request.getWholeThread() ? WHOLE_THREAD_PAGE : PageSize.MAX;
   }
 
   private static Lookup.Found addSlice(
@@ -118,16 +121,19 @@ public record ThreadMethods(Pages pages) {
       Viewer viewer,
       long post,
       ThreadSlice.Position from,
+      int size,
+      boolean pagesAncestors,
       GetThreadResponse.Builder page) {
     Lookup.Found found =
-        call.lookUp(viewer.reader(call), ThreadSlice.ask(new Lookup(call.asOf()), post, from));
-    ThreadSlice slice = ThreadSlice.of(post, from, found);
-    page.addAllAncestors(slice.ancestors()).addAllReplies(slice.replies());
-    slice
-        .next()
-        .map(
-            at -> ResumeToken.WHOLE_THREAD.of(call.cluster(), at.ancestor(), at.reply(), at.asOf()))
-        .ifPresent(page::setNextPageToken);
+        call.lookUp(
+            viewer.reader(call), ThreadSlice.ask(new Lookup(call.asOf()), post, from, size));
+    ThreadSlice slice =
+        pagesAncestors
+            ? ThreadSlice.of(post, from, size, found)
+            : ThreadSlice.replies(post, from, size, found, PageSize.BYTES_MAX);
+    page.addAllAncestors(pagesAncestors ? slice.ancestors() : ancestors(post, found))
+        .addAllReplies(slice.replies());
+    slice.next().ifPresent(next -> page.setNextPageToken(next.token(call.cluster())));
     return found;
   }
 
@@ -147,7 +153,14 @@ public record ThreadMethods(Pages pages) {
     if (page.hasPost()) {
       page.addAllAncestors(ancestors(post, around));
     }
-    if (replies.next() >= 0) {
+    if (replies.cutAfter() > 0) {
+      var cursor =
+          new Lookup.ThreadCursor(around.lists().get(0).get(replies.cutAfter() - 1), false);
+      // Only the first page knows how many replies precede the cursor.
+      int count = after == 0 ? replies.cutAfter() : ThreadSlice.COUNTED_MAX;
+      page.setNextPageToken(
+          new ThreadSlice.Position(post, count, call.asOf(), cursor).token(call.cluster()));
+    } else if (replies.next() >= 0) {
       page.setNextPageToken(ResumeToken.THREAD.of(call.cluster(), replies.next()));
     }
     return around;

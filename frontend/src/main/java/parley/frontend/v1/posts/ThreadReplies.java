@@ -12,12 +12,14 @@ import parley.proto.v1.Post;
 
 /**
  * The replies below a post on one page of its thread. A direct reply appears together with all
- * replies below it, or else on the next page. If the first one has too many, the rest is left out.
- * People find it in the reply's own thread.
+ * replies below it, or else on the next page. If the first one has too many, further pages are
+ * {@link ThreadSlice}s.
  *
  * @param next the next page has direct replies behind this index; -1 if there are none
+ * @param cutAfter how many of the listed replies the page covers, if it ends within a branch; else
+ *     0
  */
-record ThreadReplies(List<Post> posts, long next) {
+record ThreadReplies(List<Post> posts, long next, int cutAfter) {
   private static final int POSTS_MAX = PageSize.MAX;
 
   /** One more than a page shows, to know whether further replies follow. */
@@ -36,7 +38,9 @@ record ThreadReplies(List<Post> posts, long next) {
     // The position and the index of the last direct reply, which may be hidden.
     int begins = 0;
     long last = 0;
-    for (long index : order) {
+    int position = 0;
+    for (; position < order.size(); position++) {
+      long index = order.get(position);
       if (found.commands().get(index) instanceof Command.Post command) {
         Post reply = PostMapping.encode(new IndexedPost(index, command, found.group(index)));
         if (reply.getReplyTo() == post) {
@@ -58,17 +62,17 @@ record ThreadReplies(List<Post> posts, long next) {
       }
     }
     if (complete) {
-      return new ThreadReplies(posts, -1);
+      return new ThreadReplies(posts, -1, 0);
     }
     // Example: replies 10 and 50 are direct, and 50 has more replies than the page has room for.
     //   The page ends before 50. The next page begins behind index 49, with 50 and all its replies.
-    // If 10 alone has too many, the page shows as many as fit, and the next one begins behind 10.
+    // If 10 alone has too many, the page shows as many as fit, and the next one continues there.
     // If the answer lacked even 10, the next page begins with it again.
     long first = order.get(0);
     if (last > first) {
-      return new ThreadReplies(posts.subList(0, begins), last - 1);
+      return new ThreadReplies(posts.subList(0, begins), last - 1, 0);
     }
     boolean lacksFirst = found.cutBehind() != 0 && first > found.cutBehind();
-    return new ThreadReplies(posts, lacksFirst ? first - 1 : first);
+    return new ThreadReplies(posts, lacksFirst ? first - 1 : first, position);
   }
 }

@@ -3,12 +3,15 @@ package parley.frontend.v1.posts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.failure;
 
+import com.google.common.base.Splitter;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -173,5 +176,41 @@ class ThreadMethodsTest {
     assertThat(post(boost, "").getIndex()).isEqualTo(question);
     store.endReaction(like);
     assertThat(post(question, "bob").getLikeCount()).isEqualTo(1);
+  }
+
+  @Test
+  void aBranchThatIsTooLargeForAPageContinuesOnTheNext() {
+    long branch = store.reply("bob", "first", store.reply("ann", "Who comes?", 0));
+    for (int i = 1; i <= 1_001; i++) {
+      store.reply("cy", "below " + i, branch);
+    }
+
+    String token = thread(branch - 1, "", "").getNextPageToken();
+
+    assertThat(texts(thread(branch - 1, "", token).getRepliesList()))
+        .containsExactly("below 1000", "below 1001");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"new new new", "old old old", "new old new", "old new old"})
+  void pagesOfAGivenSizeContinueAnywhereOnReplicasOfAnyRelease(String replicas) {
+    List<List<String>> pages = new ArrayList<>();
+    String token = "";
+    for (String replica : Splitter.on(' ').split(replicas)) {
+      store.alterLookups(
+          lookup ->
+              replica.equals("old") ? lookup.toBuilder().clearThreadCursor().build() : lookup);
+      GetThreadResponse page =
+          client.call(
+              ParleyGrpc.getGetThreadMethod(),
+              "index: %d page_size: 2 page_token: '%s'".formatted(question, token));
+      pages.add(texts(page.getRepliesList()));
+      token = page.getNextPageToken();
+    }
+
+    assertThat(pages)
+        .containsExactly(
+            List.of("I have", "Thanks"), List.of("Any time", "Which one?"), List.of("The red one"));
+    assertThat(token).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -38,6 +39,8 @@ class ThreadRepliesTest {
             cutBehind,
             Map.of(),
             Map.of(),
+            Map.of(),
+            Optional.empty(),
             Map.of()),
         Set.of());
   }
@@ -81,13 +84,15 @@ class ThreadRepliesTest {
             0,
             Map.of(),
             Map.of(),
+            Map.of(),
+            Optional.empty(),
             Map.of());
     assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
         .as("all are direct")
-        .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1));
+        .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1, 0));
     assertThat(ThreadReplies.of(1, found, Set.of(2L)))
         .as("all are below the first")
-        .isEqualTo(new ThreadReplies(List.of(), 2));
+        .isEqualTo(new ThreadReplies(List.of(), 2, hidden.size()));
   }
 
   /** Missing commands are those of muted users, unless the answer says that it was cut. */
