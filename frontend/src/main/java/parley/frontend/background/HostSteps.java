@@ -21,6 +21,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.RecordPage;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.replicas.UserPage;
@@ -70,11 +71,19 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
         this.<String>ask(null, then -> services.replicas().linkedUser(identity, asOf(), then)));
   }
 
-  /** Returns the linked accounts with a token of this session, or with any token if it is empty. */
+  /** Returns the linked accounts with a token of this session. */
   public List<String> signedOnUsers(ByteString session) {
     return allNames(
         (from, then) ->
             asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
+  }
+
+  /** Passes on each linked account that has a token, and holds only one page of them in memory. */
+  public void forEachSignedOnUser(Consumer<String> action) {
+    forEachName(
+        (from, then) ->
+            asHost().signedOnUsers(ByteString.EMPTY, asOf(), from, ReplicaReader.NAMES_MAX, then),
+        action);
   }
 
   public List<String> staff() {
@@ -85,13 +94,18 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
 
   private List<String> allNames(BiConsumer<Long, ReplicaCallback<UserPage>> readPage) {
     List<String> users = new ArrayList<>();
+    forEachName(readPage, users::add);
+    return users;
+  }
+
+  private void forEachName(
+      BiConsumer<Long, ReplicaCallback<UserPage>> readPage, Consumer<String> action) {
     UserPage page = UserPage.NONE;
     do {
       long from = page.next();
       page = ask(UserPage.NONE, then -> readPage.accept(from, then));
-      users.addAll(page.names());
+      page.names().forEach(action);
     } while (page.more());
-    return users;
   }
 
   public List<UserRecord> records(String user, RecordKind kind) {
@@ -107,6 +121,19 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
   /** Returns the users who have any record of a kind. The kind needs log format 16 or later. */
   public List<String> recordOwners(RecordKind kind) {
     return ask(List.of(), then -> asHost().recordOwners(kind, asOf(), then));
+  }
+
+  /** See {@link ReaderQuestions#recordPage}. */
+  public RecordPage recordPage(RecordKind kind, long key, String afterOwner) {
+    return await(
+        result ->
+            asHost()
+                .recordPage(
+                    kind,
+                    key,
+                    afterOwner,
+                    asOf(),
+                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
   /** Returns the cluster's identity, which a restore changes. */
@@ -196,6 +223,20 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
     List<GroupView.Member> found =
         await(result -> asHost().groups(asOf()).findMembers(group, List.of(user), items(result)));
     return found.stream().findFirst();
+  }
+
+  /** Lists at most 1,000 members, from 0 or from where the previous page has ended. */
+  public GroupView.Page<GroupView.Member> members(GroupRef group, long from, int limit) {
+    return await(
+        result ->
+            asHost()
+                .groups(asOf())
+                .listMembers(
+                    group,
+                    false,
+                    from,
+                    limit,
+                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
   /** Returns whether a command is within {@code batch.bytes.max}. */

@@ -1,16 +1,19 @@
 package parley.frontend.mail;
 
-import com.google.common.collect.MultimapBuilder;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
@@ -18,6 +21,7 @@ import parley.frontend.delivery.NoticeListener;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.RecordPage;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserRecord;
 import parley.log.EntryCodec;
@@ -29,10 +33,13 @@ import parley.proto.records.StoredEmail;
  * the first {@link #whenCurrent}, and then follows the log with a short lag. Owned by the loop.
  */
 public final class AddressBook implements NoticeListener {
+  private record Entry(String address, String owner) {}
+
   private final FrontendServices services;
-  private final Map<String, StoredEmail> byOwner = new HashMap<>();
-  private final SetMultimap<String, String> byAddress =
-      MultimapBuilder.hashKeys().treeSetValues().build();
+  private final Map<String, Entry> byOwner = new HashMap<>();
+  private final NavigableSet<Entry> byAddress =
+      new TreeSet<>(Comparator.comparing(Entry::address).thenComparing(Entry::owner));
+  private final NavigableSet<String> subscribers = new TreeSet<>();
 
   /** Reads and waiting callers, in order. One read runs at a time, so none overtakes another. */
   private final Queue<Runnable> steps = new ArrayDeque<>();
@@ -69,7 +76,7 @@ public final class AddressBook implements NoticeListener {
   public void whenCurrent(Consumer<AddressBook> then) {
     if (!isFollowing && services.knows(EntryCodec.MAIL_FORMAT)) {
       isFollowing = true;
-      asHost().recordOwners(RecordKind.EMAIL, 0, asOf(), beginRead(this::loadFirst));
+      load("");
     }
     steps.add(() -> then.accept(this));
     advance();
@@ -77,25 +84,25 @@ public final class AddressBook implements NoticeListener {
 
   /** Returns the users with this address, ordered by name. Includes suspended ones. */
   public List<String> owners(String address) {
-    return List.copyOf(byAddress.get(MailAddress.key(address)));
+    String key = MailAddress.key(address);
+    // No address sorts between these two.
+    return byAddress.subSet(new Entry(key, ""), new Entry(key + '\0', "")).stream()
+        .map(Entry::owner)
+        .toList();
   }
 
-  /** Returns a user's record, if it has an address. */
-  public Optional<StoredEmail> of(String owner) {
-    return Optional.ofNullable(byOwner.get(owner));
+  /** Returns the first users after a name for whom {@link #isSubscriber} holds. */
+  List<String> subscribersAfter(String user, int limit) {
+    return ImmutableList.copyOf(Iterables.limit(subscribers.tailSet(user, false), limit));
   }
 
-  /** Returns the users for whom {@link #isSubscriber} holds, ordered by name. */
-  public List<String> subscribers() {
-    return byOwner.keySet().stream().filter(this::isSubscriber).sorted().toList();
+  int subscriberCount() {
+    return subscribers.size();
   }
 
   /** Returns whether a user wants any notifications, at an address that is not paused. */
-  public boolean isSubscriber(String user) {
-    return of(user)
-        .filter(email -> !email.getPaused())
-        .filter(email -> email.getAnnouncements() || email.getMessages() || email.getMentions())
-        .isPresent();
+  boolean isSubscriber(String user) {
+    return subscribers.contains(user);
   }
 
   @Override
@@ -113,11 +120,20 @@ public final class AddressBook implements NoticeListener {
     }
   }
 
-  private void loadFirst(List<String> owners) {
-    List<Runnable> waiting = List.copyOf(steps);
-    steps.clear();
-    owners.forEach(owner -> steps.add(() -> read(owner)));
-    steps.addAll(waiting);
+  private void load(String afterOwner) {
+    isReading = true;
+    asHost()
+        .recordPage(
+            RecordKind.EMAIL,
+            0,
+            afterOwner,
+            asOf(),
+            new ReplicaCallback<>(() -> true, this::onPage));
+  }
+
+  private void onPage(RecordPage page) {
+    page.byOwner().forEach(this::add);
+    page.resumeAfter().ifPresentOrElse(this::load, this::endRead);
   }
 
   private void queueRead(String owner) {
@@ -134,36 +150,40 @@ public final class AddressBook implements NoticeListener {
 
   private void read(String owner) {
     queuedOwners.remove(owner);
+    isReading = true;
     asHost()
         .records(
             owner,
             List.of(RecordKind.EMAIL),
             List.of(),
             asOf(),
-            beginRead(found -> update(owner, found)));
+            new ReplicaCallback<>(() -> true, found -> update(owner, found)));
   }
 
   private void update(String owner, List<UserRecord> records) {
-    of(owner).ifPresent(old -> byAddress.remove(MailAddress.key(old.getAddress()), owner));
-    byOwner.remove(owner);
-    for (UserRecord stored : records) {
-      StoredEmail email = decode(stored);
-      if (!email.getAddress().isEmpty()) {
-        byOwner.put(owner, email);
-        byAddress.put(MailAddress.key(email.getAddress()), owner);
-      }
+    Optional.ofNullable(byOwner.remove(owner)).ifPresent(byAddress::remove);
+    subscribers.remove(owner);
+    records.forEach(stored -> add(owner, stored));
+    endRead();
+  }
+
+  private void add(String owner, UserRecord stored) {
+    StoredEmail email = decode(stored);
+    if (email.getAddress().isEmpty()) {
+      return;
+    }
+    Entry entry = new Entry(MailAddress.key(email.getAddress()), owner);
+    byOwner.put(owner, entry);
+    byAddress.add(entry);
+    if (!email.getPaused()
+        && (email.getAnnouncements() || email.getMessages() || email.getMentions())) {
+      subscribers.add(owner);
     }
   }
 
-  private <T> ReplicaCallback<List<T>> beginRead(Consumer<List<T>> onAnswer) {
-    isReading = true;
-    Consumer<List<T>> finish =
-        answer -> {
-          onAnswer.accept(answer);
-          isReading = false;
-          advance();
-        };
-    return new ReplicaCallback<>(() -> true, finish, () -> finish.accept(List.of()));
+  private void endRead() {
+    isReading = false;
+    advance();
   }
 
   private ReaderQuestions asHost() {

@@ -19,20 +19,35 @@ final class MailQueue {
 
   /** In order of priority. */
   enum TaskType {
-    /** Finds all subscribers, and all owners of jobs and verifications. */
+    /** Finds all owners of jobs. */
     SCAN,
     /** Queues an owner's jobs, and deletes the expired ones. */
     LOAD,
     ACCOUNT_MAIL,
     /** Deletes an owner's obsolete jobs. */
     SWEEP,
+    /** Finds the subscribers whom an earlier term may have missed. */
+    RESUME,
     NEWS,
+    /** Checks a page of a group's members. The key is its id, and the index the page's start. */
+    GROUP,
+    /** Checks a page of the subscribers after the owner. */
+    EVERYBODY,
+    /** Does the same, with a pause after each page. */
+    CATCH_UP,
     INVITATION,
     /** Erases an owner's expired verification. */
-    EXPIRY;
+    EXPIRY,
+    /** Finds the pending verifications in a page of the users after the owner. */
+    VERIFICATIONS;
 
     boolean sends() {
       return this == ACCOUNT_MAIL || this == NEWS || this == INVITATION;
+    }
+
+    /** Pages also wait for the server, or they would queue everybody between two mails. */
+    boolean isPaced() {
+      return sends() || this == GROUP || this == EVERYBODY || this == CATCH_UP;
     }
   }
 
@@ -94,7 +109,7 @@ final class MailQueue {
         byType.values().stream()
             .filter(waiting -> !waiting.isEmpty() && waiting.first().dueMs() <= nowMs)
             .map(waiting -> waiting.first().task())
-            .filter(task -> maySend || !task.type().sends())
+            .filter(task -> maySend || !task.type().isPaced())
             .min(
                 Comparator.comparingLong((Task task) -> isOutage ? backoff(task).untilMs() : 0)
                     .thenComparing(Task::type));

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import parley.common.config.MailSettings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
@@ -16,6 +18,7 @@ import parley.frontend.mail.MailQueue.TaskType;
 import parley.frontend.mail.MailWorker.Result;
 import parley.frontend.mail.smtp.MailTransport;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.records.MailJob;
@@ -27,6 +30,8 @@ import parley.proto.records.MailJob;
  * {@link MailWorker}), so a slow mail server delays only mails.
  */
 public final class MailSender implements PrimaryRole.Work, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
+
   /** Servers drop idle connections, and some limit how many are open. */
   private static final long IDLE_MS_MAX = 30_000;
 
@@ -116,6 +121,25 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
     }
   }
 
+  /**
+   * Does the same for an announcement's audience, but after the checks of single members.
+   *
+   * @param group {@link GroupRef#NONE} for all subscribers
+   * @param expiryMs the age at which the source drops an announcement
+   */
+  public void checkAudience(GroupRef group, long delayMs, long expiryMs) {
+    add(RecipientPages.first(group), delayMs);
+    long mailsMax = settings.perHour() * TimeUnit.MILLISECONDS.toHours(expiryMs);
+    if (queue.isPresent() && group.isNone() && addresses.subscriberCount() > mailsMax) {
+      LOG.warn(
+          "Only {} of {} subscribers can get an announcement by email before it expires; raise"
+              + " mail.per.hour from {}",
+          mailsMax,
+          addresses.subscriberCount(),
+          settings.perHour());
+    }
+  }
+
   /** Returns why the server takes no mail, in one line for operators; empty if it does. */
   public String problem() {
     return problem;
@@ -129,6 +153,8 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
   public void beginTerm() {
     queue = Optional.of(new MailQueue(TimeUnit.HOURS.toMillis(1) / settings.perHour()));
     add(new Task(TaskType.SCAN, ""), 0);
+    add(new Task(TaskType.RESUME, ""), 0);
+    add(new Task(TaskType.VERIFICATIONS, ""), 0);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package parley.frontend.mail;
 
+import com.google.common.collect.Maps;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.mail.smtp.MailException;
 import parley.frontend.mail.smtp.MailTransport;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.RecordPage;
 import parley.frontend.replicas.UserRecord;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
@@ -77,8 +79,13 @@ record MailWorker(
       if (task.type().sends() && !isMember(task.owner())) {
         return Result.of(Status.DONE);
       }
+      RecipientPages recipients = new RecipientPages(host, addresses);
       return switch (task.type()) {
         case SCAN -> scan();
+        case RESUME -> Result.done(recipients.resume());
+        case GROUP -> Result.done(recipients.members(task));
+        case EVERYBODY, CATCH_UP -> Result.done(recipients.subscribers(task));
+        case VERIFICATIONS -> findVerifications(task);
         case LOAD -> load(task);
         case SWEEP -> sweep(task);
         case EXPIRY -> expire(task);
@@ -103,12 +110,17 @@ record MailWorker(
     for (String owner : host.recordOwners(RecordKind.MAIL_JOB)) {
       next.add(new FollowUp(new Task(TaskType.LOAD, owner), 0));
     }
-    for (String owner : host.recordOwners(RecordKind.MAIL_STATE)) {
+    return Result.done(next);
+  }
+
+  private Result findVerifications(Task task) {
+    RecordPage page =
+        host.recordPage(RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY, task.owner());
+    List<FollowUp> next = new ArrayList<>();
+    for (String owner : Maps.filterValues(page.byOwner(), Verifications::isPending).keySet()) {
       next.add(new FollowUp(new Task(TaskType.EXPIRY, owner), 0));
     }
-    List<String> subscribers =
-        host.await(all -> addresses.whenCurrent(book -> all.complete(book.subscribers())));
-    subscribers.forEach(member -> next.add(new FollowUp(new Task(TaskType.NEWS, member), 0)));
+    page.resumeAfter().ifPresent(last -> next.add(new FollowUp(new Task(task.type(), last), 0)));
     return Result.done(next);
   }
 

@@ -6,7 +6,7 @@ import parley.frontend.mail.smtp.Mail;
 /**
  * Offers notification mails. Register it with {@link MailSender#takeNewsFrom}.
  *
- * <p>The sender asks about each subscriber when its term begins, and about one member after {@link
+ * <p>The sender asks about each subscriber once in each term, and about one member after {@link
  * MailSender#checkNews}, after a finished mail or a change of the address record, and for each
  * retry. It skips suspended and waiting users, and pauses addresses that the server does not know.
  * It retries without end, so the source must drop news that has become too old.

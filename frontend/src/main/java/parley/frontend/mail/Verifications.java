@@ -44,6 +44,10 @@ public final class Verifications {
     return Optional.empty();
   }
 
+  static boolean isPending(UserRecord stored) {
+    return !decode(stored).getPending().getAddress().isEmpty();
+  }
+
   private static MailRequests decode(UserRecord stored) {
     try {
       return MailRequests.parseFrom(stored.value());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import parley.frontend.background.HostSteps;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.mail.MailSender;
+import parley.frontend.push.PushRequest;
 import parley.frontend.v1.push.UnreadNews;
 import parley.frontend.web.Router;
 import parley.log.GroupRef;
@@ -48,10 +49,9 @@ public final class NewsMails implements NoticeListener {
     onNoticed(user);
   }
 
-  /** Also checks subscribers outside the group. They find nothing, and at most once per delay. */
   @Override
   public void onAnnounced(long index, GroupRef group) {
-    sender.addresses().subscribers().forEach(this::onNoticed);
+    sender.checkAudience(group, delayMs, PushRequest.KEPT_MS);
   }
 
   /** Does nothing, because each attempt reads the items again. */

@@ -23,18 +23,38 @@ import parley.proto.records.StoredEmail;
 /**
  * Decides whether a member's notification mail is due. The answer depends only on the log and on
  * cluster time, so a failover changes neither the delay nor the hourly limit.
- *
- * @param origin the beginning of links
- * @param delayMs how long an item stays unread before it causes a mail
  */
-record NewsOffers(UnreadNews unread, String origin, long delayMs) implements NewsSource {
+final class NewsOffers implements NewsSource {
   private static final long INTERVAL_MS = TimeUnit.HOURS.toMillis(1);
 
   /** A stored time that is further in the future means that the clock was set back. */
   private static final long SKEW_MS_MAX = TimeUnit.MINUTES.toMillis(1);
 
+  private final UnreadNews unread;
+  private final String origin;
+  private final long delayMs;
+
+  /**
+   * The applied index at the first offer, which no restored entry exceeds. A member's own first
+   * offer may come hours later, and because of a new item.
+   */
+  private volatile long startIndex;
+
+  /**
+   * @param origin the beginning of links
+   * @param delayMs how long an item stays unread before it causes a mail
+   */
+  NewsOffers(UnreadNews unread, String origin, long delayMs) {
+    this.unread = unread;
+    this.origin = origin;
+    this.delayMs = delayMs;
+  }
+
   @Override
   public Offer offer(HostSteps host, String member) {
+    if (startIndex == 0) {
+      startIndex = host.onLoop(host.services().timeline()::appliedIndex);
+    }
     Optional<UserRecord> stored = host.record(member, RecordKind.EMAIL, 0);
     StoredEmail email = stored.map(AddressBook::decode).orElse(StoredEmail.getDefaultInstance());
     if (email.getAddress().isEmpty()) {
@@ -115,10 +135,10 @@ record NewsOffers(UnreadNews unread, String origin, long delayMs) implements New
   }
 
   /**
-   * Reads the progress, and restarts it at the current index after a restore. Stores it before the
-   * first mail, because only an existing record reveals a restore.
+   * Reads the progress, and restarts it at {@link #startIndex} after a restore. Stores it before
+   * the first mail, because only an existing record reveals a restore.
    */
-  private static MailProgress progress(HostSteps host, String member) {
+  private MailProgress progress(HostSteps host, String member) {
     Optional<MailProgress> stored =
         host.record(member, RecordKind.MAIL_STATE, 0).map(NewsOffers::decode);
     if (stored.isEmpty()) {
@@ -126,7 +146,7 @@ record NewsOffers(UnreadNews unread, String origin, long delayMs) implements New
     }
     return stored.get().getCluster() == host.cluster()
         ? stored.get()
-        : store(host, member, host.onLoop(host.services().timeline()::appliedIndex), 0);
+        : store(host, member, startIndex, 0);
   }
 
   private static MailProgress decode(UserRecord stored) {

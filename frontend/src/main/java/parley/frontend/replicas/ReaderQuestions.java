@@ -40,6 +40,7 @@ import parley.proto.store.UsersRequest;
 public final class ReaderQuestions {
   private static final int NAMES_WEIGHT = 512;
   private static final int RECORDS_WEIGHT = 64;
+  private static final int SINGLE_RECORDS_MAX = 100;
   private static final int FOLLOWEES_AT_ONCE = 100_000;
 
   private final ReplicaReader replicas;
@@ -788,17 +789,75 @@ public final class ReaderQuestions {
   }
 
   /**
-   * Reads the names of all users who have a record with this kind and key. Only a host gets any.
+   * Reads a page of all owners' records with this kind and key. Only a host gets any.
+   *
+   * @param afterOwner empty for the first page
    */
-  public void recordOwners(
-      RecordKind kind, long key, long asOfIndex, ReplicaCallback<List<String>> callback) {
-    recordOwners(
-        RecordsRequest.newBuilder().setAppliedIndex(asOfIndex).addKinds(kind.number()).addKeys(key),
-        new ArrayList<>(),
-        callback);
+  public void recordPage(
+      RecordKind kind,
+      long key,
+      String afterOwner,
+      long asOfIndex,
+      ReplicaCallback<RecordPage> callback) {
+    askRecords(
+        RecordsRequest.newBuilder()
+            .setAppliedIndex(asOfIndex)
+            .addKinds(kind.number())
+            .addKeys(key)
+            .setAfterOwner(afterOwner)
+            .setWithRecords(true),
+        callback,
+        reply -> {
+          if (reply.getRecordsCount() < reply.getOwnersCount()) {
+            readEachRecord(kind, key, reply, asOfIndex, callback);
+            return;
+          }
+          Map<String, UserRecord> found = new HashMap<>();
+          for (int i = 0; i < reply.getOwnersCount(); i++) {
+            found.put(reply.getOwners(i), userRecord(reply.getRecords(i)));
+          }
+          callback.onAnswer().accept(new RecordPage(found, resumeAfter(reply, found.size())));
+        });
   }
 
-  /** Does the same for any key. The kind needs log format 16 or later: older replicas refuse. */
+  /** A replica of release 1.0 or older returns only the owners. */
+  private void readEachRecord(
+      RecordKind kind,
+      long key,
+      RecordsReply owners,
+      long asOfIndex,
+      ReplicaCallback<RecordPage> callback) {
+    int count = Math.min(owners.getOwnersCount(), SINGLE_RECORDS_MAX);
+    Map<String, UserRecord> found = new HashMap<>();
+    List<String> answered = new ArrayList<>();
+    for (String owner : owners.getOwnersList().subList(0, count)) {
+      Consumer<List<UserRecord>> collect =
+          records -> {
+            records.forEach(stored -> found.put(owner, stored));
+            answered.add(owner);
+            if (answered.size() == count) {
+              callback.onAnswer().accept(new RecordPage(found, resumeAfter(owners, count)));
+            }
+          };
+      records(
+          owner,
+          List.of(kind),
+          List.of(key),
+          asOfIndex,
+          new ReplicaCallback<>(callback.isWanted(), collect));
+    }
+  }
+
+  private static Optional<String> resumeAfter(RecordsReply reply, int ownersRead) {
+    return reply.getMoreOwners() || ownersRead < reply.getOwnersCount()
+        ? Optional.of(reply.getOwners(ownersRead - 1))
+        : Optional.empty();
+  }
+
+  /**
+   * Reads the names of all users who have a record of this kind. Only a host gets any. The kind
+   * needs log format 16 or later: older replicas refuse.
+   */
   public void recordOwners(
       RecordKind kind, long asOfIndex, ReplicaCallback<List<String>> callback) {
     recordOwners(

@@ -16,6 +16,8 @@ import parley.timelineservice.state.Visibility;
  */
 record RecordsQuery(RecordsRequest request, Records records, Visibility visibility) {
   private static final int KEYS_MAX = 10_000;
+  private static final int PAGE_RECORDS_MAX = 1_000;
+  private static final int PAGE_BYTES_MAX = 2 << 20;
 
   RecordsReply answer() {
     if (request.getOwner().isEmpty()) {
@@ -29,28 +31,37 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
     RecordsReply.Builder reply = RecordsReply.newBuilder();
     request.getKindsList().stream()
         .distinct()
-        .filter(this::mayRead)
+        .filter(kind -> visibility.mayRead(known(kind)))
         .flatMap(kind -> records.of(request.getOwner(), kind).stream())
         .filter(stored -> keys.isEmpty() || keys.contains(stored.put().key()))
-        .forEach(
-            stored ->
-                reply
-                    .addRecordsBuilder()
-                    .setIndex(stored.index())
-                    .setKind(stored.put().kind())
-                    .setKey(stored.put().key())
-                    .setValue(stored.put().content()));
+        .forEach(stored -> reply.addRecords(message(stored)));
     return reply.build();
   }
 
+  private static RecordsReply.Record.Builder message(Records.Stored stored) {
+    return RecordsReply.Record.newBuilder()
+        .setIndex(stored.index())
+        .setKind(stored.put().kind())
+        .setKey(stored.put().key())
+        .setValue(stored.put().content());
+  }
+
   /** Refuses an unknown kind, because an empty answer would look as if the records were lost. */
-  private boolean mayRead(int kind) {
-    return visibility.mayRead(
-        RecordKind.of(kind)
-            .orElseThrow(
-                () ->
-                    QueryException.invalid(
-                        "record kind %d is unknown; upgrade this host".formatted(kind))));
+  private static RecordKind known(int kind) {
+    return RecordKind.of(kind)
+        .orElseThrow(
+            () ->
+                QueryException.invalid(
+                    "record kind %d is unknown; upgrade this host".formatted(kind)));
+  }
+
+  private RecordsReply page(RecordKind kind, long key) {
+    int limit = Math.min(PAGE_RECORDS_MAX, PAGE_BYTES_MAX / Math.max(1, kind.valueBytesMax()));
+    RecordsReply.Builder reply = RecordsReply.newBuilder();
+    records
+        .page(kind.number(), key, request.getAfterOwner(), limit)
+        .forEach((owner, stored) -> reply.addOwners(owner).addRecords(message(stored)));
+    return reply.setMoreOwners(reply.getOwnersCount() == limit).build();
   }
 
   private RecordsReply owners() {
@@ -62,6 +73,9 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
       return RecordsReply.getDefaultInstance();
     }
     int kind = request.getKinds(0);
+    if (request.getWithRecords() && request.getKeysCount() == 1) {
+      return page(known(kind), request.getKeys(0));
+    }
     String after = request.getAfterOwner();
     List<String> owners =
         request.getKeysCount() == 0

@@ -1,8 +1,10 @@
 package parley.timelineservice.state;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.TokenDigest;
 
@@ -15,9 +17,8 @@ public final class Phones {
   /** A command in force, and its index. */
   public record InForce<C extends Command>(long index, C command) {}
 
-  /** By user, and then by the digest of the token. */
-  private final Map<String, Map<TokenDigest, InForce<Command.SetPush>>> subscriptions =
-      new LinkedHashMap<>();
+  /** By user, with at most one for each token. A user has few, and a list is smaller than a map. */
+  private final Map<String, List<InForce<Command.SetPush>>> subscriptions = new LinkedHashMap<>();
 
   private Optional<InForce<Command.SetPushKey>> key = Optional.empty();
   private Optional<InForce<Command.MarkPushed>> mark = Optional.empty();
@@ -26,7 +27,7 @@ public final class Phones {
 
   /** Returns the subscription of a token. */
   public synchronized Optional<InForce<Command.SetPush>> of(String user, TokenDigest token) {
-    return Optional.ofNullable(subscriptions.getOrDefault(user, Map.of()).get(token));
+    return allOf(user).filter(one -> one.command().tokenId().equals(token)).findFirst();
   }
 
   /** Returns whether one of the user's tokens has a subscription. */
@@ -52,15 +53,25 @@ public final class Phones {
   }
 
   synchronized void add(long index, Command.SetPush set) {
-    subscriptions
-        .computeIfAbsent(set.name(), first -> new LinkedHashMap<>(2))
-        .put(set.tokenId(), new InForce<>(index, set));
+    var others = allOf(set.name()).filter(one -> !one.command().tokenId().equals(set.tokenId()));
+    replace(set.name(), Stream.concat(others, Stream.of(new InForce<>(index, set))).toList());
   }
 
   /** Ends the subscription at an index, unless a newer one has replaced it. */
   synchronized void remove(long index, Command.SetPush set) {
-    subscriptions.get(set.name()).remove(set.tokenId(), new InForce<>(index, set));
-    subscriptions.remove(set.name(), Map.of());
+    replace(set.name(), allOf(set.name()).filter(one -> one.index() != index).toList());
+  }
+
+  private Stream<InForce<Command.SetPush>> allOf(String user) {
+    return subscriptions.getOrDefault(user, List.of()).stream();
+  }
+
+  private void replace(String user, List<InForce<Command.SetPush>> all) {
+    if (all.isEmpty()) {
+      subscriptions.remove(user);
+    } else {
+      subscriptions.put(user, List.copyOf(all));
+    }
   }
 
   synchronized void set(long index, Command.SetPushKey set) {

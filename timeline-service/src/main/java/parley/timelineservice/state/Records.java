@@ -3,7 +3,9 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -29,16 +31,19 @@ public final class Records {
 
   private final NavigableMap<Id, Stored> byOwner =
       new TreeMap<>(
-          Comparator.comparing(Id::owner).thenComparingInt(Id::kind).thenComparingLong(Id::key));
+          Comparator.comparingInt(Id::kind).thenComparing(Id::owner).thenComparingLong(Id::key));
   private final NavigableSet<Id> byKey =
       new TreeSet<>(
           Comparator.comparingInt(Id::kind).thenComparingLong(Id::key).thenComparing(Id::owner));
+
+  /** All kinds that were ever stored, including those of later releases. */
+  private final NavigableSet<Integer> kinds = new TreeSet<>();
 
   Records() {}
 
   /** Returns an owner's records of a kind, ordered by key. */
   public synchronized List<Stored> of(String owner, int kind) {
-    return List.copyOf(range(owner, kind, kind));
+    return List.copyOf(range(owner, kind));
   }
 
   /** Finds one record. */
@@ -60,14 +65,22 @@ public final class Records {
 
   /** Does the same for any key. */
   public synchronized List<String> owners(int kind, String afterOwner, int limit) {
-    return byKey.tailSet(new Id("", kind, Long.MIN_VALUE)).stream()
-        .takeWhile(id -> id.kind() == kind)
-        .map(Id::owner)
-        .filter(owner -> owner.compareTo(afterOwner) > 0)
-        .distinct()
-        .sorted()
-        .limit(limit)
-        .toList();
+    List<String> owners = new ArrayList<>();
+    Id id = byOwner.higherKey(new Id(afterOwner, kind, Long.MAX_VALUE));
+    while (id != null && id.kind() == kind && owners.size() < limit) {
+      owners.add(id.owner());
+      id = byOwner.higherKey(new Id(id.owner(), kind, Long.MAX_VALUE));
+    }
+    return owners;
+  }
+
+  /** Returns the first records with this kind and key after an owner, ordered by owner. */
+  public synchronized Map<String, Stored> page(int kind, long key, String afterOwner, int limit) {
+    Map<String, Stored> page = new LinkedHashMap<>();
+    for (String owner : owners(kind, key, afterOwner, limit)) {
+      page.put(owner, byOwner.get(new Id(owner, kind, key)));
+    }
+    return page;
   }
 
   /** Returns the index of the record that a command would replace; 0 if there is none. */
@@ -76,18 +89,15 @@ public final class Records {
     return stored == null ? 0 : stored.index();
   }
 
-  /** Returns an owner's records of all kinds. */
+  /** Returns an owner's records, ordered by kind and then by key. */
   synchronized List<Stored> allOf(String owner) {
-    return List.copyOf(range(owner, Integer.MIN_VALUE, Integer.MAX_VALUE));
+    return kinds.stream().flatMap(kind -> range(owner, kind).stream()).toList();
   }
 
-  private Collection<Stored> range(String owner, int firstKind, int lastKind) {
+  private Collection<Stored> range(String owner, int kind) {
     return byOwner
         .subMap(
-            new Id(owner, firstKind, Long.MIN_VALUE),
-            true,
-            new Id(owner, lastKind, Long.MAX_VALUE),
-            true)
+            new Id(owner, kind, Long.MIN_VALUE), true, new Id(owner, kind, Long.MAX_VALUE), true)
         .values();
   }
 
@@ -95,6 +105,7 @@ public final class Records {
     Id id = new Id(group, put);
     byOwner.put(id, new Stored(index, put));
     byKey.add(id);
+    kinds.add(id.kind());
   }
 
   /** Removes the record at an index, unless a newer one has replaced it. */

@@ -95,6 +95,23 @@ class RecordsTest {
   }
 
   @Test
+  void onlyHostsReadTheRecordsOfAllOwners() {
+    expect(Outcome.DONE, NOTE.put("bob", 1, copyFromUtf8("his"), NEW));
+    expect(Outcome.DONE, note(1, "hers", NEW));
+    expect(Outcome.DONE, note(2, "another key", NEW));
+    var request =
+        RecordsRequest.newBuilder().addKinds(NOTE.number()).addKeys(1).setWithRecords(true);
+
+    RecordsReply page = ask(request.setCaller(HOST));
+
+    assertThat(page.getOwnersList()).containsExactly("ann", "bob");
+    assertThat(page.getRecordsList())
+        .map(one -> one.getValue().toStringUtf8())
+        .containsExactly("hers", "his");
+    assertThat(ask(request.setCaller("bob"))).isEqualTo(RecordsReply.getDefaultInstance());
+  }
+
+  @Test
   void writeBasedOnAStaleReadHasNoEffect() {
     long first = expect(Outcome.DONE, note(1, "first", NEW));
     expect(Outcome.OUT_OF_SEQUENCE, note(1, "also first", NEW));
