@@ -1,10 +1,11 @@
 package parley.frontend.oidc;
 
 import com.google.common.collect.Streams;
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -12,13 +13,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.config.OidcSettings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
+import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.replicas.CommunityView;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.Standing;
 
 /**
  * Checks each linked account once per {@code oidc.check.seconds}, while this host is the primary.
@@ -26,9 +30,10 @@ import parley.log.RecordKind;
  *
  * <p>The interval has up to 60 phases, and an account's name selects one. Phases follow cluster
  * time, so a new primary continues the schedule without stored state. It skips only the checks that
- * the old one had not finished.
+ * the old one had not finished. The signed-in accounts are listed once per interval, into a {@link
+ * CheckPlan}.
  */
-final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
+final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessListener {
   private static final Logger LOG = LoggerFactory.getLogger(LeaverChecks.class);
   private static final int PHASES_MAX = 60;
   private static final int CHECKS_AT_ONCE = 8;
@@ -38,6 +43,7 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
   private final AccountCheck check;
   private final long intervalMs;
   private final int phases;
+  private final int accountsMax;
   private final CheckQueue queue;
   private final Executor threads;
 
@@ -46,12 +52,21 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
 
   private boolean isListing;
 
-  LeaverChecks(HostSteps host, PrimaryRole role, AccountCheck check, int intervalSeconds) {
+  /** A background thread reads it while {@link #isListing}, so it must not change then. */
+  private Optional<CheckPlan> plan = Optional.empty();
+
+  /** The accounts whose tokens have changed since the last listing began. */
+  private final Set<String> changed = new HashSet<>();
+
+  private record Listing(CheckPlan plan, List<String> due) {}
+
+  LeaverChecks(HostSteps host, PrimaryRole role, AccountCheck check, OidcSettings settings) {
     this.host = host;
     this.role = role;
     this.check = check;
-    intervalMs = TimeUnit.SECONDS.toMillis(intervalSeconds);
-    phases = Math.min(PHASES_MAX, intervalSeconds);
+    intervalMs = TimeUnit.SECONDS.toMillis(settings.checkSeconds());
+    phases = Math.min(PHASES_MAX, settings.checkSeconds());
+    accountsMax = CheckPlan.accountsMax(settings.checkSeconds(), settings.refreshRotates());
     queue = new CheckQueue(intervalMs);
     threads =
         host.services()
@@ -61,13 +76,21 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
 
   void start() {
     host.services().timeline().onNotices(this);
+    host.services().timeline().onAccess(this);
     role.run(EntryCodec.SIGN_ON_FORMAT, this);
   }
 
   /** Returns a line for the status, or nothing. */
   String problem() {
 
-    return queue.problem(host.nowMs(), check.provider().problem());
+    String failure = queue.problem(host.nowMs(), check.provider().problem());
+    int intervals = plan.map(CheckPlan::intervals).orElse(1);
+    if (!failure.isEmpty() || intervals == 1) {
+      return failure;
+    }
+    return "leavers are checked only every %d minutes, because more than %d accounts are signed in; use back-channel logout, or change oidc.check.seconds or oidc.refresh.rotates"
+        .formatted(
+            Math.max(1, TimeUnit.MILLISECONDS.toMinutes(intervalMs * intervals)), accountsMax);
   }
 
   @Override
@@ -88,6 +111,8 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
   public void standBy() {
     queuedPhase = phase();
     queue.clear();
+    plan = Optional.empty();
+    changed.clear();
   }
 
   private long phase() {
@@ -95,17 +120,21 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
   }
 
   private void maybeList(long phase) {
-    long count = phase - queuedPhase;
-    if (isListing || count <= 0) {
+    if (isListing || phase <= queuedPhase) {
       return;
     }
     isListing = true;
+    long first = Math.max(queuedPhase, phase - phases) + 1;
+    Optional<CheckPlan> current = plan.filter(known -> known.covers(first, phase));
+    current.ifPresent(known -> changed.forEach(known::add));
+    changed.clear();
     inBackground(
-        () -> accountsOf(phase, count),
-        users -> {
+        () -> list(current, first, phase),
+        listing -> {
           isListing = false;
           queuedPhase = phase;
-          users.forEach(user -> queue.add(user, host.nowMs()));
+          plan = Optional.of(listing.plan());
+          listing.due().forEach(user -> queue.add(user, host.nowMs()));
         },
         cause -> {
           isListing = false;
@@ -117,20 +146,25 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
    * Lists the accounts of some phases that have a token or a link, or are staff or administrators.
    * Blocks.
    */
-  private List<String> accountsOf(long lastPhase, long count) {
+  private Listing list(Optional<CheckPlan> current, long first, long last) {
     host.sync();
+    CheckPlan signedIn = current.orElseGet(() -> readPlan(first));
     CommunityView community = host.community();
     Stream<String> withLinks =
         community.invitations().stream()
             .flatMap(link -> Stream.of(link.forUser(), link.by()))
             .filter(user -> !user.isEmpty() && !Deed.isHost(user));
-    return Streams.concat(
-            host.signedOnUsers(ByteString.EMPTY).stream(),
-            withLinks,
-            host.staff().stream(),
-            community.administrators().stream())
-        .filter(user -> Math.floorMod(lastPhase - user.hashCode(), phases) < count)
-        .toList();
+    Stream<String> privileged =
+        Streams.concat(withLinks, host.staff().stream(), community.administrators().stream())
+            .filter(user -> first + CheckPlan.offset(user, first, phases) <= last);
+    return new Listing(
+        signedIn, Stream.concat(signedIn.accounts(first, last), privileged).toList());
+  }
+
+  private CheckPlan readPlan(long firstPhase) {
+    CheckPlan read = new CheckPlan(firstPhase, phases, accountsMax);
+    host.forEachSignedOnUser(read::addListed);
+    return read;
   }
 
   private void startChecks() {
@@ -191,4 +225,22 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
 
   @Override
   public void onRemoved(String author, long post) {}
+
+  @Override
+  public void onAccountChanged(String user, boolean hasNewPassword) {
+    if (plan.isPresent() || isListing) {
+      changed.add(user);
+    }
+  }
+
+  @Override
+  public void onStandingChanged(String user, Standing standing) {
+    onAccountChanged(user, false);
+  }
+
+  @Override
+  public void onUserRemoved(String user) {}
+
+  @Override
+  public void onSettingsChanged() {}
 }

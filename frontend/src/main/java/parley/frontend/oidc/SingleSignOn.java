@@ -51,7 +51,7 @@ public final class SingleSignOn implements AutoCloseable {
     refreshTokens = new RefreshTokens(host, settings, provider.problems());
     entitlements = new Entitlements(host, settings, provider.problems());
     check = new AccountCheck(host, provider, refreshTokens, entitlements);
-    leavers = new LeaverChecks(host, role, check, settings.checkSeconds());
+    leavers = new LeaverChecks(host, role, check, settings);
   }
 
   /** Adds the routes below {@code /oidc}. */

@@ -96,6 +96,41 @@ class LeaverChecksTest extends SignOnFixture {
   }
 
   @Test
+  void accountsAreListedOnceAnIntervalAndLaterSignInsAreAdded() throws Exception {
+    start();
+    pass(MINUTE);
+    join("ann");
+    int before = store.calls("Users");
+
+    for (int minute = 1; minute < 60; minute++) {
+      pass(MINUTE);
+    }
+
+    assertThat(provider.refreshed()).containsExactly("ann");
+    assertThat(store.calls("Users") - before).as("only for the staff").isEqualTo(59);
+  }
+
+  @Test
+  void tooManyAccountsTakeTurnsAndTheStatusSaysSo() {
+    start();
+    long nextPhase = store.timeMs() / MINUTE.toMillis() + 1;
+    int inPhase = 0;
+    for (int i = 0; i <= 25_000; i++) {
+      String user = "user" + i;
+      store.commit(
+          Command.CreateUser.linked(
+              user, Command.Profile.EMPTY, Identity.of(FakeProvider.ISSUER, user)));
+      store.signIn(user);
+      inPhase += CheckPlan.offset(user, nextPhase, 60) == 0 ? 1 : 0;
+    }
+
+    pass(MINUTE);
+
+    assertThat(store.calls("Account")).as("about half").isBetween(inPhase * 2 / 5, inPhase * 3 / 5);
+    assertThat(problem(1)).contains("only every 120 minutes", "more than 25000 accounts");
+  }
+
+  @Test
   void checksThatWereDueWithoutAPrimaryAreMadeUp() throws Exception {
     start();
     String token = join("ann");
