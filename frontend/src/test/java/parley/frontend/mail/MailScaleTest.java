@@ -131,6 +131,17 @@ class MailScaleTest {
     assertThat(store.calls("Account") - before).as("before and after the mail").isEqualTo(4);
   }
 
+  @Test
+  void checkReadsNoLikes() {
+    subscribe(1);
+    store.react("ann", Command.React.Kind.LIKE, store.post("zoe", "tea?"));
+
+    beginTerm();
+
+    assertThat(store.records("zoe", RecordKind.MAIL_STATE)).hasSize(1);
+    assertThat(store.calls("Profiles")).as("for the users who like").isZero();
+  }
+
   private void subscribe(int fans) {
     IntStream.range(0, fans).forEach(i -> subscribe("fan" + i));
     subscribe("zoe");

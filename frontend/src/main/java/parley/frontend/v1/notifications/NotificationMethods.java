@@ -152,16 +152,6 @@ public record NotificationMethods(
       String user,
       PrivateAccount account,
       Stretch stretch,
-      ObjLongConsumer<List<Notification>> then) {
-    readForPhones(call, user, account, stretch, Set.of(), then);
-  }
-
-  /** Does the same for some kinds, at no cost for the others. An empty set stands for all. */
-  public void readForPhones(
-      PendingCall call,
-      String user,
-      PrivateAccount account,
-      Stretch stretch,
       Set<Kind> kinds,
       ObjLongConsumer<List<Notification>> then) {
     BiConsumer<TalkNews.Page, NotificationRules> read =

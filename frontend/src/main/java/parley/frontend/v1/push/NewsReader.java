@@ -6,6 +6,7 @@ import com.google.protobuf.util.Timestamps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
@@ -35,6 +36,10 @@ record NewsReader(
     PendingCall call,
     String user,
     PrivateAccount account) {
+
+  static final Set<Notification.Kind> ALL_KINDS = Set.of();
+  static final Set<Notification.Kind> URGENT_KINDS =
+      Set.of(Notification.Kind.REPLY, Notification.Kind.MENTION, Notification.Kind.MESSAGE);
 
   /** An announcement or a notification with its wording. */
   record Entry<T>(T source, Ring ring) {}
@@ -97,11 +102,15 @@ record NewsReader(
    *
    * @param then see {@link NotificationPages#read}
    */
-  void notifications(long behind, long upTo, ObjLongConsumer<List<Entry<Notification>>> then) {
+  void notifications(
+      long behind,
+      long upTo,
+      Set<Notification.Kind> kinds,
+      ObjLongConsumer<List<Entry<Notification>>> then) {
     Stretch stretch =
         new Stretch(
             ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, false, upTo);
-    pages.read(call, user, account, stretch, (page, next) -> word(page, next, then));
+    pages.read(call, user, account, stretch, kinds, (page, next) -> word(page, next, then));
   }
 
   private void word(

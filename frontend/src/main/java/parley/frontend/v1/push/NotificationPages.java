@@ -1,6 +1,7 @@
 package parley.frontend.v1.push;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
@@ -15,6 +16,7 @@ public interface NotificationPages {
   /**
    * Reads one page. Ends the call instead, unless it has a token of this user.
    *
+   * @param kinds empty for all. Notifications of other kinds cost nothing
    * @param then takes the notifications, newest first, and the index before which the next page
    *     begins; 0 if there is none
    */
@@ -23,5 +25,6 @@ public interface NotificationPages {
       String user,
       PrivateAccount account,
       Stretch stretch,
+      Set<Notification.Kind> kinds,
       ObjLongConsumer<List<Notification>> then);
 }

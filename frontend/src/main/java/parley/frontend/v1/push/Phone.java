@@ -139,6 +139,11 @@ final class Phone {
     return urgent.takes(index - 1) || others.takes(index - 1);
   }
 
+  /** Returns whether the phone would still take news at this index that are not urgent. */
+  boolean takesOthers(long index) {
+    return others.takes(index);
+  }
+
   /** Begins a round with the messages that are about the subscription itself. */
   void begin(String user, Subscription subscription, long nowMs) {
     if (subscription.ring()) {

@@ -204,11 +204,13 @@ final class Round implements PendingCall {
     return false;
   }
 
-  /** Reads on through a flood of likes, because a mention may be behind it. */
+  /** Skips the rest of a flood of likes, but not a mention that precedes it. */
   private void read(NewsReader reader, long behind, long newest) {
+    boolean takesOthers = ready.stream().anyMatch(one -> one.phone().takesOthers(newest));
     reader.notifications(
         behind,
         newest,
+        takesOthers ? NewsReader.ALL_KINDS : NewsReader.URGENT_KINDS,
         (found, next) -> {
           offer(
               found.stream()

@@ -110,11 +110,11 @@ public record UnreadNews(
           unreadTalks -> readNotifications(lastIndex, unreadTalks));
     }
 
-    /** Continues through a flood of likes, because a mention may precede it. */
     private void readNotifications(long upTo, List<Long> unreadTalks) {
       news.notifications(
           query.afterIndex,
           upTo,
+          NewsReader.URGENT_KINDS,
           (page, next) -> {
             page.forEach(one -> addNotification(one.source(), one.ring(), unreadTalks));
             if (next != 0 && items.size() < ITEMS_MAX) {

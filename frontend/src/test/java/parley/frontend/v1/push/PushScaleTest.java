@@ -105,6 +105,21 @@ class PushScaleTest {
     assertThat(zoe.rings()).extracting(FakePhone.Ring::id).contains(mention);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {300, 1_500})
+  void mentionBeforeAFloodOfLikesCostsOnePageOfThem(int fans) {
+    addFans(fans);
+    long post = store.post("zoe", "tea?");
+    long mention = mention();
+    IntStream.range(0, fans).forEach(i -> store.react("fan" + i, Command.React.Kind.LIKE, post));
+    int before = store.calls("Profiles");
+
+    failOver(2);
+    awaitRing(mention);
+
+    assertThat(store.calls("Profiles") - before).as("one for each page").isEqualTo(2);
+  }
+
   @Test
   void missedAnnouncementReachesItsGroup() {
     GroupRef group = store.createGroup("choir", "ann", "zoe");
@@ -197,7 +212,9 @@ class PushScaleTest {
   private void subscribe(String user, FakePhone phone) {
     cluster
         .parleyClient(1, "Bearer " + store.signUp(user))
-        .call(getSetPushMethod(), phone.request(user) + " alerts: ['mention', 'status']");
+        .call(
+            getSetPushMethod(),
+            phone.request(user) + " alerts: ['mention', 'status', 'favourite']");
   }
 
   /** Adds subscribers who follow Ann and share one endpoint, and moves the mark past them. */
