@@ -1556,6 +1556,9 @@ public sealed interface Command {
    */
   record Token(
       ByteString digest, String device, long createdMs, long expiresMs, ByteString session) {
+    /** A placeholder that no client's token matches. */
+    public static final Token NONE = new Token(ByteString.EMPTY, "", 0, 0);
+
     /** Creates a token without a session. */
     public Token(ByteString digest, String device, long createdMs, long expiresMs) {
       this(digest, device, createdMs, expiresMs, ByteString.EMPTY);

@@ -160,7 +160,7 @@ public record Picture(
   /** Decodes the picture of a profile. There is nothing to show if the bytes were overwritten. */
   public static Picture decode(ByteString bytes) {
     try {
-      return of(parley.proto.store.Picture.parseFrom(bytes));
+      return bytes.isEmpty() ? NONE : of(parley.proto.store.Picture.parseFrom(bytes));
     } catch (InvalidProtocolBufferException e) {
       return GONE;
     }

@@ -7,13 +7,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import org.agrona.collections.LongArrayList;
 import parley.log.Command;
-import parley.log.Entry;
 import parley.log.Identity;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Change;
+import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Table {@code accounts}: the indexes at which the log has the parts of each account. The texts
@@ -30,38 +31,51 @@ final class AccountsTable {
 
   static final String ALL = SELECT + "ORDER BY a.id";
 
-  private record Row(
-      int user, long profileIndex, long passwordIndex, long[] tokens, Account.ReadMarks read)
-      implements LogJoin.Row<Change.AccountStands> {
-    @Override
-    public void indexes(LongConsumer to) {
-      if (profileIndex != 0) {
-        to.accept(profileIndex);
-      }
-      if (passwordIndex != 0) {
-        to.accept(passwordIndex);
-      }
-      for (long token : tokens) {
-        to.accept(token);
-      }
+  /** An account with the indexes of its texts; 0 for none. */
+  record Row(int user, long profile, long password, long[] tokens, Account.ReadMarks read) {
+    /** Returns the account with empty texts, which has the same hash. */
+    Change.AccountStands withoutTexts() {
+      return with(index -> Texts.NONE);
     }
 
-    @Override
-    public Change.AccountStands join(LongFunction<Entry> entries) {
-      Command ofProfile = profileIndex == 0 ? null : entries.apply(profileIndex).command();
-      Command ofPassword = passwordIndex == 0 ? null : entries.apply(passwordIndex).command();
+    private Change.AccountStands with(LongFunction<Texts> texts) {
+      Texts ofProfile = texts.apply(profile);
+      Texts ofPassword = password == profile ? ofProfile : texts.apply(password);
       Account.GivenToken[] given = new Account.GivenToken[tokens.length];
-      Arrays.setAll(given, i -> token(tokens[i], entries.apply(tokens[i]).command()));
+      for (int i = 0; i < tokens.length; i++) {
+        given[i] = new Account.GivenToken(texts.apply(tokens[i]).token(), tokens[i]);
+      }
       return new Change.AccountStands(
           user,
           new Account(
-              profile(ofProfile),
-              profileIndex,
-              password(ofPassword),
-              passwordIndex,
-              identity(ofPassword),
+              ofProfile.profile(),
+              profile,
+              ofPassword.password(),
+              password,
+              ofPassword.identity(),
               List.of(given),
               read));
+    }
+  }
+
+  /** What accounts keep of a command. The rest of millions of commands would not fit the heap. */
+  private record Texts(
+      Command.Profile profile, String password, Identity identity, Command.Token token) {
+    static final Texts NONE =
+        new Texts(Command.Profile.EMPTY, "", Identity.NONE, Command.Token.NONE);
+
+    static Texts of(Command command) {
+      if (command instanceof Command.CreateUser create) {
+        return new Texts(create.profile(), create.password(), create.identity(), NONE.token);
+      } else if (command instanceof Command.SetProfile set) {
+        return new Texts(set.profile(), "", Identity.NONE, NONE.token);
+      } else if (command instanceof Command.SetPassword set) {
+        return new Texts(NONE.profile, set.password(), set.identity(), NONE.token);
+      } else if (command instanceof Command.AddToken add) {
+        return new Texts(NONE.profile, "", Identity.NONE, add.token());
+      }
+      throw StorageFailure.damagedState(
+          "an account refers to a command of type %s", command.getClass().getSimpleName());
     }
   }
 
@@ -114,15 +128,15 @@ final class AccountsTable {
   static List<Change.AccountStands> read(
       Connection connection, BatchFile file, int firstUser, int users) throws SQLException {
     String range = SELECT + "WHERE a.id BETWEEN ? AND ? ORDER BY a.id";
-    List<LogJoin.Row<Change.AccountStands>> rows =
+    List<Row> rows =
         Sql.list(connection, range, AccountsTable::row, firstUser, firstUser + users - 1L);
     List<Change.AccountStands> accounts = new ArrayList<>();
-    new LogJoin(connection, file).join(rows, accounts::add);
+    addTexts(rows, new LogScan(connection, file), accounts::add);
     return accounts;
   }
 
   /** Converts a row of {@link #ALL}. */
-  static LogJoin.Row<Change.AccountStands> row(ResultSet row) throws SQLException {
+  static Row row(ResultSet row) throws SQLException {
     Object[] boxed = (Object[]) row.getArray(4).getArray();
     long[] tokens = new long[boxed.length];
     Arrays.setAll(tokens, i -> (Long) boxed[i]);
@@ -135,28 +149,32 @@ final class AccountsTable {
         read.equals(Account.ReadMarks.NONE) ? Account.ReadMarks.NONE : read);
   }
 
-  private static Command.Profile profile(Command source) {
-    if (source instanceof Command.CreateUser create) {
-      return create.profile();
-    }
-    return source instanceof Command.SetProfile set ? set.profile() : Command.Profile.EMPTY;
+  /** Reads the texts of all rows in log order, then passes on their accounts in the rows' order. */
+  static void addTexts(List<Row> rows, LogScan log, Consumer<Change.AccountStands> to)
+      throws SQLException {
+    long[] indexes = sources(rows);
+    Texts[] texts = new Texts[indexes.length];
+    log.read(indexes, (entry, i) -> texts[i] = Texts.of(entry.command()));
+    LongFunction<Texts> byIndex =
+        index -> index == 0 ? Texts.NONE : texts[Arrays.binarySearch(indexes, index)];
+    rows.forEach(row -> to.accept(row.with(byIndex)));
   }
 
-  private static String password(Command source) {
-    if (source instanceof Command.CreateUser create) {
-      return create.password();
+  private static long[] sources(List<Row> rows) {
+    LongArrayList all = new LongArrayList();
+    for (Row row : rows) {
+      if (row.profile() != 0) {
+        all.addLong(row.profile());
+      }
+      if (row.password() != 0 && row.password() != row.profile()) {
+        all.addLong(row.password());
+      }
+      for (long token : row.tokens()) {
+        all.addLong(token);
+      }
     }
-    return source instanceof Command.SetPassword set ? set.password() : "";
-  }
-
-  private static Identity identity(Command source) {
-    if (source instanceof Command.CreateUser create) {
-      return create.identity();
-    }
-    return source instanceof Command.SetPassword set ? set.identity() : Identity.NONE;
-  }
-
-  private static Account.GivenToken token(long index, Command source) {
-    return new Account.GivenToken(((Command.AddToken) source).token(), index);
+    long[] sorted = all.toLongArray();
+    Arrays.sort(sorted);
+    return sorted;
   }
 }

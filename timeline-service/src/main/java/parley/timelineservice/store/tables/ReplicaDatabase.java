@@ -128,6 +128,7 @@ public final class ReplicaDatabase implements AutoCloseable {
     StateReader.restore(checkConnection, entries, timeline);
     checkConnection.commit();
     Checksums.requireState(timeline, stateHash);
+    timeline.finishRestore();
     EditedTexts edits = new EditedTexts(connection, entries);
     postings =
         new PostingIndex(

@@ -1,6 +1,6 @@
 package parley.timelineservice.store.tables;
 
-import com.google.protobuf.ByteString;
+import com.google.common.primitives.Longs;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.StateSink;
+import parley.timelineservice.store.h2.H2ScanCache;
 
 /**
  * Reads the {@link StateTables} into a {@link StateSink}, with one scan of each table. The
@@ -34,31 +34,23 @@ final class StateReader implements AutoCloseable {
 
   private record Scan(String query, RowHandler handler) {}
 
-  private record InForce(long index) implements LogJoin.Row<Change> {
-    @Override
-    public void indexes(LongConsumer to) {
-      to.accept(index);
-    }
-
-    @Override
-    public Change join(LongFunction<Entry> entries) {
-      return new Change.CameIntoForce(index, entries.apply(index));
-    }
+  /** Restores the collected rows of a table whose texts are in the log. */
+  private interface Join<R> {
+    void restore(List<R> rows, LogScan log) throws SQLException;
   }
 
-  /** Stands in for any entry in the state hash, which covers only indexes. */
-  private static final Entry BLANK =
-      new Entry(0, 0, new Command.AddToken("", new Command.Token(ByteString.EMPTY, "", 0, 0)));
+  /** Stands in for any entry in force in the state hash, which covers only their indexes. */
+  private static final Entry BLANK = new Entry(0, 0, new Command.RaiseFormat(0));
 
   private final Statement statement;
-  private final Optional<LogJoin> log;
+  private final Optional<LogScan> log;
   private final StateSink sink;
   private final Deque<Scan> scans = new ArrayDeque<>();
 
   /** The cursor of the first scan; null until that begins. */
   private ResultSet rows;
 
-  private StateReader(Connection connection, Optional<LogJoin> log, StateSink sink)
+  private StateReader(Connection connection, Optional<LogScan> log, StateSink sink)
       throws SQLException {
     statement = connection.createStatement();
     this.log = log;
@@ -71,8 +63,8 @@ final class StateReader implements AutoCloseable {
   static void restore(Connection connection, BatchFile entries, StateSink sink)
       throws SQLException {
     try (StateReader reader =
-        new StateReader(connection, Optional.of(new LogJoin(connection, entries)), sink)) {
-      reader.read(Long.MAX_VALUE);
+        new StateReader(connection, Optional.of(new LogScan(connection, entries)), sink)) {
+      H2ScanCache.during(connection, () -> reader.read(Long.MAX_VALUE));
     }
   }
 
@@ -106,7 +98,11 @@ final class StateReader implements AutoCloseable {
         "SELECT * FROM users ORDER BY id",
         row ->
             new Change.UserCreated(row.getInt(1), row.getString(2), row.getLong(3), row.getInt(4)));
-    planJoin(AccountsTable.ALL, AccountsTable::row);
+    planJoin(
+        AccountsTable.ALL,
+        AccountsTable::row,
+        AccountsTable.Row::withoutTexts,
+        (accounts, texts) -> AccountsTable.addTexts(accounts, texts, sink::restore));
     scans.add(new Scan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, sink)));
     scans.add(new Scan(MutesTable.ALL, new MutesTable.Reader(sink)));
     plan(
@@ -117,7 +113,11 @@ final class StateReader implements AutoCloseable {
   }
 
   private void planCommands() {
-    planJoin("SELECT idx FROM community ORDER BY idx", row -> new InForce(row.getLong(1)));
+    planJoin(
+        "SELECT idx FROM community ORDER BY idx",
+        row -> row.getLong(1),
+        index -> new Change.CameIntoForce(index, BLANK),
+        this::restoreInForce);
     scans.add(
         new Scan(
             "SELECT idx, edit_idx FROM edits",
@@ -150,12 +150,19 @@ final class StateReader implements AutoCloseable {
     scans.add(new Scan(query, row -> sink.restore(change.map(row))));
   }
 
-  private void planJoin(String query, Sql.Mapper<LogJoin.Row<? extends Change>> mapper) {
+  private void restoreInForce(List<Long> indexes, LogScan texts) throws SQLException {
+    texts.read(
+        Longs.toArray(indexes),
+        (entry, i) -> sink.restore(new Change.CameIntoForce(indexes.get(i), entry)));
+  }
+
+  private <R> void planJoin(
+      String query, Sql.Mapper<R> mapper, Function<R, Change> withoutTexts, Join<R> withTexts) {
     if (log.isEmpty()) {
-      plan(query, row -> mapper.map(row).join(index -> BLANK));
+      plan(query, row -> withoutTexts.apply(mapper.map(row)));
       return;
     }
-    List<LogJoin.Row<? extends Change>> collected = new ArrayList<>();
+    List<R> collected = new ArrayList<>();
     RowHandler joining =
         new RowHandler() {
           @Override
@@ -165,7 +172,7 @@ final class StateReader implements AutoCloseable {
 
           @Override
           public void onEnd() throws SQLException {
-            log.orElseThrow().<Change>join(collected, sink::restore);
+            withTexts.restore(collected, log.orElseThrow());
           }
         };
     scans.add(new Scan(query, joining));
