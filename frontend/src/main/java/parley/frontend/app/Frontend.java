@@ -369,7 +369,8 @@ public final class Frontend implements AutoCloseable {
           BlockingHandlers.Pools.on(platform),
           clusterTime::nowMs,
           webSettings,
-          parley::mayBeBlocked);
+          parley::mayBeBlocked,
+          parley::requireAllNotices);
       integrations.signOn().ifPresent(oidc -> oidc.addTo(web.router(), webSettings));
     }
 

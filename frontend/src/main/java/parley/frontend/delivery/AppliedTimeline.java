@@ -165,8 +165,12 @@ public final class AppliedTimeline {
   }
 
   private void apply(TimelineEvent event) {
+    Optional<List<String>> tagsBefore =
+        event instanceof TimelineEvent.Notice notice
+            ? recent.tagsOf(notice.post())
+            : Optional.empty();
     recent.add(event);
-    fanout.onApplied(event);
+    fanout.onApplied(event, tagsBefore);
     if (event instanceof TimelineEvent.Posted post) {
       posts += post.isPublic() ? 1 : 0;
       onPosted.accept(post.author());

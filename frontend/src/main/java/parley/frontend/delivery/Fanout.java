@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.roaringbitmap.RoaringBitmap;
 import parley.frontend.delivery.Subscription.BacklogRead;
@@ -59,6 +60,7 @@ public final class Fanout {
   private final RecentEvents recent;
   private final Backlog backlog;
   private final BoostedPosts boosted;
+  private Optional<NoticeRouter> router = Optional.empty();
   private long deliveries;
 
   /** For each author, the followers who have subscriptions, as of the newest index. */
@@ -120,8 +122,8 @@ public final class Fanout {
   }
 
   /**
-   * Subscriptions with boosts. They learn of every removed or edited post, because anybody may have
-   * boosted it.
+   * Subscriptions with boosts, except those of the {@link NoticeRouter}. They learn of every
+   * removed or edited post, because anybody may have boosted it.
    */
   private final Set<Subscription> withBoosts = new LinkedHashSet<>();
 
@@ -144,6 +146,33 @@ public final class Fanout {
   /** Sets the source of boosted posts that are no longer among the recent events. */
   public void fetchBoostedPostsFrom(PostSource source) {
     boosted.fetchFrom(source);
+  }
+
+  void routeWith(NoticeRouter notices) {
+    router = Optional.of(notices);
+  }
+
+  void leaveBroadcast(Subscription subscription) {
+    subscription.isRouted = true;
+    withBoosts.remove(subscription);
+  }
+
+  private Collection<Subscription> routed() {
+    return router.map(NoticeRouter::subscriptions).orElse(List.of());
+  }
+
+  Stream<Subscription> followersOf(int author) {
+    return Stream.ofNullable(byAuthor.get(author))
+        .flatMap(Arrays::stream)
+        .flatMap(user -> user.subscriptions.stream());
+  }
+
+  /** Returns the subscriptions that follow one of these tags, or any tag if they are unknown. */
+  Stream<Subscription> followersOfTags(Optional<List<String>> tags) {
+    return tags.map(List::stream)
+        .orElseGet(byTag.keySet()::stream)
+        .flatMap(tag -> byTag.get(tag).stream())
+        .flatMap(user -> user.subscriptions.stream());
   }
 
   /**
@@ -309,8 +338,12 @@ public final class Fanout {
     return !runnable.isEmpty();
   }
 
-  /** Delivers the event at the newest index. */
-  void onApplied(TimelineEvent event) {
+  /**
+   * Delivers the event at the newest index.
+   *
+   * @param tagsBefore for a notice: {@link RecentEvents#tagsOf} its post before this event
+   */
+  void onApplied(TimelineEvent event, Optional<List<String>> tagsBefore) {
     if (event instanceof TimelineEvent.Content content && content.isInGroup()) {
       offer(byGroup.get(event.subject()), event);
     } else if (event instanceof TimelineEvent.GroupChanged changed) {
@@ -319,10 +352,13 @@ public final class Fanout {
       Optional.ofNullable(readersByUser.get(changed.user()))
           .ifPresent(user -> offer(user.subscriptions, event));
     } else if (event instanceof TimelineEvent.Removed removed) {
-      onRemoval(removed);
+      onNotice(removed, tagsBefore);
+      if (removed.withAuthor()) {
+        onUserRemoved(removed);
+      }
     } else if (event instanceof TimelineEvent.Edited edited) {
       edited.correction().ifPresent(correction -> boosted.correct(edited.post(), correction));
-      onNotice(edited);
+      onNotice(edited.withoutText(), tagsBefore);
     } else if (event instanceof TimelineEvent.Messaged message) {
       onMessage(message);
     } else if (event instanceof TimelineEvent.RecordChanged changed) {
@@ -332,7 +368,7 @@ public final class Fanout {
       change(block.blocked(), block);
     } else if (event.subject() >= 0) {
       if (event instanceof TimelineEvent.Boosted boost
-          && !withBoosts.isEmpty()
+          && !(withBoosts.isEmpty() && routed().isEmpty())
           && byAuthor.containsKey(boost.user())) {
         // Fetch it for subscriptions that are behind, too. Otherwise they would wait at each boost.
         boosted.prepare(boost.post());
@@ -394,30 +430,42 @@ public final class Fanout {
     }
   }
 
-  private void onNotice(TimelineEvent.Notice notice) {
-    deliver(notice.author(), notice);
-    for (Subscription subscription : Iterables.concat(withBoosts, withTags)) {
+  private void onNotice(TimelineEvent.Notice notice, Optional<List<String>> tagsBefore) {
+    Optional<NoticeRouter> selective = router.filter(NoticeRouter::isSelective);
+    if (selective.isPresent() && notice.withAuthor()) {
+      offer(
+          followersOf(notice.author())
+              .filter(one -> !one.isRouted && one.follows.contains(notice.author()))
+              .toList(),
+          notice);
+    } else {
+      deliver(notice.author(), notice);
+    }
+    Collection<Subscription> few = selective.isPresent() ? List.of() : routed();
+    for (Subscription subscription : Iterables.concat(withBoosts, withTags, few)) {
       if (subscription.live && !subscription.follows.contains(notice.author())) {
         deliver(subscription, notice);
       }
     }
+    selective.ifPresent(notices -> notices.route(recent.lastIndex(), notice, tagsBefore));
   }
 
-  private void onRemoval(TimelineEvent.Removed removed) {
+  private void onUserRemoved(TimelineEvent.Removed removed) {
     int author = removed.author();
-    onNotice(removed);
-    if (removed.withAuthor()) {
-      // The author may have posted in any group.
-      Set<Subscription> others = new LinkedHashSet<>(byGroup.values());
-      others.removeIf(one -> one.wantsAllNotices() || one.follows.contains(author));
-      offer(others, removed);
-    }
-    if (removed.withAuthor() && readersByUser.containsKey(author)) {
+    // The author may have posted in any group.
+    offer(
+        byGroup.values().stream()
+            .filter(one -> !one.wantsAllNotices() && !one.follows.contains(author))
+            .distinct()
+            .toList(),
+        removed);
+    if (readersByUser.containsKey(author)) {
       List.copyOf(readersByUser.get(author).subscriptions)
           .forEach(s -> s.subscriber.onUserRemoved());
     }
-    SubscribedUser[] readers = byAuthor.get(author);
-    if (removed.withAuthor() && readers != null) {
+    // Removing the followers one by one would copy their array once for each.
+    SubscribedUser[] readers = byAuthor.remove(author);
+    if (readers != null) {
       for (SubscribedUser subscribedUser : readers) {
         change(subscribedUser, removed);
       }
@@ -454,7 +502,7 @@ public final class Fanout {
   }
 
   /** Hands an event to a client. Every event passes here, whether it is live or replayed. */
-  private void deliver(Subscription subscription, long index, TimelineEvent event) {
+  void deliver(Subscription subscription, long index, TimelineEvent event) {
     if (subscription.changesGroups(event)) {
       subscription.subscriber.deliverGroupsChanged(index);
     }
@@ -568,6 +616,9 @@ public final class Fanout {
 
   private void forget(SubscribedUser subscribedUser, int author) {
     SubscribedUser[] all = byAuthor.get(author);
+    if (all == null) {
+      return; // the author is being removed
+    }
     int at = Arrays.asList(all).indexOf(subscribedUser);
     SubscribedUser[] others = Arrays.copyOf(all, all.length - 1);
     System.arraycopy(all, at + 1, others, at, others.length - at);

@@ -1,5 +1,7 @@
 package parley.frontend.delivery;
 
+import java.util.List;
+import java.util.Optional;
 import org.roaringbitmap.RoaringBitmap;
 import parley.log.TimelineSettings;
 
@@ -63,6 +65,17 @@ final class RecentEvents {
   /** Returns whether the ring has this index, and will not drop it soon. */
   boolean holdsComfortably(long index) {
     return index >= firstIndex + (lastIndex - firstIndex) / 4;
+  }
+
+  /**
+   * Returns the hashtags of a post; empty if it is too old, or may have had others before an edit.
+   */
+  Optional<List<String>> tagsOf(long post) {
+    return post >= firstIndex
+            && event(post) instanceof TimelineEvent.Posted posted
+            && !posted.edited()
+        ? Optional.of(posted.more().tags())
+        : Optional.empty();
   }
 
   /** Adds the event at the next index. */

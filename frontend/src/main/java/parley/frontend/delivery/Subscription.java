@@ -84,6 +84,11 @@ public final class Subscription {
   boolean queued;
   BacklogRead backlogRead;
 
+  /**
+   * Whether {@link NoticeRouter} selects the notices of strangers while the subscription is live.
+   */
+  boolean isRouted;
+
   Subscription(
       long startIndex,
       Followees followees,

@@ -153,6 +153,13 @@ public sealed interface TimelineEvent {
     /** Returns the message for followers. It is encoded once for all of them, and never changed. */
     byte[] notice();
 
+    /** Returns the index of the post; 0 if the author was removed, with all posts. */
+    long post();
+
+    default boolean withAuthor() {
+      return post() == 0;
+    }
+
     /** Boosts may have shown a public post to users who do not follow its author. */
     @Override
     default int subject() {
@@ -166,11 +173,8 @@ public sealed interface TimelineEvent {
    * @param name the author
    * @param post the index of the post; 0 for the author with all posts
    */
-  record Removed(Scope scope, int author, String name, long post, byte[] notice) implements Notice {
-    boolean withAuthor() {
-      return post == 0;
-    }
-  }
+  record Removed(Scope scope, int author, String name, long post, byte[] notice)
+      implements Notice {}
 
   /**
    * A post was edited.

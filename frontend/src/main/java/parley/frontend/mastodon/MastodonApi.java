@@ -32,11 +32,12 @@ public final class MastodonApi {
       BlockingHandlers.Pools pools,
       LongSupplier clusterMs,
       WebSettings settings,
-      BiPredicate<String, User> mayBeBlocked) {
+      BiPredicate<String, User> mayBeBlocked,
+      StreamRoutes.AllNotices allNotices) {
     WebRedirects.addTo(router);
     Routes routes = new Routes(router, pools, clusterMs, settings);
     EndpointRoutes.addTo(routes, clusterMs);
-    StreamRoutes.addTo(routes, mayBeBlocked);
+    StreamRoutes.addTo(routes, mayBeBlocked, allNotices);
     // Programs may ask whether these paths exist, whatever the action is.
     router.add("POST /api/v1/accounts/{id}/{action}", MastodonApi::notFound);
     router.add("POST /api/v1/statuses/{id}/{action}", MastodonApi::notFound);

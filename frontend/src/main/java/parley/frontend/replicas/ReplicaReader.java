@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -25,6 +26,8 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
+import parley.proto.store.ReachReply;
+import parley.proto.store.ReachRequest;
 import parley.proto.store.StoreGrpc;
 
 /**
@@ -160,6 +163,21 @@ public final class ReplicaReader {
         token.getCreatedMs(),
         token.getExpiresMs(),
         token.getSession());
+  }
+
+  /** Implements {@link parley.frontend.delivery.NoticeRouter.Source}. */
+  public void boosters(long post, long asOfIndex, Consumer<Optional<List<Integer>>> then) {
+    ReachRequest request =
+        ReachRequest.newBuilder().setPost(post).setAppliedIndex(asOfIndex).build();
+    Consumer<ReachReply> onReply =
+        reply ->
+            then.accept(
+                reply.getEverybody() ? Optional.empty() : Optional.of(reply.getBoostersList()));
+    this.<ReachRequest, ReachReply>askOnce(
+        new ReplicaCallback<>(() -> true, onReply),
+        1,
+        (replica, call) -> replica.reach(request, call),
+        () -> then.accept(Optional.empty()));
   }
 
   /** Returns the time that decides which mutes have ended. */

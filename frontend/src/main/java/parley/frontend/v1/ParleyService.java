@@ -3,11 +3,13 @@ package parley.frontend.v1;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
+import parley.frontend.delivery.NoticeRouter;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.mail.MailSender;
 import parley.frontend.pictures.HostPictures;
@@ -156,6 +158,7 @@ public final class ParleyService implements AutoCloseable {
                           s.userNames,
                           s.openWatches,
                           s.inboxes,
+                          s.notices,
                           s.talks,
                           s.editedPosts,
                           call)),
@@ -208,6 +211,7 @@ public final class ParleyService implements AutoCloseable {
   private final ResentPostLookup resent;
   private final TalkReader talks;
   private final Inboxes inboxes;
+  private final NoticeRouter notices;
   private final NotificationMethods notifications;
   private final OpenWatches openWatches = new OpenWatches();
 
@@ -240,6 +244,8 @@ public final class ParleyService implements AutoCloseable {
     this.sender = new PostSender(services);
     this.resent = new ResentPostLookup(services, readings);
     this.talks = new TalkReader(services, personal);
+    this.notices =
+        new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);
     this.inboxes = new Inboxes(loop, personal, new UnreadCount(services), new TalkNews(talks));
     this.notifications =
         new NotificationMethods(
@@ -270,6 +276,14 @@ public final class ParleyService implements AutoCloseable {
   public boolean mayBeBlocked(String reader, User other) {
     // Ids begin with 1 in this interface, and with 0 inside.
     return openWatches.mayBeBlocked(reader, (int) (other.getId() - 1));
+  }
+
+  /**
+   * Overrides {@code fewer_notices} for a user's home timelines for a time. Any thread may call.
+   */
+  public void requireAllNotices(String user, CompletionStage<?> until) {
+    loop.execute(() -> notices.widen(user));
+    until.thenRunAsync(() -> notices.narrow(user), loop);
   }
 
   /** Returns the reader behind notification mails. */

@@ -173,7 +173,7 @@ public final class Request {
   /**
    * Returns a future that the connection completes when the answer is sent, or the client has left.
    */
-  CompletableFuture<Void> ended() {
+  public CompletableFuture<Void> ended() {
     return ended;
   }
 

@@ -87,6 +87,7 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
             withTimedEvents: true,
             withAnnouncements: true,
             countAnnouncements: true,
+            fewerNotices: true,
           },
         },
       )

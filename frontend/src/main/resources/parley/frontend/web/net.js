@@ -445,7 +445,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     if (!response.ok) {
       const refused = await refusal(response);
       if (more && refused.outdated && !stopped) {
-        return listen(base);
+        const { fewerNotices, ...older } = more; // release 1.0 knows all the others
+        return listen(base, fewerNotices && older);
       }
       throw refused;
     }

@@ -777,7 +777,8 @@ class GateTest {
           BlockingHandlers.Pools.on(new ManualPlatform()),
           () -> 0,
           settings,
-          (reader, other) -> true);
+          (reader, other) -> true,
+          (user, until) -> {});
       // The package app adds this route, from parts that need a running frontend.
       return Stream.concat(web.router().routes().stream(), Stream.of("GET /metrics")).toList();
     }

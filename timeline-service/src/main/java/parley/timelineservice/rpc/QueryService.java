@@ -27,11 +27,14 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
+import parley.proto.store.ReachReply;
+import parley.proto.store.ReachRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
+import parley.timelineservice.query.ReachQuery;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.TimelineReads;
 
@@ -44,10 +47,12 @@ class QueryService extends StoreGrpc.StoreImplBase {
   private final TurnQueue expensive = new TurnQueue(1);
 
   private final TimelineQueries queries;
+  private final ReachQuery reach;
   private final Executor readers;
 
   QueryService(int host, TimelineReads reads, Executor readers) {
     this.queries = new TimelineQueries(host, reads);
+    this.reach = new ReachQuery(host, reads);
     this.readers = readers;
   }
 
@@ -64,6 +69,11 @@ class QueryService extends StoreGrpc.StoreImplBase {
   @Override
   public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
     answer(request, responses, queries::lookup);
+  }
+
+  @Override
+  public void reach(ReachRequest request, StreamObserver<ReachReply> responses) {
+    answer(request, responses, reach::answer);
   }
 
   @Override

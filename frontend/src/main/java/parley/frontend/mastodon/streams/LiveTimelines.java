@@ -26,6 +26,7 @@ import parley.frontend.mastodon.entities.NotificationEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.GroupLookup;
 import parley.frontend.mastodon.request.NotificationLookup;
+import parley.frontend.mastodon.streams.StreamRoutes.AllNotices;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
@@ -45,7 +46,7 @@ import parley.proto.v1.WatchHomeTimelineResponse;
  * <p>{@code parley.v1} streams home timelines, but not the public one. So this class asks for new
  * public posts whenever the home timeline sends a message. It sends one at least every 5 s. A slow
  * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells of
- * all deleted and edited posts, of messages, and when there are new notifications or announcements,
+ * deleted and edited posts, of messages, and when there are new notifications or announcements,
  * which this class reads.
  *
  * <p>Each read has the app's token. All streams of a connection end with its home timeline, and so
@@ -73,6 +74,7 @@ final class LiveTimelines {
 
   private final AppRequest request;
   private final SharedStatuses statuses;
+  private final AllNotices allNotices;
   private final AnnouncementStream announcements;
 
   /** The streams to which the app has subscribed, without public ones. */
@@ -94,10 +96,12 @@ final class LiveTimelines {
   private long knownNotification;
 
   private boolean readingNotifications;
+  private boolean hasAllNotices;
 
-  private LiveTimelines(AppRequest request, SharedStatuses statuses) {
+  private LiveTimelines(AppRequest request, SharedStatuses statuses, AllNotices allNotices) {
     this.request = request;
     this.statuses = statuses;
+    this.allNotices = allNotices;
     this.announcements = new AnnouncementStream(request);
   }
 
@@ -108,8 +112,8 @@ final class LiveTimelines {
    *     other client gets the home timeline
    */
   static CompletionStage<Response> open(
-      AppRequest request, SharedStatuses statuses, String stream) {
-    LiveTimelines live = new LiveTimelines(request, statuses);
+      AppRequest request, SharedStatuses statuses, AllNotices allNotices, String stream) {
+    LiveTimelines live = new LiveTimelines(request, statuses, allNotices);
     request.self();
     if (stream.equals(LIST)) {
       return live.subscribeToList(request.value(LIST)).thenCompose(list -> live.start());
@@ -140,6 +144,7 @@ final class LiveTimelines {
             .setUser(request.self())
             .setWithBoosts(true)
             .setFewerReplies(true)
+            .setFewerNotices(true)
             .setWithOwn(true)
             .setWithLists(true)
             .setWithHiddenGroups(true)
@@ -180,6 +185,10 @@ final class LiveTimelines {
       }
       publicStreams.computeIfAbsent(
           name(stream, tag), name -> new PublicStream(request, stream, tag));
+      if (!hasAllNotices) {
+        hasAllNotices = true;
+        allNotices.require(request.self(), request.http().ended());
+      }
     } else if (SILENT.contains(stream) || NOTIFICATIONS.contains(stream) || stream.equals(TALKS)) {
       streams.add(stream);
     } else {

@@ -1,6 +1,7 @@
 package parley.frontend.mastodon.streams;
 
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import parley.frontend.mastodon.request.Routes;
 import parley.frontend.web.Response;
@@ -20,6 +21,14 @@ public final class StreamRoutes {
           "list",
           "direct");
 
+  /** Serves public streams, which may show any post. Any thread may call it. */
+  public interface AllNotices {
+    /**
+     * Lets a user's home timelines report the edits and deletions of all public posts for a time.
+     */
+    void require(String user, CompletionStage<?> until);
+  }
+
   private StreamRoutes() {}
 
   /**
@@ -27,16 +36,18 @@ public final class StreamRoutes {
    *
    * @param mayBeBlocked see {@code MastodonApi.addTo}
    */
-  public static void addTo(Routes routes, BiPredicate<String, User> mayBeBlocked) {
+  public static void addTo(
+      Routes routes, BiPredicate<String, User> mayBeBlocked, AllNotices allNotices) {
     SharedStatuses statuses = new SharedStatuses(mayBeBlocked);
     routes.addAsync(
         "GET /api/v1/streaming",
-        request -> LiveTimelines.open(request, statuses, request.value("stream")));
+        request -> LiveTimelines.open(request, statuses, allNotices, request.value("stream")));
     STREAM_PATHS.forEach(
         path ->
             routes.addAsync(
                 "GET /api/v1/streaming/" + path,
-                request -> LiveTimelines.open(request, statuses, path.replace('/', ':'))));
+                request ->
+                    LiveTimelines.open(request, statuses, allNotices, path.replace('/', ':'))));
     routes.addImmediate(
         "GET /api/v1/streaming/health", request -> Response.text("text/plain", "OK"));
   }

@@ -8,6 +8,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.StreamCall;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
+import parley.frontend.delivery.NoticeRouter;
 import parley.frontend.delivery.Selection;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
@@ -47,6 +48,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private final ReadBarrier readings;
   private final OpenWatches openWatches;
   private final Inboxes inboxes;
+  private final NoticeRouter notices;
   private final TalkReader talks;
   private final EditedPostReader editedPosts;
 
@@ -68,6 +70,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private boolean withAnnouncements;
   private boolean withHiddenGroups;
   private boolean withEditedPosts;
+  private boolean fewerNotices;
 
   /** The notice of an edit that all later events wait for; null if there is none. */
   private byte[] editNotice;
@@ -91,6 +94,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       UserNames userNames,
       OpenWatches openWatches,
       Inboxes inboxes,
+      NoticeRouter notices,
       TalkReader talks,
       EditedPostReader editedPosts,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
@@ -100,6 +104,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     this.readings = readings;
     this.openWatches = openWatches;
     this.inboxes = inboxes;
+    this.notices = notices;
     this.talks = talks;
     this.editedPosts = editedPosts;
     client.request(1);
@@ -128,6 +133,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getCountAnnouncements());
     withFilters = request.getWithFilters();
     withEditedPosts = withFilters && request.getWithEditedPosts();
+    fewerNotices = selection.withBoosts() && request.getFewerNotices();
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
     if (request.getCursor().isEmpty()) {
@@ -154,6 +160,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     unregister.run();
     if (subscription != null) {
       services.timeline().fanout().close(subscription);
+      notices.remove(user.name(), subscription);
       inboxes.close(inboxOwner, this);
     }
   }
@@ -163,6 +170,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     maybeSendEdit();
     maybeSendInbox();
     if (subscription != null) {
+      notices.onReady(subscription);
       services.timeline().fanout().onReady(subscription);
     }
   }
@@ -289,12 +297,13 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     maybeSendInbox();
   }
 
-  /** Reports a new announcement as soon as the client can take it, if the client has asked. */
-  void deliverAnnouncement(long index, GroupRef group) {
-    if (withAnnouncements && isIn(group)) {
+  /** Keeps an announcement for {@link #maybeSendInbox}. Returns whether the client wants it. */
+  boolean noteAnnouncement(long index, GroupRef group) {
+    boolean isWanted = withAnnouncements && isIn(group);
+    if (isWanted) {
       announcementIndex = index;
-      maybeSendInbox();
     }
+    return isWanted;
   }
 
   /** Returns whether the client reads in a group, or outside groups. */
@@ -302,7 +311,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     return group.isNone() || subscription.isIn(group.id());
   }
 
-  private void maybeSendInbox() {
+  void maybeSendInbox() {
     if (isReady()) {
       filters.reportChange(client()::send);
     }
@@ -376,6 +385,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             user.name(), services.timeline().fanout().blocksOf(subscription), this::tick);
     if (withFilters) {
       filters.start(user.name());
+    }
+    if (fewerNotices) {
+      notices.add(user.name(), subscription);
     }
     services.timeline().fanout().start(subscription);
     if (withInbox) {

@@ -1,15 +1,20 @@
 package parley.frontend.v1.timelines;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.loop.Pacer;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -40,12 +45,28 @@ import parley.proto.v1.Post;
 public final class Inboxes implements NoticeListener, AccessListener {
   private static final int PAUSE_MS = 1_000;
 
+  /** The pace for an entry that concerns many inboxes. After an announcement, clients read, too. */
+  private static final int INBOXES_PER_SECOND = 500;
+
+  /** Such inboxes wait while this many counts are under way. */
+  private static final int COUNTING_MAX = 32;
+
+  private static final int BUCKETS = 1 << 14;
+
+  /** The key of unread talks. No index and no user has it. */
+  private static final long TALKS = Long.MAX_VALUE;
+
   private final FrontendLoop loop;
   private final PersonalRulesCache personal;
   private final UnreadCount counts;
   private final TalkNews talks;
   private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
+  private final Set<UserInbox> counting = new LinkedHashSet<>();
+  private final Pacer<UserInbox> pacer;
+
+  /** The inboxes by the hash of each key that they count. Exact keys would take far more memory. */
+  private final ListMultimap<Integer, UserInbox> byBucket = ArrayListMultimap.create();
 
   /**
    * @param withMessages only for home timelines that have proved this user
@@ -72,6 +93,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
     this.personal = personal;
     this.counts = counts;
     this.talks = talks;
+    this.pacer =
+        new Pacer<>(
+            loop, INBOXES_PER_SECOND, () -> counting.size() < COUNTING_MAX, UserInbox::onTurn);
   }
 
   void open(Owner owner, HomeTimelineWatch watch) {
@@ -90,6 +114,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
     if (inbox != null && inbox.watches.remove(watch) && inbox.watches.isEmpty()) {
       byOwner.remove(owner.user(), owner);
       alerts.remove(inbox);
+      counting.remove(inbox);
+      pacer.remove(inbox);
+      inbox.setCounted(new long[0]);
     }
   }
 
@@ -101,7 +128,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   @Override
   public void onPosted(int source) {
-    alerts.of(source).forEach(UserInbox::onChange);
+    alerts.of(source).forEach(UserInbox::onSharedChange);
   }
 
   @Override
@@ -121,26 +148,36 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   @Override
   public void onRoleChanged(String user) {
-    for (UserInbox inbox : byOwner.values()) {
-      if (inbox.owner.withGroups()
-          && (inbox.owner.user().equals(user) || inbox.mayCount(key(user)))) {
-        inbox.onChange();
-      }
-    }
+    Set<UserInbox> concerned = mayCount(key(user));
+    concerned.addAll(byOwner.row(user).values());
+    concerned.stream().filter(inbox -> inbox.owner.withGroups()).forEach(UserInbox::onSharedChange);
   }
 
   @Override
   public void onAnnounced(long index, GroupRef group) {
-    byOwner.values().stream()
-        .flatMap(inbox -> inbox.watches.stream())
-        .toList()
-        .forEach(watch -> watch.deliverAnnouncement(index, group));
-    for (UserInbox inbox : byOwner.values()) {
-      if (inbox.owner.withAnnouncements()
-          && inbox.watches.stream().anyMatch(watch -> watch.isIn(group))) {
-        inbox.onChange();
+    for (UserInbox inbox : List.copyOf(byOwner.values())) {
+      boolean isReported = false;
+      for (HomeTimelineWatch watch : inbox.watches) {
+        isReported |= watch.noteAnnouncement(index, group);
+        inbox.changed |= inbox.owner.withAnnouncements() && watch.isIn(group);
+      }
+      if (isReported || inbox.changed) {
+        pacer.add(inbox);
       }
     }
+  }
+
+  /** Finds the inboxes with one of these keys. An answer that is on its way may count anything. */
+  private Set<UserInbox> mayCount(long... keys) {
+    Set<UserInbox> found = new LinkedHashSet<>(counting);
+    for (long key : keys) {
+      byBucket.get(bucket(key)).stream().filter(inbox -> inbox.has(key)).forEach(found::add);
+    }
+    return found;
+  }
+
+  private static int bucket(long key) {
+    return Math.floorMod(key, BUCKETS);
   }
 
   private void forEach(String user, boolean withMessages, Consumer<UserInbox> action) {
@@ -153,12 +190,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   @Override
   public void onRemoved(String author, long post) {
-    for (UserInbox inbox : byOwner.values()) {
-      // Any unread talk may be the removed author's.
-      if (post == 0 ? inbox.unreadTalks > 0 || inbox.mayCount(key(author)) : inbox.mayCount(post)) {
-        inbox.onChange();
-      }
-    }
+    // Any unread talk may be the removed author's.
+    Set<UserInbox> concerned = post == 0 ? mayCount(TALKS, key(author)) : mayCount(post);
+    concerned.forEach(UserInbox::onSharedChange);
   }
 
   /** A user who is approved no longer waits, and only administrators have reports. */
@@ -191,15 +225,13 @@ public final class Inboxes implements NoticeListener, AccessListener {
     private boolean changed;
 
     /**
-     * The indexes of the counted notifications and their posts, and keys of the users in them;
-     * ascending.
+     * The indexes of the counted notifications and their posts, the keys of the users in them, and
+     * perhaps {@link #TALKS}; ascending.
      */
     private long[] counted = {};
 
     /** The encoded count for clients; empty before the first answer. */
     private byte[] message = {};
-
-    private int unreadTalks;
 
     /**
      * Whether to send the next count even if it is the same. A message may come and be read between
@@ -211,9 +243,32 @@ public final class Inboxes implements NoticeListener, AccessListener {
       this.owner = owner;
     }
 
-    /** Tests an index or a user's key. An answer that is on its way may count anything. */
-    boolean mayCount(long key) {
-      return state == State.COUNTING || Arrays.binarySearch(counted, key) >= 0;
+    boolean has(long key) {
+      return Arrays.binarySearch(counted, key) >= 0;
+    }
+
+    void setCounted(long[] keys) {
+      long[] before = counted;
+      Arrays.stream(keys).filter(key -> !has(key)).forEach(key -> byBucket.put(bucket(key), this));
+      counted = keys;
+      Arrays.stream(before)
+          .filter(key -> !has(key))
+          .forEach(key -> byBucket.remove(bucket(key), this));
+    }
+
+    /** Takes a change that may concern thousands of inboxes. */
+    void onSharedChange() {
+      changed = true;
+      if (state == State.IDLE) {
+        pacer.add(this);
+      }
+    }
+
+    void onTurn() {
+      List.copyOf(watches).forEach(HomeTimelineWatch::maybeSendInbox);
+      if (changed && isWanted()) {
+        onChange();
+      }
     }
 
     void onChange() {
@@ -225,6 +280,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
     private void count() {
       state = State.COUNTING;
+      counting.add(this);
       changed = false;
       personal.read(
           owner.user(),
@@ -258,18 +314,18 @@ public final class Inboxes implements NoticeListener, AccessListener {
       }
     }
 
-    private void onCounted(UnreadCount.Unread unread, int talkCount) {
-      unreadTalks = talkCount;
-      counted =
+    private void onCounted(UnreadCount.Unread unread, int unreadTalks) {
+      counting.remove(this);
+      LongStream keys =
           unread.postings().stream()
               .flatMapToLong(
                   one ->
                       LongStream.concat(
                           LongStream.of(
                               one.index(), one.post().map(Post::getIndex).orElse(one.index())),
-                          one.command().users().stream().mapToLong(Inboxes::key)))
-              .sorted()
-              .toArray();
+                          one.command().users().stream().mapToLong(Inboxes::key)));
+      LongStream ofTalks = unreadTalks > 0 ? LongStream.of(TALKS) : LongStream.empty();
+      setCounted(LongStream.concat(keys, ofTalks).sorted().distinct().toArray());
       byte[] before = message;
       message = HomeTimelineMessages.inbox(unread, unreadTalks);
       if (hasReadTalk || !Arrays.equals(message, before)) {
