@@ -39,6 +39,7 @@ public final class LogReplay {
   private final long lastIndex;
   private final boolean isCut;
   private final Backlog.Reader reader;
+  private int runs;
   private boolean isDone;
 
   private LogReplay(
@@ -66,11 +67,26 @@ public final class LogReplay {
       return;
     }
     LogReplay replay = new LogReplay(timeline, afterIndex, isSubscriber, then);
-    loop.after(TIMEOUT_MS, () -> replay.finish(false));
+    replay.watch(loop);
     replay.reader.next();
   }
 
+  /** Ends only a replay that makes no progress, because its last entries matter most. */
+  private void watch(FrontendLoop loop) {
+    int before = runs;
+    loop.after(
+        TIMEOUT_MS,
+        () -> {
+          if (runs == before) {
+            finish(false);
+          } else {
+            watch(loop);
+          }
+        });
+  }
+
   private void onRun(AppliedRun run) {
+    runs++;
     run.news().tell(new Collector());
     if (run.firstIndex() + run.events().size() > lastIndex) {
       finish(!isCut);
