@@ -327,6 +327,7 @@ class CallErrorTest {
       GetThread          | index                | index: 0
       GetThread          | viewer               | index: 1 viewer: 'x{65}'
       GetThread          | page_token           | index: 1 page_token: 'x'
+      GetThread          | page_size            | index: 1 page_size: -1
       ListReactedPosts   | user                 | reaction: LIKE
       ListReactedPosts   | reaction             | user: 'ann'
       ListReactedPosts   | page_size            | user: 'ann' reaction: LIKE page_size: -1
@@ -360,6 +361,8 @@ class CallErrorTest {
       ListNotifications  | range.before         | user: 'ann' range { before: -1 }
       ListNotifications  | range.after          | user: 'ann' range { after: -1 }
       ListNotifications  | kinds                | user: 'ann' kinds: KIND_UNSPECIFIED
+      ListNotifications  | grouped_kinds        | user: 'ann' grouped_kinds: MENTION
+      ListNotifications  | group_key            | user: 'ann' group_key: 'x'
       CreateUser         | invitation           | name: 'c' invitation: 'x{201}'        | the invitation is too long: send only the part of the link behind /invite/
       SetPassword        | invitation           | name: 'ann' invitation: 'x{201}'
       UpdateUser         | rule                 | name: 'ann' rule: 1                   | the community has no rule 1; use 0 to name none

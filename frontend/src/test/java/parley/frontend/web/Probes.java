@@ -44,7 +44,7 @@ record Probes(
   private static final Pattern EMPTY =
       Pattern.compile(
           "\\w*(password|token|token_id|_tags)|cursor|invitation|language|tag"
-              + "|endpoint|p256dh|auth|policy|origin|list");
+              + "|endpoint|p256dh|auth|policy|origin|list|group_key");
 
   private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
 

@@ -206,6 +206,29 @@ class GroupQueriesTest {
   }
 
   @Test
+  void forgedCursorsAndGroupKeysRevealNothingToOutsiders() {
+    long open = replica.commitProven(new Command.Post("ann", "open", 0, 0, false)).lastIndex();
+    long secret = in(new Command.Post("ann", "secret", 0, 0, false));
+    long reply =
+        in(
+            new Command.Post("bob", "reply", 0, 0, false)
+                .with(More.NONE.withReplyTo(secret, "ann")));
+    long like = in(new Command.React("bob", "ann", secret, Command.React.Kind.LIKE, 0, secret, 1));
+    LookupRequest.Builder thread =
+        lookup("ann").addKeys(PostingKind.REPLIES.key(open)).setWithThreads(true).setOldest(true);
+    thread.getThreadCursorBuilder().setIndex(secret);
+    LookupRequest.Builder likes = lookup("ann").addKeys(ANNS_NOTICES);
+    likes.getNoticeFilterBuilder().setGroup("favourite-" + secret);
+
+    assertThat(queries.lookup(thread.build()).getLists(0).getIndexesList()).containsExactly(reply);
+    assertThat(queries.lookup(likes.build()).getLists(0).getIndexesList()).containsExactly(like);
+    for (LookupRequest.Builder request : List.of(thread, likes)) {
+      assertThat(queries.lookup(request.setCaller("cy").build()).getLists(0).getIndexesList())
+          .isEmpty();
+    }
+  }
+
+  @Test
   void ownListsAndAnnouncementsIncludeThoseInGroups() {
     for (long key :
         new long[] {
