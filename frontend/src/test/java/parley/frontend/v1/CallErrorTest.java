@@ -369,6 +369,10 @@ class CallErrorTest {
       DeleteUser         | rule                 | name: 'ann' rule: -1
       DeletePost         | rule                 | author: 'ann' index: 1 rule: 1
       DeletePicture      | rule                 | name: 'a{64}' rule: 1
+      ListUsers          | order                | order: 9
+      ListUsers          | order                | skip: 1
+      ListUsers          | order                | order: NEWEST query: 'a'
+      ListUsers          | skip                 | order: NEWEST skip: -1
       ListUsers          | standing             | standing: 9
       GetCommunity       | invitation           | invitation: 'x{201}'
       UpdateCommunity    | readers              | readers: INVITED                      | the readers can be EVERYBODY or MEMBERS

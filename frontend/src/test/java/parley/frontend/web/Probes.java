@@ -136,6 +136,11 @@ record Probes(
     if (method.equals(ParleyGrpc.getSearchPostsMethod())) {
       choices.add(field -> matches(field.getName(), "query|viewer"));
     }
+    if (method.equals(ParleyGrpc.getListUsersMethod())) {
+      // An order takes no filter.
+      choices.replaceAll(isSet -> isSet.and(field -> !field.getName().equals("order")));
+      choices.add(field -> matches(field.getName(), "order|viewer"));
+    }
     indexFields(empty.getDescriptorForType())
         .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
     return choices.stream()

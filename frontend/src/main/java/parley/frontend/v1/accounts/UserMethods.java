@@ -1,7 +1,6 @@
 package parley.frontend.v1.accounts;
 
 import com.google.common.collect.Streams;
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.UserPage;
@@ -34,6 +34,7 @@ import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.DeleteUserResponse;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ListUsersResponse;
@@ -201,10 +202,14 @@ public record UserMethods(Pages pages) {
             (replica, then) ->
                 replica.directory(
                     byActivity, request.getViewer(), call.asOf(), offset, size, then));
-    Status upgrading =
-        Status.UNAVAILABLE.withDescription(
-            "the directory needs a host that is upgraded: try again later");
-    return response(call, request, found.orElseThrow(upgrading::asRuntimeException));
+    return response(
+        call,
+        request,
+        found.orElseThrow(
+            () ->
+                new ApiError(
+                    ErrorReason.UPGRADE_PENDING,
+                    "a host of an older release answered, which has no directory: try again")));
   }
 
   private ListUsersResponse response(Call call, ListUsersRequest request, UserPage found) {
