@@ -15,6 +15,31 @@ final class JvmArguments {
   /** Enough for 52,000 connections, which the open files of the systemd unit still allow. */
   private static final int FRONTEND_DERIVED_MB_MAX = 4_096;
 
+  /** From this heap on, a timeline service may hold more than a gigabyte of state. */
+  private static final int LARGE_STATE_MB = 2_048;
+
+  private static final String[] FOR_LARGE_STATE = {
+    "-XX:+UseG1GC",
+    // Bounds a pause even if everything survives. G1 would grow the young generation to gigabytes.
+    "-Xmn128m",
+    // Most survivors are state, which would be copied up to 15 times.
+    "-XX:MaxTenuringThreshold=1",
+    // Marking visits the whole state, which may take 60 % of the heap. Neither that alone nor
+    // loading classes should start it.
+    "-XX:InitiatingHeapOccupancyPercent=70",
+    "-XX:MetaspaceSize=128m",
+    // H2 would store each value that it reads in an old array, which G1 then scans.
+    "-Dh2.objectCache=false"
+  };
+
+  /**
+   * More inlining loads a large state faster, but costs compile time at every start. A large
+   * machine alone does not imply a large state, so only the operator's setting turns it on.
+   */
+  private static final List<String> MORE_INLINING =
+      List.of(
+          "-XX:C1InlineStackLimit=30", "-XX:C1MaxInlineSize=60", "-XX:ReservedCodeCacheSize=240m");
+
   private JvmArguments() {}
 
   static String mainClass(ProcessKind kind) {
@@ -31,14 +56,18 @@ final class JvmArguments {
       // ZooKeeper takes memory for a request before it reads the content. So no request may be
       // longer than 64 KiB.
       case COORDINATOR -> List.of("-XX:+UseSerialGC", "-Xmx96m", "-Djute.maxbuffer=65536");
-      case TIMELINE_SERVICE -> timelineMemory(settings.timelineMemoryMb());
+      case TIMELINE_SERVICE -> timelineMemory(settings.timelineMemoryMb(), machineMb());
       case FRONTEND -> frontendMemory(settings.frontendMemoryMb(), machineMb());
     };
   }
 
-  private static List<String> timelineMemory(int settingMb) {
-    int heapMb = settingMb == 0 ? Math.max(SMALL_MB, machineMb() / 4) : settingMb;
-    return flags(heapMb, 128, "-XX:+UseG1GC");
+  static List<String> timelineMemory(int settingMb, int machineMb) {
+    int heapMb = settingMb == 0 ? Math.max(SMALL_MB, machineMb / 4) : settingMb;
+    if (heapMb < LARGE_STATE_MB) {
+      return flags(heapMb, 128, "-XX:+UseG1GC");
+    }
+    List<String> flags = flags(heapMb, 128, FOR_LARGE_STATE);
+    return settingMb == 0 ? flags : Stream.concat(flags.stream(), MORE_INLINING.stream()).toList();
   }
 
   static List<String> frontendMemory(int settingMb, int machineMb) {

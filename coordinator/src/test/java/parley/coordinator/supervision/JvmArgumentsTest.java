@@ -4,8 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A frontend's heap follows the machine, unless an operator sets it. */
+/** A process's heap follows the machine, unless an operator sets it. */
 class JvmArgumentsTest {
+  @Test
+  void onlyALargeTimelineServiceIsTunedForLargeState() {
+    assertThat(JvmArguments.timelineMemory(320, 65_536))
+        .containsExactlyInAnyOrder(
+            "-XX:+UseSerialGC", "-Xmx320m", "-Xmn24m", "-XX:MaxDirectMemorySize=128m");
+    assertThat(JvmArguments.timelineMemory(0, 4_096))
+        .containsExactlyInAnyOrder("-XX:+UseG1GC", "-Xmx1024m", "-XX:MaxDirectMemorySize=128m");
+    assertThat(JvmArguments.timelineMemory(0, 16_384))
+        .contains("-XX:+UseG1GC", "-Xmx4096m", "-Xmn128m", "-XX:MaxTenuringThreshold=1")
+        .noneMatch(flag -> flag.contains("Inline"));
+    assertThat(JvmArguments.timelineMemory(4_096, 8_192))
+        .containsAll(JvmArguments.timelineMemory(0, 16_384))
+        .contains("-XX:C1MaxInlineSize=60");
+  }
+
   @Test
   void aSmallMachineHasASmallFrontend() {
     assertThat(JvmArguments.frontendMemory(0, 2_048))
