@@ -41,6 +41,21 @@ record KeptCommunity(Path folder, Path build) {
     }
   }
 
+  /** Keeps the hosts' logs of the latest run, which explain its failed rows. */
+  void saveLogs(LocalCluster hosts) throws IOException, InterruptedException {
+    Path logs = folder.resolve("logs");
+    Workspace.delete(logs);
+    Files.createDirectory(logs);
+    try (Workspace tools = Workspace.create()) {
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        Path log = HostFolder.of(hosts.data(host), host).log();
+        if (Files.exists(log)) {
+          tools.run("cp -a", log, logs.resolve("host" + host));
+        }
+      }
+    }
+  }
+
   /** Takes the name of the class, because this JVM lacks the libraries to load it. */
   private void run(String main, List<String> arguments) throws IOException, InterruptedException {
     List<String> command =

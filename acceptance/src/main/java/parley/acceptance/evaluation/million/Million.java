@@ -96,10 +96,14 @@ public final class Million {
       kept.copyTo(hosts);
       configure(hosts, mail);
       Testbed testbed = new Testbed(hosts, size, manifest, members, figures, seconds);
-      testbed.start();
-      Disruptions disruptions = new Disruptions(testbed, push, mail);
-      for (Row row : chosen) {
-        figures.attempt(row.label(), () -> measure(row, testbed, disruptions));
+      try {
+        testbed.start();
+        Disruptions disruptions = new Disruptions(testbed, push, mail);
+        for (Row row : chosen) {
+          figures.attempt(row.label(), () -> measure(row, testbed, disruptions));
+        }
+      } finally {
+        kept.saveLogs(hosts);
       }
     }
   }

@@ -89,7 +89,7 @@ record ReadCosts(Testbed testbed) {
 
   /** Release 1.0 has no page size for threads, and rejects unknown parameters. */
   private String threadPageSize() {
-    String query = "?pageSize=100";
+    String query = "?pageSize=200";
     try {
       testbed
           .members()

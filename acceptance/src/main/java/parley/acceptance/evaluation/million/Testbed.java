@@ -2,7 +2,10 @@ package parley.acceptance.evaluation.million;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.HostUse;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
@@ -25,6 +28,7 @@ record Testbed(
     double unitSeconds) {
   private static final ProgressWait PATIENCE =
       new ProgressWait(Duration.ofMinutes(4)).lookingEvery(Duration.ofMillis(250));
+  private static final int STATUS_NOT_SERVING = 4;
   private static final double IDLE_CORES = 0.25;
   private static final int SETTLING_UNITS_MAX = 15;
   private static final int BYSTANDER_THREADS = 32;
@@ -32,7 +36,7 @@ record Testbed(
 
   void start() throws IOException, InterruptedException {
     long start = System.nanoTime();
-    hosts.start();
+    runStartScripts();
     awaitServing();
     figures.note("starting three hosts at once, s", secondsSince(start));
     try (Clients warmUp = Clients.repeating(4, n -> members.post(1 + n % LocalCluster.COUNT))) {
@@ -40,6 +44,23 @@ record Testbed(
       warmUp.stop().requireSuccess();
     }
     figures.note("background work of three hosts after the start, cores", settle());
+  }
+
+  /** Three large hosts on one machine may load for longer than their scripts wait. */
+  private void runStartScripts() throws IOException, InterruptedException {
+    List<CommandRun> scripts = new ArrayList<>();
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      scripts.add(hosts.beginStart(host));
+    }
+    for (CommandRun script : scripts) {
+      CommandRun.Result result = script.await(Duration.ofMinutes(5));
+      if (result.status() == STATUS_NOT_SERVING) {
+        figures.note(
+            "a start script gave up waiting", result.errors().lines().findFirst().orElse(""));
+      } else {
+        result.orThrow();
+      }
+    }
   }
 
   void awaitServing() {
