@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,29 @@ class MediaTest extends MastodonTest {
     post(alice, "without");
     String album = "GET /api/v1/accounts/1/statuses?only_media=true&limit=1";
     assertThat(ids("", album)).containsExactly(fields(status, "id"));
+  }
+
+  @Test
+  void anAlbumSkipsPostsWithoutPicturesInBothDirectionsAndReportsItsLimit() throws Exception {
+    post(alice, "without");
+    List<String> shown = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      String id = upload(new Form().file("file", Photos.jpeg(9, 9))).get("id").getAsString();
+      shown.add(fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id"));
+    }
+    long first = cluster.store().post("alice", "without");
+    String album = "/api/v1/accounts/1/statuses?only_media=true&limit=1";
+
+    assertThat(ids("", "GET " + album + "&min_id=1")).containsExactly(shown.get(0));
+    assertThat(ids("", "GET " + album)).containsExactly(shown.get(1));
+    assertThat(http.get(album).headers().firstValue("link").orElseThrow())
+        .contains("max_id=" + shown.get(1));
+
+    for (int i = 0; i < 10_000; i++) {
+      cluster.store().post("alice", "without");
+    }
+    assertThat(http.get(album).body()).contains("continue with max_id=" + first);
+    assertThat(ids("", "GET " + album + "&max_id=" + first)).containsExactly(shown.get(1));
   }
 
   @Test

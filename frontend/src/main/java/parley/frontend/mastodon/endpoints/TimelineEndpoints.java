@@ -42,6 +42,11 @@ final class TimelineEndpoints {
   private static final int PAGE_MAX = 40;
   private static final int TAGS_MAX = 4;
 
+  /** If a filter empties a page, at most this many further pages are read. */
+  private static final int FURTHER_PAGES_MAX = 100;
+
+  private static final int FURTHER_PAGE_SIZE = 100;
+
   private static final CompletionStage<Response> EMPTY =
       CompletableFuture.completedStage(Response.json(new JsonArray()));
 
@@ -83,7 +88,7 @@ final class TimelineEndpoints {
                     pageLinks,
                     found.getPostsList(),
                     found.getUsersList(),
-                    found.getNextPageToken()));
+                    !found.getNextPageToken().isEmpty()));
   }
 
   static CompletionStage<Response> publicTimeline(AppRequest request) {
@@ -255,6 +260,16 @@ final class TimelineEndpoints {
       Q question,
       Function<R, List<Post>> posts,
       Function<R, List<User>> users) {
+    return page(pageLinks, method, question, posts, users, FURTHER_PAGES_MAX);
+  }
+
+  private static <Q extends Message, R extends Message> CompletionStage<Response> page(
+      PageLinks pageLinks,
+      MethodDescriptor<Q, R> method,
+      Q question,
+      Function<R, List<Post>> posts,
+      Function<R, List<User>> users,
+      int pagesLeft) {
     AppRequest request = pageLinks.request();
     boolean isAlbum = request.flag("only_media");
     boolean hasReplies = !request.flag("exclude_replies");
@@ -262,18 +277,59 @@ final class TimelineEndpoints {
         .callAsync(method, question)
         .thenCompose(
             found -> {
+              List<Post> all = posts.apply(found);
               List<Post> wanted =
-                  posts.apply(found).stream()
+                  all.stream()
                       .filter(post -> !isAlbum || post.getPicturesCount() > 0)
                       .filter(post -> hasReplies || !answersAnother(post))
                       .toList();
               String next = ForwardPage.nextToken(found);
-              if (wanted.isEmpty() && !next.isEmpty()) {
-                Q following = ForwardPage.forPage(question, pageLinks.limit(), next);
-                return page(pageLinks, method, following, posts, users);
+              boolean isOldest = pageLinks.range().getOldest();
+              if (wanted.isEmpty() && (isOldest ? !all.isEmpty() : !next.isEmpty())) {
+                if (pagesLeft == 0) {
+                  throw noMatch(all, isOldest);
+                }
+                Q following =
+                    ForwardPage.forPage(
+                        isOldest ? after(question, pageLinks.range(), all.get(0)) : question,
+                        FURTHER_PAGE_SIZE,
+                        next);
+                return page(pageLinks, method, following, posts, users, pagesLeft - 1);
               }
-              return render(pageLinks, wanted, users.apply(found), next);
+              // Pins come on the first page, whatever the limit is.
+              int excess =
+                  pagesLeft == FURTHER_PAGES_MAX
+                      ? 0
+                      : Math.max(0, wanted.size() - pageLinks.limit());
+              List<Post> nearest =
+                  isOldest
+                      ? wanted.subList(excess, wanted.size())
+                      : wanted.subList(0, wanted.size() - excess);
+              return render(pageLinks, nearest, users.apply(found), excess > 0 || !next.isEmpty());
             });
+  }
+
+  /** Continues a request for the oldest posts, which has no page token. */
+  @SuppressWarnings("unchecked") // A message builds its own type.
+  private static <Q extends Message> Q after(Q question, Range range, Post newest) {
+    return (Q)
+        question.toBuilder()
+            .setField(
+                question.getDescriptorForType().findFieldByName("range"),
+                range.toBuilder().setAfter(Entities.index(newest)).build())
+            .build();
+  }
+
+  private static RuntimeException noMatch(List<Post> lastPage, boolean isOldest) {
+    String advice = "use fewer filters, or a lower max_id";
+    if (!lastPage.isEmpty()) {
+      advice =
+          isOldest
+              ? "continue with min_id=" + Entities.index(lastPage.get(0))
+              : "continue with max_id=" + Entities.index(lastPage.get(lastPage.size() - 1));
+    }
+    return AppErrors.impossible(
+        "the next %d pages have no post that matches: %s".formatted(FURTHER_PAGES_MAX, advice));
   }
 
   private static boolean answersAnother(Post post) {
@@ -286,7 +342,7 @@ final class TimelineEndpoints {
    * @param users the users whom the posts name; empty if they must still be read
    */
   private static CompletionStage<Response> render(
-      PageLinks pageLinks, List<Post> posts, List<User> users, String nextToken) {
+      PageLinks pageLinks, List<Post> posts, List<User> users, boolean more) {
     AppRequest request = pageLinks.request();
     CompletionStage<Entities> named =
         users.isEmpty()
@@ -297,6 +353,6 @@ final class TimelineEndpoints {
             pageLinks.answer(
                 Lists.transform(posts, Entities::index),
                 Response.json(request.renderer().render(entities, posts)),
-                !nextToken.isEmpty()));
+                more));
   }
 }
