@@ -102,17 +102,21 @@ final class SearchEndpoints {
     if (request.flag("following")) {
       return pageLinks.results(followed(request, SearchQuery.forNames(name)));
     }
+    int count = pageLinks.limit() + (int) Math.min(request.number("offset", 0), ForwardPage.WIDEST);
     return PageAddress.ofHandle(request.value("q"))
         .map(handle -> handle.users(request))
-        .orElseGet(() -> pageLinks.results(similar(request, name, request.findAccount(name))));
+        .orElseGet(
+            () -> pageLinks.results(similar(request, name, request.findAccount(name), count)));
   }
 
   /**
    * Returns the exact match, and then staff, the user's groups, the users and the other groups with
    * similar names.
+   *
+   * @param count how many results the caller will read
    */
   private static ForwardPage.Source<User> similar(
-      AppRequest request, String name, List<User> exact) {
+      AppRequest request, String name, List<User> exact, int count) {
     List<User> first = new ArrayList<>(exact);
     Predicate<User> isFurther =
         user -> first.stream().noneMatch(each -> each.getId() == user.getId());
@@ -122,13 +126,15 @@ final class SearchEndpoints {
         request.call(ParleyGrpc.getListUsersMethod(), staff).getUsersList().stream()
             .filter(isFurther)
             .toList());
-    List<User> last = new ArrayList<>();
-    for (Group group : request.groups().matching(name)) {
-      User account = AccountEntities.asUser(group);
-      if (isFurther.test(account)) {
-        (AccountEntities.isMember(group) ? first : last).add(account);
-      }
-    }
+    int wanted = first.size() + count;
+    List<Group> groups = request.groups().matching(name, wanted);
+    // Unless these are all matches, the user's groups may be among the others.
+    List<Group> joined =
+        groups.size() < Math.min(wanted, ForwardPage.WIDEST)
+            ? groups.stream().filter(AccountEntities::isMember).toList()
+            : request.groups().joinedMatching(name);
+    first.addAll(joined.stream().map(AccountEntities::asUser).filter(isFurther).toList());
+    List<User> last = groups.stream().map(AccountEntities::asUser).filter(isFurther).toList();
     return ForwardPage.source(
             request,
             ParleyGrpc.getListUsersMethod(),

@@ -97,8 +97,16 @@ public record GroupLookup(AppRequest request) {
         .flatMap(page -> page.getPostsList().stream().findFirst());
   }
 
-  public List<Group> matching(String query) {
-    return list(ListGroupsRequest.newBuilder().setQuery(query));
+  public List<Group> joinedMatching(String query) {
+    return list(ListGroupsRequest.newBuilder().setMine(true).setQuery(query)).stream()
+        .filter(AccountEntities::isMember)
+        .toList();
+  }
+
+  /** Returns the first matches, at most {@link ForwardPage#WIDEST}. */
+  public List<Group> matching(String query, int count) {
+    return list(
+        ListGroupsRequest.newBuilder().setQuery(query), Math.min(count, ForwardPage.WIDEST));
   }
 
   /**
@@ -121,12 +129,12 @@ public record GroupLookup(AppRequest request) {
   }
 
   private List<Group> list(ListGroupsRequest.Builder which) {
+    return list(which, ForwardPage.WIDEST);
+  }
+
+  private List<Group> list(ListGroupsRequest.Builder which, int size) {
     return request
-        .await(
-            () ->
-                find(
-                    ParleyGrpc.getListGroupsMethod(),
-                    which.setPageSize(ForwardPage.WIDEST).build()))
+        .await(() -> find(ParleyGrpc.getListGroupsMethod(), which.setPageSize(size).build()))
         .map(ListGroupsResponse::getGroupsList)
         .orElse(List.of());
   }

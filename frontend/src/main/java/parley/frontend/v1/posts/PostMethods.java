@@ -210,12 +210,11 @@ public record PostMethods(
    */
   private void replyWithOriginal(UnaryCall<?, Post> call, IndexedPost unplaced) {
     Command.Post post = unplaced.post();
-    resentPostLookup.find(
+    resentPostLookup.findSingle(
         call,
         post.author(),
         unplaced.group(),
         post.key().writer(),
-        () -> Long.MAX_VALUE,
         found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
   }
 

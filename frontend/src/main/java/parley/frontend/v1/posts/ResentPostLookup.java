@@ -24,6 +24,9 @@ public final class ResentPostLookup {
   /** The number of the author's posts to search. */
   static final int NEWEST = 1_024;
 
+  /** A client mostly repeats one of its last posts. */
+  private static final int LIKELY = 16;
+
   private final FrontendServices services;
   private final ReadBarrier readings;
 
@@ -48,6 +51,41 @@ public final class ResentPostLookup {
       long writer,
       LongSupplier before,
       Consumer<Map<Long, IndexedPost>> then) {
+    search(call, author, group, writer, before, NEWEST, then);
+  }
+
+  /** Does the same for a writer with a single post, and stops early if that post is recent. */
+  void findSingle(
+      PendingCall call,
+      String author,
+      GroupRef group,
+      long writer,
+      Consumer<Map<Long, IndexedPost>> then) {
+    LongSupplier anywhere = () -> Long.MAX_VALUE;
+    search(
+        call,
+        author,
+        group,
+        writer,
+        anywhere,
+        LIKELY,
+        found -> {
+          if (found.isEmpty()) {
+            find(call, author, group, writer, anywhere, then);
+          } else {
+            then.accept(found);
+          }
+        });
+  }
+
+  private void search(
+      PendingCall call,
+      String author,
+      GroupRef group,
+      long writer,
+      LongSupplier before,
+      int limit,
+      Consumer<Map<Long, IndexedPost>> then) {
     ReplicaCallback<FoundPosts> answer =
         new NamedUser("author", author)
             .callback(call, recent -> then.accept(bySequence(recent.posts(), author, writer)));
@@ -56,7 +94,7 @@ public final class ResentPostLookup {
         () -> {
           long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
           PostQuery query = PostQuery.newestNear(author, group, upTo);
-          services.replicas().as(Reader.HOST.withGroups()).posts(query, NEWEST, answer);
+          services.replicas().as(Reader.HOST.withGroups()).posts(query, limit, answer);
         });
   }
 
