@@ -1,6 +1,7 @@
 package parley.common;
 
 import com.google.protobuf.Message;
+import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.GroupsRequest;
@@ -52,6 +53,12 @@ public enum QueryLane {
       return groups.getContaining().isEmpty() ? ORDINARY : NAME_SEARCH;
     } else if (request instanceof GroupMembersRequest members) {
       return ofPage(members.getLimit());
+    } else if (request instanceof CommunityRequest community) {
+      return community.getWithInvitations()
+              && community.getInvitation() == 0
+              && community.getInvitationsNaming().isEmpty()
+          ? BULK
+          : ORDINARY;
     } else if (request instanceof RecordsRequest records) {
       return records.getOwner().isEmpty() ? BULK : ORDINARY;
     }
@@ -62,6 +69,7 @@ public enum QueryLane {
     if (request.hasByGroups()
         || request.getDirectory().getByActivity()
         || request.getSignedOn()
+        || request.getRequestingViewer()
         || request.getLimit() > PAGE_MAX) {
       return BULK;
     }

@@ -190,6 +190,15 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
                     link, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
+  /** See {@link ReaderQuestions#workingInvitations}. */
+  public CommunityView withInvitations(String name) {
+    return await(
+        result ->
+            asHost()
+                .workingInvitations(
+                    name, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+  }
+
   /** Returns the invitation at an index with its single links; none if it does not exist. */
   public List<CommunityView.Invitation> invitation(long index) {
     CommunityView view =

@@ -190,7 +190,7 @@ record AccountCheck(
   private void endAccess(String user, PrivateAccount account) {
     host.removeTokens(user, account.tokens().stream());
     host.sync();
-    host.community()
+    host.withInvitations(user)
         .passwordLinksOf(user)
         .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
   }
@@ -209,7 +209,7 @@ record AccountCheck(
   /** Ends the tokens and password links that are too old. Returns when the next one must end. */
   private long endOldAccess(String user, PrivateAccount account) {
     long nowMs = host.nowMs();
-    List<CommunityView.Invitation> links = host.community().passwordLinksOf(user);
+    List<CommunityView.Invitation> links = host.withInvitations(user).passwordLinksOf(user);
     // Links go first, because after a crash the next check needs the tokens to compute their end.
     links.stream()
         .filter(link -> endMs(link, account) <= nowMs)

@@ -169,7 +169,9 @@ final class Entitlements {
   }
 
   private List<CommunityView.Invitation> invitationsBy(String user) {
-    return host.community().invitations().stream().filter(one -> one.by().equals(user)).toList();
+    return host.withInvitations(user).invitations().stream()
+        .filter(one -> one.by().equals(user))
+        .toList();
   }
 
   /** Returns the keys of a user's records of a kind. */

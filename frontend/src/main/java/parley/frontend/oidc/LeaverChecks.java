@@ -149,7 +149,7 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   private Listing list(Optional<CheckPlan> current, long first, long last) {
     host.sync();
     CheckPlan signedIn = current.orElseGet(() -> readPlan(first));
-    CommunityView community = host.community();
+    CommunityView community = host.withInvitations("");
     Stream<String> withLinks =
         community.invitations().stream()
             .flatMap(link -> Stream.of(link.forUser(), link.by()))

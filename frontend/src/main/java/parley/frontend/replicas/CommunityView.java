@@ -15,8 +15,7 @@ import parley.proto.store.CommunityReply;
  * @param members how many users can read a closed community; 0 for a reader who may not
  * @param ofLink the invitation of the link in the question; empty unless the link works
  * @param linkUsedUp whether that link has admitted as many people as it may
- * @param invitations all that have a link that works, newest first, unless the question selects
- *     others
+ * @param invitations those that the question selects, newest first
  * @param reports the indexes of the open reports that the question selects, newest first
  * @param openReports how many reports are open
  * @param waiting how many users wait

@@ -431,21 +431,27 @@ public final class ReaderQuestions {
   }
 
   /**
-   * Reads the settings of the community, and as much else as the reader may know. No reader is
-   * refused.
+   * Reads the settings of the community, and as much else as the reader may know, but no list of
+   * invitations or reports. No reader is refused.
    *
    * @param link the digest of a link to look up; empty for none
    * @param callback never learns of an unknown user
    */
   public void community(ByteString link, long asOfIndex, ReplicaCallback<CommunityView> callback) {
-    community(CommunityRequest.newBuilder().setLink(link).setReportsLimit(0), asOfIndex, callback);
+    community(
+        CommunityRequest.newBuilder().setLink(link).setWithInvitations(false).setReportsLimit(0),
+        asOfIndex,
+        callback);
   }
 
   /** Reads the community with its newest open reports up to an index. */
   public void reports(
       long upToIndex, int limit, long asOfIndex, ReplicaCallback<CommunityView> callback) {
     community(
-        CommunityRequest.newBuilder().setReportsUpTo(upToIndex).setReportsLimit(limit),
+        CommunityRequest.newBuilder()
+            .setWithInvitations(false)
+            .setReportsUpTo(upToIndex)
+            .setReportsLimit(limit),
         asOfIndex,
         callback);
   }
@@ -458,7 +464,28 @@ public final class ReaderQuestions {
    */
   public void invitations(long only, long asOfIndex, ReplicaCallback<CommunityView> callback) {
     community(
-        CommunityRequest.newBuilder().setWithFinished(true).setInvitation(only).setReportsLimit(0),
+        CommunityRequest.newBuilder()
+            .setWithInvitations(true)
+            .setWithFinished(true)
+            .setInvitation(only)
+            .setReportsLimit(0),
+        asOfIndex,
+        callback);
+  }
+
+  /**
+   * Reads the community with its working invitations.
+   *
+   * @param name selects those by or for this user, or to this group; empty for all. An older
+   *     replica returns all
+   */
+  public void workingInvitations(
+      String name, long asOfIndex, ReplicaCallback<CommunityView> callback) {
+    community(
+        CommunityRequest.newBuilder()
+            .setWithInvitations(true)
+            .setInvitationsNaming(name)
+            .setReportsLimit(0),
         asOfIndex,
         callback);
   }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
@@ -23,6 +24,7 @@ final class TalksQuery {
   private static final int LOOKED_AT_MAX = 20;
 
   private static final int UNREAD_MAX = 100;
+  private static final int ORDINARY_TALKS_MAX = 1_000;
 
   /**
    * The most talks that are read to count the unread ones. Muted people may have written in all
@@ -60,7 +62,7 @@ final class TalksQuery {
     graph = reads.graph();
     caller = graph.id(request.getCaller());
     appliedIndex = Math.max(request.getAppliedIndex(), request.getUpToIndex());
-    List<Long> talks = asksForOne() ? List.of() : ownTalks();
+    List<Long> talks = asksForOne() ? List.of() : ownTalks(graph.talks().of(caller));
     List<List<Long>> newest = newest(talks, 1);
     for (int i = 0; i < talks.size(); i++) {
       seats.add(seat(talks.get(i), newest.get(i).isEmpty() ? 0 : newest.get(i).get(0)));
@@ -72,8 +74,28 @@ final class TalksQuery {
    * Leaves out talks of the slot that is being applied. Their people get their seats one by one, so
    * a talk of three could pass for a talk of two, and get a message that is meant for two.
    */
-  private List<Long> ownTalks() {
-    return graph.talks().of(caller).stream().filter(talk -> talk <= appliedIndex).toList();
+  private List<Long> ownTalks(List<Long> candidates) {
+    return candidates.stream()
+        .filter(talk -> talk <= appliedIndex && graph.talks().hasSeat(caller, talk))
+        .toList();
+  }
+
+  /**
+   * Returns whether a request examines so many talks that it belongs with the expensive queries.
+   */
+  static boolean isExpensive(LookupRequest request, SocialGraph graph) {
+    return request.hasTalks()
+        && request.getTalks().getTalk() == 0
+        && graph.talks().count(withFewestTalks(request, graph)) > ORDINARY_TALKS_MAX;
+  }
+
+  /** Chooses among the caller and the named others, who all have a seat in each wanted talk. */
+  private static int withFewestTalks(LookupRequest request, SocialGraph graph) {
+    return Stream.concat(
+            Stream.of(request.getCaller()), request.getTalks().getOthersList().stream())
+        .map(graph::id)
+        .min(Comparator.comparingInt(graph.talks()::count))
+        .orElseThrow();
   }
 
   private boolean asksForOne() {
@@ -89,7 +111,10 @@ final class TalksQuery {
     if (!asksForOne()) {
       return page();
     }
-    return ownTalks().stream()
+    long named = request.getTalks().getTalk();
+    List<Long> candidates =
+        named == 0 ? graph.talks().of(withFewestTalks(request, graph)) : List.of(named);
+    return ownTalks(candidates).stream()
         .filter(this::isNamed)
         .max(Comparator.naturalOrder())
         .map(talk -> read(seat(talk, appliedIndex)))

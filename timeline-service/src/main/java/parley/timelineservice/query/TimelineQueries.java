@@ -1,6 +1,7 @@
 package parley.timelineservice.query;
 
 import com.google.common.primitives.Ints;
+import com.google.protobuf.Message;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import parley.common.QueryLane;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
@@ -327,11 +329,8 @@ public final class TimelineQueries {
     }
     Set<String> managed = managedGroups(request.getCaller());
     if (visibility.administers() || !managed.isEmpty()) {
-      long only = request.getInvitation();
-      List<Invitations.Invitation> listed =
-          request.getWithFinished() ? invitations.all() : invitations.working(nowMs);
-      listed.stream()
-          .filter(one -> only == 0 || one.index() == only)
+      selected(invitations, request).stream()
+          .filter(one -> request.getWithFinished() || one.works(nowMs))
           .filter(
               one ->
                   visibility.administers()
@@ -351,6 +350,19 @@ public final class TimelineQueries {
           .setSuspended(community.count(Standing.SUSPENDED));
     }
     return reply.build();
+  }
+
+  private static List<Invitations.Invitation> selected(
+      Invitations invitations, CommunityRequest request) {
+    if (request.hasWithInvitations() && !request.getWithInvitations()) {
+      return List.of();
+    }
+    if (request.getInvitation() != 0) {
+      return invitations.at(request.getInvitation());
+    }
+    return request.getInvitationsNaming().isEmpty()
+        ? invitations.all()
+        : invitations.naming(request.getInvitationsNaming());
   }
 
   private CommunityReply.Invitation.Builder describe(
@@ -378,6 +390,12 @@ public final class TimelineQueries {
         .filter(own -> own.role() == GroupRole.MANAGER)
         .map(own -> own.group().name())
         .collect(Collectors.toSet());
+  }
+
+  /** Returns whether a request is expensive by its form, or by its caller's data. Reads no disk. */
+  public boolean isExpensive(Message request) {
+    return QueryLane.of(request).isExpensive()
+        || request instanceof LookupRequest lookup && TalksQuery.isExpensive(lookup, reads.graph());
   }
 
   public GroupsReply groups(GroupsRequest request) {

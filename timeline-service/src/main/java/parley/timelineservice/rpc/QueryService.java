@@ -7,7 +7,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import parley.common.QueryLane;
 import parley.concurrent.Cancellation;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
@@ -123,7 +122,7 @@ class QueryService extends StoreGrpc.StoreImplBase {
     ServerCallStreamObserver<A> receiver = (ServerCallStreamObserver<A>) responses;
     receiver.setOnCancelHandler(() -> {});
     Supplier<A> answer = () -> query.apply(request);
-    if (!QueryLane.of(request).isExpensive()) {
+    if (!queries.isExpensive(request)) {
       start(receiver, answer, () -> {});
       return;
     }

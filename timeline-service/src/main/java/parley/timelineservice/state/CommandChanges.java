@@ -100,7 +100,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   private List<Change> used(Invitation invitation) {
     return format < EntryCodec.MODERATION_FORMAT && invitation.hasOnePlaceLeft()
-        ? withoutInvitations(one -> one.index() == invitation.index())
+        ? withoutInvitations(List.of(invitation))
         : List.of(inForce());
   }
 
@@ -141,7 +141,8 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.addAll(ended(community.locks().changedAt(name)));
     changes.addAll(withoutRecords(name));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
-    changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
+    changes.addAll(
+        withoutInvitations(name, one -> one.isFor(name) || one.deed().by().equals(name)));
     if (format >= EntryCodec.SAFEGUARD_FORMAT && community.standing(name) == Standing.WAITING) {
       changes.add(inForce());
     }
@@ -273,6 +274,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     boolean losesLinks = wasOnHold || !after.isProtected() && community.isStaff(set.name());
     changes.addAll(
         withoutInvitations(
+            set.name(),
             one -> one.isFor(set.name()) || losesLinks && one.deed().by().equals(set.name())));
     if (wasOnHold) {
       community
@@ -407,7 +409,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     Predicate<Invitation> revoked =
         one ->
             one.deed().by().equals(name) && !(set.standing() == Standing.MEMBER && stays.test(one));
-    changes.addAll(withoutInvitations(isAdministrator ? one -> one.isFor(name) : revoked));
+    changes.addAll(withoutInvitations(name, isAdministrator ? one -> one.isFor(name) : revoked));
     if (set.standing() == Standing.SUSPENDED) {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
@@ -423,14 +425,15 @@ final class CommandChanges implements Command.Cases<List<Change>> {
         ? List.of(inForce())
         : join(
             ended(community.staffSince(set.name())),
-            withoutStaffInvitations(one -> one.deed().by().equals(set.name())));
+            withoutStaffInvitations(set.name(), one -> one.deed().by().equals(set.name())));
   }
 
   /** Ends invitations whose creators lose a role. Those of administrators need no other role. */
-  private List<Change> withoutStaffInvitations(Predicate<Invitation> which) {
+  private List<Change> withoutStaffInvitations(String name, Predicate<Invitation> which) {
     return format < EntryCodec.STAFF_FORMAT
         ? List.of()
         : withoutInvitations(
+            name,
             which.and(one -> !community.administers(one.deed().by()) && !pauses(one.deed().by())));
   }
 
@@ -452,14 +455,17 @@ final class CommandChanges implements Command.Cases<List<Change>> {
             ? one -> one.hasEnded(nowMs)
             : community.invitations().stale(nowMs);
     return join(
-        withoutInvitations(stale.or(one -> one.command().cluster() != add.cluster())),
+        withoutInvitations(
+            community.invitations().all().stream()
+                .filter(stale.or(one -> one.command().cluster() != add.cluster()))
+                .toList()),
         List.of(inForce()));
   }
 
   @Override
   public List<Change> of(Command.RemoveLinks remove) {
     return remove.link() == 0
-        ? withoutInvitations(one -> one.index() == remove.index())
+        ? withoutInvitations(community.invitations().at(remove.index()))
         : List.of(inForce());
   }
 
@@ -510,7 +516,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .flatMapToInt(role -> graph.groups().users(group, role, 0))
           .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
       changes.addAll(withoutRecords(entry.group().name()));
-      changes.addAll(withoutStaffInvitations(this::namesGroup));
+      changes.addAll(withoutStaffInvitations(entry.group().name(), this::namesGroup));
     }
     changes.add(inForce());
     return join(changes, ended(set.replaces()));
@@ -524,7 +530,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return join(
         before.role() == GroupRole.MANAGER
             ? withoutStaffInvitations(
-                one -> one.deed().by().equals(set.member()) && namesGroup(one))
+                set.member(), one -> one.deed().by().equals(set.member()) && namesGroup(one))
             : community.invitations().of(set).map(this::used).orElse(List.of()),
         List.of(new Change.MembershipSet(user, entry.group().id(), set.role(), since)));
   }
@@ -540,12 +546,15 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return join(ended(inForce), withPictures(inForce));
   }
 
-  private List<Change> withoutInvitations(Predicate<Invitation> which) {
-    Invitations invitations = community.invitations();
+  /** Ends some of the invitations that name a user or a group. */
+  private List<Change> withoutInvitations(String name, Predicate<Invitation> which) {
+    return withoutInvitations(community.invitations().naming(name).stream().filter(which).toList());
+  }
+
+  private List<Change> withoutInvitations(List<Invitation> newestFirst) {
     return Stream.<Change>concat(
-            invitations.sources(which).stream().map(Change.ForceEnded::new),
-            invitations.all().stream()
-                .filter(which)
+            community.invitations().sources(newestFirst).stream().map(Change.ForceEnded::new),
+            newestFirst.stream()
                 .filter(one -> !one.command().labels().isEmpty())
                 .map(one -> new Change.TextRemoved(one.index())))
         .toList();

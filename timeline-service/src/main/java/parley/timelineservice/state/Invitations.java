@@ -1,6 +1,7 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,12 @@ public final class Invitations {
       return used + 1L == (long) command.people() * command.digests().size();
     }
 
+    private Stream<String> names() {
+      return Stream.concat(Stream.of(deed.by(), command.forUser()), command.groups().stream())
+          .filter(name -> !name.isEmpty())
+          .distinct();
+    }
+
     boolean isFor(String user) {
       return command.forUser().equals(user);
     }
@@ -75,6 +82,9 @@ public final class Invitations {
 
   /** The indexes of the commands that have used or withdrawn links of each invitation. */
   private final Map<Long, List<Long>> uses = new LinkedHashMap<>();
+
+  /** The indexes of the invitations that are by a user, for a user, or to a group, by that name. */
+  private final Map<String, Set<Long>> byName = new LinkedHashMap<>();
 
   Invitations() {}
 
@@ -119,6 +129,16 @@ public final class Invitations {
     return List.copyOf(invitations.descendingMap().values());
   }
 
+  /** Returns the invitation at an index; none if there is none. */
+  public synchronized List<Invitation> at(long index) {
+    return has(index) ? List.of(invitations.get(index)) : List.of();
+  }
+
+  /** Returns the invitations by or for a user, or to a group, newest first. */
+  public synchronized List<Invitation> naming(String name) {
+    return byName.getOrDefault(name, Set.of()).stream().map(invitations::get).toList();
+  }
+
   /** Returns the invitations with a link that works at this time, newest first. */
   public List<Invitation> working(long nowMs) {
     return all().stream().filter(one -> one.works(nowMs)).toList();
@@ -160,15 +180,15 @@ public final class Invitations {
   }
 
   /**
-   * Returns the indexes of some invitations, each after those of the commands that have used it.
+   * Returns the indexes of some invitations, oldest first, each after those of the commands that
+   * have used it.
    */
-  synchronized List<Long> sources(Predicate<Invitation> which) {
+  synchronized List<Long> sources(List<Invitation> newestFirst) {
     List<Long> sources = new ArrayList<>();
-    for (Invitation invitation : invitations.values()) {
-      if (which.test(invitation)) {
-        sources.addAll(uses.get(invitation.index()));
-        sources.add(invitation.index());
-      }
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      long index = newestFirst.get(i).index();
+      sources.addAll(uses.get(index));
+      sources.add(index);
     }
     return sources;
   }
@@ -176,6 +196,9 @@ public final class Invitations {
   synchronized void add(long index, Deed deed, Command.AddLinks add) {
     invitations.put(index, new Invitation(index, deed, add, 0, add.digests().size()));
     uses.put(index, new ArrayList<>());
+    for (String name : invitations.get(index).names().toList()) {
+      byName.computeIfAbsent(name, first -> new TreeSet<>(Comparator.reverseOrder())).add(index);
+    }
     add.links().forEach(digest -> links.put(digest, new Link(index, 0, List.of(), false, false)));
   }
 
@@ -206,6 +229,10 @@ public final class Invitations {
   }
 
   synchronized void remove(long index) {
+    for (String name : invitations.get(index).names().toList()) {
+      byName.get(name).remove(index);
+      byName.remove(name, Set.of());
+    }
     invitations.remove(index).command().links().forEach(links::remove);
     uses.remove(index);
   }

@@ -61,6 +61,12 @@ public final class Talks {
     return own == null ? List.of() : own.keySet().stream().sorted().toList();
   }
 
+  /** Returns in how many talks a user has a seat. */
+  public synchronized int count(int user) {
+    Long2LongHashMap own = seats.get(user);
+    return own == null ? 0 : own.size();
+  }
+
   /** Returns whether a user has written or read in at least so many talks, and not left them. */
   synchronized boolean hasOpened(int user, int talks) {
     Long2LongHashMap own = seats.get(user);

@@ -68,6 +68,16 @@ public final class CommunityReader {
         reader, (replica, then) -> replica.community(digest(call, code), call.asOf(), then));
   }
 
+  /** See {@link parley.frontend.replicas.ReaderQuestions#workingInvitations}. */
+  static CommunityView withInvitations(Call call, Reader reader, String name) {
+    return call.ask(reader, (replica, then) -> replica.workingInvitations(name, call.asOf(), then));
+  }
+
+  /** Does the same with a host's rights. The caller must not see the answer. */
+  public static CommunityView withInvitationsAsHost(Call call, String name) {
+    return withInvitations(call, Reader.HOST, name);
+  }
+
   /** Fails unless the caller is an administrator, an operator or staff. */
   static void requireInviter(Call call) {
     if (!call.caller().administers()) {

@@ -187,7 +187,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       return false;
     }
     int working =
-        CommunityReader.readAsHost(call, "").invitations().stream()
+        CommunityReader.withInvitationsAsHost(call, "").invitations().stream()
             .filter(one -> one.index() <= upToIndex && one.worksIn(call.cluster()))
             .mapToInt(CommunityView.Invitation::linksLeft)
             .sum();
@@ -284,7 +284,9 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
     boolean withFinished = request.getWithFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
     List<CommunityView.Invitation> rest =
-        (withFinished ? stored(call, 0) : call.community().invitations())
+        (withFinished
+                ? stored(call, 0)
+                : CommunityReader.withInvitations(call, call.reader(), group).invitations())
             .stream()
                 .filter(one -> withFinished || !isFinished(one))
                 .filter(one -> one.index() <= stretch.upTo())

@@ -108,7 +108,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
 
   /** A former administrator who is staff may still have mailed links that work. */
   private static Set<String> inviters(Call call) {
-    CommunityView community = call.community();
+    CommunityView community = CommunityReader.withInvitations(call, call.reader(), "");
     Set<String> names = new TreeSet<>(community.administrators());
     community.invitations().stream()
         .filter(invitation -> !invitation.groups().isEmpty())

@@ -58,7 +58,9 @@ final class AddressChange {
         .write(
             RecordKind.EMAIL.put(records.user(), 0, email.toByteString(), Command.RecordWrite.ANY))
         .check();
-    CommunityReader.readAsHost(records.call(), "").passwordLinksOf(records.user()).stream()
+    CommunityReader.withInvitationsAsHost(records.call(), records.user())
+        .passwordLinksOf(records.user())
+        .stream()
         .filter(link -> link.by().equals(Deed.MAIL_RESET))
         .forEach(
             link ->
