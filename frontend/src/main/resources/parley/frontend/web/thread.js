@@ -48,10 +48,30 @@ function withGaps(replies, gaps) {
 }
 
 async function load(index, pageToken, pageSize = PAGE_SIZE) {
-  const answer = await call('GET', path`/v1/posts/${index}/thread` + query({ viewer: me(), pageSize, pageToken }));
+  const address = size => path`/v1/posts/${index}/thread` + query({ viewer: me(), pageSize: size, pageToken });
+  // Release 1.0 knows no page size, and may not know the token, so further pages wait for a newer host.
+  const answer = await call('GET', address(pageSize), { optional: !pageToken }).catch(error =>
+    error.outdated ? call('GET', address()) : Promise.reject(error),
+  );
   const { ancestors = [], post, replies = [], gaps = [] } = answer;
   await meetPosts([...ancestors, ...(post ? [post] : []), ...replies]);
   return { ancestors, post, replies: withGaps(replies, gaps), next: answer.nextPageToken };
+}
+
+/**
+ * Returns the known replies that a thread's first page would have if they still existed.
+ *
+ * @param {string[]} known indexes in reading order
+ * @param {{post: {index: string}, replies: {index: string, replyTo: string, isGap?: boolean}[], next?: string}} page
+ * @param {Set<string>} written the reader's new replies, which may be shown before their place
+ * @returns {string[]}
+ */
+function deletedReplies(known, { post, replies, next }, written) {
+  const there = new Set(replies.filter(reply => !reply.isGap).map(reply => reply.index));
+  const lastThere = known.findLastIndex(index => there.has(index));
+  const lastBranch = Number(replies.findLast(reply => reply.replyTo === post.index)?.index);
+  const isCovered = (index, at) => !next || Number(index) < lastBranch || (at < lastThere && !written.has(index));
+  return known.filter((index, at) => !there.has(index) && isCovered(index, at));
 }
 
 /** The view of one post. */
@@ -60,6 +80,7 @@ export async function threadView({ name, index }) {
   const replies = new Replies(post.index);
   let next = first.next;
   let waiting = [];
+  const written = new Set();
 
   const article = postElement({ ...post, open: true }, IN_THREAD);
   const facts = h('p', { class: 'facts' });
@@ -110,11 +131,10 @@ export async function threadView({ name, index }) {
     const before = replies.indexes;
     try {
       const page = await load(index, undefined, Math.min(before.length + (next ? 1 : PAGE_SIZE), PAGE_SIZE_MAX));
-      const there = new Set(page.replies.filter(reply => !reply.isGap).map(reply => reply.index));
       // Replies after the loaded ones are not new while another page follows.
       const loaded = page.replies.map(reply => replies.has(reply.index)).lastIndexOf(true) + 1;
       waiting = next ? page.replies.slice(0, loaded) : page.replies;
-      before.filter(known => !page.next && !there.has(known)).forEach(known => replies.remove(known));
+      deletedReplies(before, page, written).forEach(known => replies.remove(known));
       drawReactions(element);
       draw();
     } catch (error) {
@@ -140,6 +160,7 @@ export async function threadView({ name, index }) {
     wish: () => drawFacts(facts, post),
     posted: ({ detail }) => {
       if (detail.replyTo === post.index || replies.has(detail.replyTo)) {
+        written.add(detail.index);
         replies.insert(detail);
         draw();
       }
