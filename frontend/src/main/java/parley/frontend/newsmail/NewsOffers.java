@@ -40,6 +40,9 @@ final class NewsOffers implements NewsSource {
    */
   private volatile long startIndex;
 
+  /** 0 until a member's progress reveals a restore. */
+  private volatile long restartIndex;
+
   /**
    * @param origin the beginning of links
    * @param delayMs how long an item stays unread before it causes a mail
@@ -77,7 +80,13 @@ final class NewsOffers implements NewsSource {
         ? new Later(waitMs)
         : new Send(
             mail(host, query, email, found),
-            () -> store(host, member, found.lastIndex(), host.nowMs()));
+            () ->
+                store(
+                    host,
+                    member,
+                    progress.toBuilder()
+                        .setMailedIndex(found.lastIndex())
+                        .setMailedMs(host.nowMs())));
   }
 
   /** Single sign-on removes only the tokens of a leaver. */
@@ -135,18 +144,32 @@ final class NewsOffers implements NewsSource {
   }
 
   /**
-   * Reads the progress, and restarts it at {@link #startIndex} after a restore. Stores it before
+   * Reads the progress, and restarts it at {@link #restartIndex} after a restore. Stores it before
    * the first mail, because only an existing record reveals a restore.
    */
   private MailProgress progress(HostSteps host, String member) {
     Optional<MailProgress> stored =
         host.record(member, RecordKind.MAIL_STATE, 0).map(NewsOffers::decode);
     if (stored.isEmpty()) {
-      return store(host, member, 0, 0);
+      return store(host, member, MailProgress.newBuilder());
     }
     return stored.get().getCluster() == host.cluster()
         ? stored.get()
-        : store(host, member, startIndex, 0);
+        : store(host, member, restarted(host));
+  }
+
+  /** Senders check members by name, so the first page shows where an earlier one has restarted. */
+  private MailProgress.Builder restarted(HostSteps host) {
+    if (restartIndex == 0) {
+      long cluster = host.cluster();
+      restartIndex =
+          host.recordPage(RecordKind.MAIL_STATE, 0, "").byOwner().values().stream()
+              .map(NewsOffers::decode)
+              .filter(other -> other.getCluster() == cluster && other.getRestartIndex() != 0)
+              .mapToLong(MailProgress::getRestartIndex)
+              .reduce(startIndex, Math::min);
+    }
+    return MailProgress.newBuilder().setMailedIndex(restartIndex).setRestartIndex(restartIndex);
   }
 
   private static MailProgress decode(UserRecord stored) {
@@ -158,13 +181,8 @@ final class NewsOffers implements NewsSource {
   }
 
   /** The log refuses the write only for a removed or suspended member, whom the sender skips. */
-  private static MailProgress store(HostSteps host, String member, long index, long mailedMs) {
-    MailProgress progress =
-        MailProgress.newBuilder()
-            .setCluster(host.cluster())
-            .setMailedIndex(index)
-            .setMailedMs(mailedMs)
-            .build();
+  private static MailProgress store(HostSteps host, String member, MailProgress.Builder next) {
+    MailProgress progress = next.setCluster(host.cluster()).build();
     host.submitUntilAnswered(
         RecordKind.MAIL_STATE.put(member, 0, progress.toByteString(), Command.RecordWrite.ANY));
     return progress;

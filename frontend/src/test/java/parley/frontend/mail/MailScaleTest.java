@@ -132,6 +132,28 @@ class MailScaleTest {
   }
 
   @Test
+  void failoverAfterARestoreKeepsTheMailsOfUncheckedMembers() {
+    subscribe(2_100);
+    MailProgress progress = MailProgress.newBuilder().setCluster(store.identity()).build();
+    for (String user : List.of("fan0", "zoe")) {
+      store.commit(
+          RecordKind.MAIL_STATE.put(user, 0, progress.toByteString(), Command.RecordWrite.NEW));
+    }
+    store.restore();
+    beginTerm();
+    store.commit(post("fan0"));
+    Simulation.advance(Duration.ofSeconds(1));
+
+    cluster.stop(1);
+    store.commit(post("zoe"));
+    store.changePrimary(2);
+    cluster.frontend(2);
+    Simulation.advance(Duration.ofSeconds(3));
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactly("fan0@example.org", ZOE);
+  }
+
+  @Test
   void checkReadsNoLikes() {
     subscribe(1);
     store.react("ann", Command.React.Kind.LIKE, store.post("zoe", "tea?"));
