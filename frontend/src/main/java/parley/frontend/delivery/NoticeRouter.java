@@ -1,5 +1,6 @@
 package parley.frontend.delivery;
 
+import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multiset;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Pacer;
@@ -40,6 +42,11 @@ public final class NoticeRouter {
 
   private static final int OWED_BYTES = 16;
 
+  /** Covers the pacing of a full frontend, and a client's move to another host. */
+  private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final int REPEATED_MAX = 64;
+
   /** Asks a replica how a post has spread. */
   public interface Source {
     /**
@@ -54,6 +61,9 @@ public final class NoticeRouter {
    */
   private record Change(long index, TimelineEvent.Notice notice, Optional<List<String>> tags) {}
 
+  private record Paced(Change change, long sinceNanos) {}
+
+  private final FrontendLoop loop;
   private final Fanout fanout;
   private final Source source;
   private final Pacer<Subscription> pacer;
@@ -66,8 +76,12 @@ public final class NoticeRouter {
   /** The notices that wait for their turn, or for a slow client. They count as its memory. */
   private final Map<Subscription, Queue<Change>> owed = new HashMap<>();
 
+  /** The newest notices with a large audience. */
+  private final Queue<Paced> paced = EvictingQueue.create(REPEATED_MAX);
+
   /** Creates the one router of a fanout. */
   public NoticeRouter(FrontendLoop loop, Fanout fanout, Source source) {
+    this.loop = loop;
     this.fanout = fanout;
     this.source = source;
     this.pacer = new Pacer<>(loop, SUBSCRIPTIONS_PER_SECOND, () -> true, this::send);
@@ -78,6 +92,15 @@ public final class NoticeRouter {
   public void add(String user, Subscription subscription) {
     byUser.put(user, subscription);
     fanout.leaveBroadcast(subscription);
+  }
+
+  /**
+   * Repeats the recent paced notices for an added subscription that resumes at a cursor. The cursor
+   * may have passed them while they waited, at any host.
+   */
+  public void onResumed(Subscription subscription) {
+    paced.removeIf(one -> loop.nanoTime() - one.sinceNanos > REPEAT_NANOS);
+    paced.forEach(one -> owe(one.change, List.of(subscription)));
   }
 
   /** Forgets a closed subscription. Does nothing if it was never added. */
@@ -152,6 +175,9 @@ public final class NoticeRouter {
   }
 
   private void owe(Change change, Collection<Subscription> audience) {
+    if (audience.size() > BROADCAST_MAX) {
+      paced.add(new Paced(change, loop.nanoTime()));
+    }
     for (Subscription subscription : List.copyOf(audience)) {
       if (subscription.isRouted
           && !subscription.closed

@@ -110,6 +110,26 @@ class NoticeRouterTest extends MastodonTest {
   }
 
   @Test
+  void aStreamThatResumesSoonGetsTheNoticeThatItsCursorHasPassed() {
+    WatchStream ann = watch("ann");
+    store.commit(new Command.RemoveUser("sam"));
+    store.post("bob", "Hello");
+    runUntil(() -> ann.texts().contains("Hello"));
+    assertThat(notices(ann)).isEmpty();
+    String resume =
+        WATCH.formatted("ann") + " with_filters: true cursor: '%s'".formatted(ann.cursor());
+
+    WatchStream soon = client.watch(resume);
+    WatchStream fresh = watch("ann");
+    advance(Duration.ofSeconds(31));
+    WatchStream late = client.watch(resume);
+    runUntil(() -> !late.inboxes().isEmpty());
+
+    assertThat(notices(soon)).containsExactly("removed 0");
+    assertThat(List.of(fresh, late)).flatMap(NoticeRouterTest::notices).isEmpty();
+  }
+
+  @Test
   void anAnnouncementReachesEverybodyInStepsAndSoDoesItsDeletion() {
     store.setStanding("alice", Standing.ADMINISTRATOR);
     long announcement =

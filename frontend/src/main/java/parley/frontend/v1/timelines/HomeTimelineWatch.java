@@ -71,6 +71,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private boolean withHiddenGroups;
   private boolean withEditedPosts;
   private boolean fewerNotices;
+  private boolean isResumed;
 
   /** The notice of an edit that all later events wait for; null if there is none. */
   private byte[] editNotice;
@@ -139,6 +140,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     if (request.getCursor().isEmpty()) {
       readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
     } else {
+      isResumed = true;
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
       readings.whenReached(this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
@@ -392,6 +394,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     services.timeline().fanout().start(subscription);
     if (withInbox) {
       inboxes.open(inboxOwner, this);
+    }
+    if (fewerNotices && isResumed) {
+      notices.onResumed(subscription);
     }
   }
 }
