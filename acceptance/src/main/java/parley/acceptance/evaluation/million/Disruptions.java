@@ -89,6 +89,7 @@ final class Disruptions {
   }
 
   void announcement() throws IOException, InterruptedException {
+    testbed.settle();
     long pushes = push.received();
     long mails = mail.received();
     long start = System.nanoTime();

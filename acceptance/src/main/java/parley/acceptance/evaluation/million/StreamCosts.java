@@ -55,7 +55,10 @@ record StreamCosts(Testbed testbed) {
     long start = System.nanoTime();
     for (int n = 0; n < streams; n++) {
       awaitOpen(counts, n - OPENING_AT_ONCE);
-      String token = Population.token(Population.FIRST_POPULAR + n);
+      // A cross-section: the first members are the most popular, with the fullest inboxes.
+      int member =
+          Population.FIRST_POPULAR + n * (testbed.population().people() / streams) + n % 10;
+      String token = Population.token(member);
       thread.execute(new LiveStream(kind, n, token, frontend, thread.next(), counts)::connect);
     }
     awaitOpen(counts, streams);

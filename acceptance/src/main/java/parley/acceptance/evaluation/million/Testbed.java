@@ -30,7 +30,7 @@ record Testbed(
       new ProgressWait(Duration.ofMinutes(4)).lookingEvery(Duration.ofMillis(250));
   private static final int STATUS_NOT_SERVING = 4;
   private static final double IDLE_CORES = 0.25;
-  private static final int SETTLING_UNITS_MAX = 15;
+  private static final int SETTLING_UNITS_MAX = 8;
   private static final int BYSTANDER_THREADS = 32;
   private static final int BYSTANDER_POSTS_PER_SECOND = 50;
 
