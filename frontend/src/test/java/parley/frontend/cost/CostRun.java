@@ -1,0 +1,171 @@
+package parley.frontend.cost;
+
+import com.google.common.base.Ascii;
+import com.google.protobuf.TextFormat;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import parley.frontend.cost.Row.Option;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeMailServer;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePushService;
+import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Photos;
+import parley.frontend.fake.Simulation;
+import parley.log.RecordKind;
+import parley.proto.records.MailRequests;
+import parley.proto.v1.ParleyGrpc;
+
+/** Sends all rows to one community, and measures each. Runs inside a {@link MeteredLoader}. */
+final class CostRun {
+  /** Not the primary's host, whose background work belongs to no request. */
+  private static final int HOST = 2;
+
+  private static final Instant NOW = Instant.parse("2030-01-01T12:00:00Z");
+  private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
+
+  /** Public streams poll every 5 s. */
+  private static final Duration LIVE_TIME = Duration.ofSeconds(6);
+
+  private final FakeCluster cluster;
+  private final Map<String, String> values;
+  private final byte[] photo = Photos.jpeg(9, 9);
+
+  private CostRun(FakeCluster cluster, FakePhone phone, int size) throws IOException {
+    this.cluster = cluster;
+    cluster.store().setTime(NOW.toEpochMilli());
+    // The primary's frontend creates the push key.
+    cluster.frontend(1);
+    Simulation.advance(Duration.ofSeconds(2));
+    cluster.stop(1);
+    values = Population.fill(cluster.store(), size);
+    values.put("photo", TextFormat.escapeBytes(photo));
+    values.put("endpoint", phone.endpoint());
+    values.put("p256dh", phone.p256dh());
+    values.put("auth", phone.auth());
+    cluster.frontend(HOST);
+    Simulation.advance(Duration.ofSeconds(2));
+  }
+
+  /** Returns the work of each row. Fails if a response is not the expected one. */
+  static List<Work> measureAll(int size) throws IOException {
+    try (FakePushService push = FakePushService.inMemory();
+        FakeCluster cluster =
+            new FakeMailServer()
+                .cluster(
+                    Map.of(
+                        "shareCalls",
+                        1_000_000,
+                        "push",
+                        true,
+                        "pushLocal",
+                        Set.of(push.origin())))) {
+      CostRun run = new CostRun(cluster, push.phone(), size);
+      List<Work> work = new ArrayList<>();
+      for (Row row : Row.readAll()) {
+        work.add(run.measure(row));
+      }
+      return work;
+    }
+  }
+
+  private Work measure(Row row) throws IOException {
+    if (row.request().contains("$emailCode")) {
+      MailRequests stored =
+          MailRequests.parseFrom(
+              cluster.store().records(row.caller(), RecordKind.MAIL_STATE).get(0));
+      values.put("emailCode", stored.getPending().getCode());
+    }
+    AtomicReference<String> response = new AtomicReference<>();
+    Work work = WorkMeter.measure(() -> response.set(complete(row)));
+    find(row, "^" + row.option(Option.STATUS).orElse("(OK|200) "), response.get());
+    row.option(Option.SHOWS).ifPresent(text -> find(row, text, response.get()));
+    row.option(Option.KEEP)
+        .map(keep -> keep.split(" "))
+        .ifPresent(
+            keep -> {
+              String field = "\\b" + keep[1] + "\"?: ?\"?([^\"\\s,]+)";
+              values.put(keep[0], find(row, field, response.get()).group(1));
+            });
+    return work;
+  }
+
+  private static Matcher find(Row row, String regex, String response) {
+    Matcher found = Pattern.compile(regex).matcher(response);
+    if (!found.find()) {
+      throw new AssertionError(
+          "%s: expected %s in %s".formatted(row, regex, Ascii.truncate(response, 300, "...")));
+    }
+    return found;
+  }
+
+  private String complete(Row row) {
+    Exchange exchange = row.isHttp() ? sendHttp(row) : call(row);
+    if (row.option(Option.LIVE).isPresent()) {
+      Simulation.settle();
+      cluster.store().reply("star", "breaking #hot @ann", 0, "ann");
+      cluster.store().reply("ann", "breaking @star", 0, "star");
+      Simulation.advance(LIVE_TIME);
+    } else {
+      Simulation.finished(exchange.end());
+    }
+    String response = exchange.response().get();
+    exchange.cancel().run();
+    Simulation.settle();
+    return response;
+  }
+
+  private Exchange call(Row row) {
+    MethodDescriptor<?, ?> method =
+        ParleyGrpc.getServiceDescriptor().getMethods().stream()
+            .filter(each -> row.reaches(each.getBareMethodName()))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(row + ": parley.v1 has no such call"));
+    ParleyClient client =
+        row.caller().equals("-")
+            ? cluster.parleyClient(HOST)
+            : cluster.groupClient(HOST, authorization(row));
+    return Exchange.call(client, method, expand(row, row.request()).split(" ; "));
+  }
+
+  private Exchange sendHttp(Row row) {
+    String[] words = (expand(row, row.request()) + " ").split(" ", 2);
+    Browser browser = cluster.browser(HOST);
+    HttpRequest.Builder request = browser.request(words[0]);
+    if (!row.caller().equals("-")) {
+      request.header("authorization", authorization(row));
+    }
+    return row.option(Option.UPLOAD).isPresent()
+        ? Exchange.upload(browser, request, photo)
+        : Exchange.form(browser, request, row.method(), words[1].strip());
+  }
+
+  private String authorization(Row row) {
+    return row.caller().equals("operator")
+        ? FakeCluster.OPERATOR
+        : expand(row, "Bearer $" + row.caller() + "Token");
+  }
+
+  private String expand(Row row, String text) {
+    return VARIABLE
+        .matcher(text)
+        .replaceAll(
+            name ->
+                Matcher.quoteReplacement(
+                    Objects.requireNonNull(
+                        values.get(name.group(1)),
+                        () -> row + ": no earlier row keeps " + name.group())));
+  }
+}

@@ -1,0 +1,72 @@
+package parley.frontend.cost;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A line of {@code requests.txt}, whose header explains the format.
+ *
+ * @param method of {@code parley.v1} or of HTTP
+ */
+record Row(int line, String caller, String method, String request, Map<Option, String> options) {
+  enum Option {
+    SHOWS,
+    KEEP,
+    STATUS,
+    UPLOAD,
+    LIVE,
+    GROWS
+  }
+
+  static List<Row> readAll() throws IOException {
+    List<String> lines =
+        Resources.readLines(Resources.getResource(Row.class, "requests.txt"), UTF_8);
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      if (!lines.get(i).isBlank() && !lines.get(i).startsWith("#")) {
+        rows.add(parse(i + 1, lines.get(i)));
+      }
+    }
+    return rows;
+  }
+
+  private static Row parse(int line, String text) {
+    List<String> cells = List.of(text.split(" \\| "));
+    Map<Option, String> options = new EnumMap<>(Option.class);
+    for (String cell : cells.subList(1, cells.size())) {
+      String[] words = (cell + " ").split(" ", 2);
+      options.put(Option.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1].strip());
+    }
+    String[] words = (cells.get(0) + " ").split(" ", 3);
+    return new Row(line, words[0], words[1], words[2].strip(), options);
+  }
+
+  Optional<String> option(Option option) {
+    return Optional.ofNullable(options.get(option));
+  }
+
+  boolean isHttp() {
+    return request.startsWith("/");
+  }
+
+  /** Returns whether the row calls this method of {@code parley.v1}, or fits this HTTP route. */
+  boolean reaches(String endpoint) {
+    return isHttp()
+        ? (method + " " + request.split("[? ]")[0])
+            .matches(endpoint.replaceAll("\\{\\w+}", "[^/]+"))
+        : method.equals(endpoint);
+  }
+
+  @Override
+  public String toString() {
+    return "requests.txt:%d: %s %s %s".formatted(line, caller, method, request);
+  }
+}
