@@ -97,12 +97,15 @@ final class UsersQuery {
     List<Integer> found = new ArrayList<>();
     int rejected = 0;
     int next = candidates.ceiling(request.getFrom());
-    while (next < end && found.size() < request.getLimit() && rejected < REJECTED_MAX) {
+    // A full page reads on to the next match, because a candidate may be hidden from the caller.
+    while (next < end && rejected < REJECTED_MAX) {
       Cancellation.check();
-      if (condition.test(next)) {
+      if (!condition.test(next)) {
+        rejected++;
+      } else if (found.size() < request.getLimit()) {
         found.add(next);
       } else {
-        rejected++;
+        break;
       }
       next = candidates.ceiling(next + 1);
     }

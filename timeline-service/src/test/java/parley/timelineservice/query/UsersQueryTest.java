@@ -66,6 +66,22 @@ class UsersQueryTest {
   }
 
   @Test
+  void thePositionOfTheNextPageRevealsNoHiddenMatch() {
+    create(4);
+    Command.Profile name = new Command.Profile("Secret", "");
+    timeline.commit(
+        new Command.SetProfile("u0", name),
+        new Command.SetProfile("u1", name),
+        new Command.Block("u1", "u0", false));
+    UsersRequest.Builder guess = request(1).setCaller("u0").setContaining("secret");
+
+    assertThat(onlyPage(guess)).containsExactly("u0");
+
+    timeline.commit(new Command.SetProfile("u3", name));
+    assertThat(queries.users(guess.build()).getNext()).isEqualTo(3);
+  }
+
+  @Test
   void aSearchWithoutTermsEndsEarlyAndContinues() {
     create(UsersQuery.REJECTED_MAX + 1);
     String last = "u" + UsersQuery.REJECTED_MAX;
