@@ -1,9 +1,9 @@
 package parley.timelineservice.store;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,10 @@ import parley.timelineservice.store.tables.ReplicaDatabase;
 final class EditedPosts {
 
   /** How many of the newest edits of a list count. */
-  private static final int LISTED_MAX = 10_000;
+  static final int NEWEST_MAX = 10_000;
+
+  /** How many more count on each side of a page's start. Most posts are edited soon, or never. */
+  private static final int NEARBY_MAX = 2_000;
 
   private final ReplicaDatabase database;
   private final ReplacedTexts replaced;
@@ -115,8 +118,9 @@ final class EditedPosts {
    *
    * @param key of a list that {@link PostingKind#followsText}
    * @param behindIndex posts up to this index may be missing
+   * @param startIndex where the reader's page begins
    */
-  List<Long> inList(long key, long behindIndex) {
+  List<Long> inList(long key, long behindIndex, long startIndex) {
     if (replaced.isEmpty()) {
       return List.of();
     }
@@ -126,25 +130,32 @@ final class EditedPosts {
       newest = Map.copyOf(unstored);
       upToIndex = knownIndex;
     }
-    TopIndexes found = TopIndexes.highest(LISTED_MAX, replaced::has);
-    database
-        .postings()
-        .parts()
-        .search(
-            new long[] {PostingKind.edits(key)}, new long[] {behindIndex}, upToIndex, i -> found);
-    List<Long> edits = found.ascending();
+    Set<Long> edits =
+        new LinkedHashSet<>(
+            search(key, behindIndex, upToIndex, TopIndexes.highest(NEWEST_MAX, replaced::has)));
+    if (edits.size() == NEWEST_MAX) {
+      edits.addAll(
+          search(key, behindIndex, startIndex, TopIndexes.highest(NEARBY_MAX, replaced::has)));
+      edits.addAll(
+          search(key, startIndex, upToIndex, TopIndexes.lowest(NEARBY_MAX, replaced::has)));
+    }
     if (edits.isEmpty()) {
       return List.of();
     }
-    List<Long> posts = new ArrayList<>(database.editedPosts(edits));
+    List<Long> posts = new ArrayList<>(database.editedPosts(List.copyOf(edits)));
     posts.removeIf(newest::containsKey);
-    Set<Long> listed = new HashSet<>(edits);
     newest.forEach(
         (post, edited) -> {
-          if (listed.contains(edited.index())) {
+          if (edits.contains(edited.index())) {
             posts.add(post);
           }
         });
     return posts;
+  }
+
+  private List<Long> search(long key, long afterIndex, long upToIndex, TopIndexes into) {
+    long[] keys = {PostingKind.edits(key)};
+    database.postings().parts().search(keys, new long[] {afterIndex}, upToIndex, any -> into);
+    return into.ascending();
   }
 }

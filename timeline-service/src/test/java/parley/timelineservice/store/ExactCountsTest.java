@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
@@ -137,6 +139,28 @@ class ExactCountsTest {
                             .allMatch(week -> week.progress() == TagWeek.Progress.COMPLETE))
                 .findFirst())
         .contains(model.reads().tagWeeks(TAGS, firstDay, hidden));
+  }
+
+  @Test
+  void aTagListsItsOldEditedPostsAfterManyNewerEdits() {
+    List<Long> posts = new ArrayList<>();
+    while (posts.size() <= EditedPosts.NEWEST_MAX) {
+      long last = replyOften(1, 5);
+      List<Long> some = LongStream.rangeClosed(last - 499, last).boxed().toList();
+      commit(
+          some.stream()
+              .map(post -> new Command.EditPost("user1", post, "#coffee", answer()))
+              .toList());
+      posts.addAll(some);
+    }
+    long[] tag = {PostingKind.tag("coffee")};
+
+    assertThat(replica.reads.lists(new Lists(tag, 0, replica.reads.appliedIndex(), 2, true)))
+        .containsExactly(posts.subList(0, 2));
+    for (int newest : List.of(1, 500)) {
+      assertThat(replica.reads.lists(new Lists(tag, 0, posts.get(newest), 2, false)).get(0))
+          .containsExactly(posts.get(newest), posts.get(newest - 1));
+    }
   }
 
   @Test
