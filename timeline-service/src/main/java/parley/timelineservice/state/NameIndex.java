@@ -1,9 +1,7 @@
 package parley.timelineservice.state;
 
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import parley.log.Hash64;
 import parley.log.NameQuery;
@@ -40,20 +38,16 @@ final class NameIndex {
 
   /** Adds a name to those of an id. */
   void add(int id, String name) {
-    long[] segment = segmentOf(id);
-    int word = id % SEGMENT_IDS / Long.SIZE;
-    forEachBit(TextFolding.fold(name), bit -> segment[bit * ROW_STRIDE + word] |= 1L << id);
+    mark(TextFolding.fold(name), segmentOf(id), id % SEGMENT_IDS / Long.SIZE, ROW_STRIDE, 1L << id);
   }
 
   /** Replaces all names of an id. */
   void replace(int id, String name, String displayName) {
-    BitSet filter = new BitSet(FILTER_BITS);
-    forEachBit(TextFolding.fold(name), filter::set);
-    forEachBit(TextFolding.fold(displayName), filter::set);
+    long[] filter = filter(List.of(TextFolding.fold(name), TextFolding.fold(displayName)));
     long[] segment = segmentOf(id);
     for (int bit = 0; bit < FILTER_BITS; bit++) {
       int at = bit * ROW_STRIDE + id % SEGMENT_IDS / Long.SIZE;
-      segment[at] = filter.get(bit) ? segment[at] | 1L << id : segment[at] & ~(1L << id);
+      segment[at] = segment[at] & ~(1L << id) | filter[bit] << id;
     }
   }
 
@@ -68,12 +62,11 @@ final class NameIndex {
 
   /** Returns a superset of the ids whose names contain all of these folded terms. */
   IdSet candidates(List<String> terms) {
-    BitSet wanted = new BitSet(FILTER_BITS);
-    terms.forEach(term -> forEachBit(term, wanted::set));
+    long[] wanted = filter(terms);
     // Descending, because the bits of ASCII characters exclude the fewest ids.
     int[] rows =
-        IntStream.iterate(
-                wanted.length() - 1, bit -> bit >= 0, bit -> wanted.previousSetBit(bit - 1))
+        IntStream.iterate(FILTER_BITS - 1, bit -> bit >= 0, bit -> bit - 1)
+            .filter(bit -> wanted[bit] != 0)
             .map(bit -> bit * ROW_STRIDE)
             .toArray();
     return from -> ceiling(rows, from);
@@ -95,32 +88,35 @@ final class NameIndex {
     return IdSet.END;
   }
 
-  private static void forEachBit(String folded, IntConsumer bits) {
+  /** Returns the filter of some folded texts, with 0 or 1 for each bit. */
+  private static long[] filter(List<String> texts) {
+    long[] filter = new long[FILTER_BITS];
+    texts.forEach(text -> mark(text, filter, 0, 1, 1));
+    return filter;
+  }
+
+  /** Sets a mask in {@code words[offset + stride * bit]} for each bit of a text's filter. */
+  private static void mark(String folded, long[] words, int offset, int stride, long mask) {
     long recent = 0;
     int length = 0;
-    for (int i = 0; i < folded.length(); i++) {
-      char c = folded.charAt(i);
+    for (char c : folded.toCharArray()) {
       if (NameQuery.isSeparator(c)) {
         continue;
       }
       recent = recent << Character.SIZE | c;
       length = Math.min(length + 1, GRAM_MAX);
-      if (c < 0x80) {
-        bits.accept(c % ASCII_BITS);
-      } else {
+      boolean isAscii = c < 0x80;
+      if (isAscii) {
+        words[offset + stride * (c % ASCII_BITS)] |= mask;
+      }
+      for (int gram = isAscii ? 2 : 1; gram <= length; gram++) {
+        long hash = Hash64.mix(recent & (1L << gram * Character.SIZE) - 1);
         // One Chinese character is a whole query, so it needs more bits than other substrings.
-        hash(c, 4, bits);
+        for (int left = gram == 1 ? 4 : 2; left > 0; left--, hash >>>= Character.SIZE) {
+          int bit = ASCII_BITS + ((char) hash * (FILTER_BITS - ASCII_BITS) >>> Character.SIZE);
+          words[offset + stride * bit] |= mask;
+        }
       }
-      for (int gram = 2; gram <= length; gram++) {
-        hash(recent & (1L << gram * Character.SIZE) - 1, 2, bits);
-      }
-    }
-  }
-
-  private static void hash(long gram, int count, IntConsumer bits) {
-    long hash = Hash64.mix(gram);
-    for (int i = 0; i < count; i++, hash >>>= Character.SIZE) {
-      bits.accept(ASCII_BITS + ((char) hash * (FILTER_BITS - ASCII_BITS) >>> Character.SIZE));
     }
   }
 }
