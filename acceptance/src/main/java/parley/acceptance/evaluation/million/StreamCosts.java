@@ -23,7 +23,7 @@ record StreamCosts(Testbed testbed) {
   private static final int OPENING_AT_ONCE = 200;
 
   /** A multiple of the streams' heartbeat, so that each window has the same idle cost. */
-  private static final int WINDOW_S = 5;
+  private static final int WINDOW_S = 10;
 
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofSeconds(60));
 
@@ -38,6 +38,7 @@ record StreamCosts(Testbed testbed) {
       testbed.settle();
       LiveStream.Counts counts = new LiveStream.Counts();
       open(thread, counts);
+      warmUp();
       compare();
       testbed.figures().note("stranger's edits that streams received", counts.edits.get());
       testbed.figures().expect("streams that broke", counts.broken.get(), 0L);
@@ -72,6 +73,14 @@ record StreamCosts(Testbed testbed) {
         streams + " streams are open (see ulimit -Hn)",
         () -> counts.opened.get() >= streams,
         counts.opened::get);
+  }
+
+  /** Also lets the frontend finish counting the new streams' notifications. */
+  private void warmUp() throws IOException, InterruptedException {
+    try (Clients stranger = Clients.repeating(2, n -> edit(testbed.members().post(1), n))) {
+      testbed.pass(1.5);
+      stranger.stop().requireSuccess();
+    }
   }
 
   private void compare() throws IOException, InterruptedException {
