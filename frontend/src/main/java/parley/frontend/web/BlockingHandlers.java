@@ -43,16 +43,22 @@ public final class BlockingHandlers {
   /**
    * Separate pools, so that writes without a primary, searches and slow password hashes cannot
    * starve other requests.
+   *
+   * @param largeReads has few threads, because all other requests queue behind each large response
+   *     on the event loops
    */
   public record Pools(
       BlockingHandlers reads,
+      BlockingHandlers largeReads,
       BlockingHandlers searches,
       BlockingHandlers writes,
       BlockingHandlers passwords) {
     /** Creates the pools of a frontend. Their threads start on demand. */
     public static Pools on(Platform platform) {
+      int processors = Math.max(2, Runtime.getRuntime().availableProcessors());
       return new Pools(
           new BlockingHandlers(platform, "http-read", 64, 10_000),
+          new BlockingHandlers(platform, "http-large-read", 2 * processors, 10_000),
           new BlockingHandlers(platform, "http-search", 64, 10_000),
           new BlockingHandlers(platform, "http-write", 64, 10_000),
           new BlockingHandlers(platform, "http-password", 16, 300));

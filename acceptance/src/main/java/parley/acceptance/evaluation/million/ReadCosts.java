@@ -1,10 +1,10 @@
 package parley.acceptance.evaluation.million;
 
+import com.google.common.collect.Ordering;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +29,9 @@ record ReadCosts(Testbed testbed) {
   private static final int ROUNDS = 3;
   private static final int PAGE_CLIENTS = 2;
   private static final int ISOLATION_CLIENTS = 16;
+
+  /** Several calls cost about the same, so the most expensive one differs between runs. */
+  private static final int REPEATED_CALLS = 3;
 
   /** Gives the member and the path for the nth call. */
   private record Read(String name, IntUnaryOperator member, IntFunction<String> path) {}
@@ -190,10 +193,13 @@ record ReadCosts(Testbed testbed) {
                 testbed.figures().note(name, costs.get(read));
               });
     }
-    Read worst = Collections.max(costs.keySet(), Comparator.comparing(costs::get));
-    testbed
-        .figures()
-        .note("bystander's p99, most expensive call ÷ home", bystanderMs(worst) / usualMs);
+    double worstMs = 0;
+    for (Read read :
+        Ordering.from(Comparator.<Read>comparingDouble(costs::get))
+            .greatestOf(costs.keySet(), REPEATED_CALLS)) {
+      worstMs = Math.max(worstMs, bystanderMs(read));
+    }
+    testbed.figures().note("bystander's p99, worst of these calls ÷ home", worstMs / usualMs);
   }
 
   /** The readers may be refused, but the bystander may not. */

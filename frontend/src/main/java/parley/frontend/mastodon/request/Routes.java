@@ -45,10 +45,19 @@ public final class Routes {
 
   /** Adds a handler that may block. This is the usual kind. */
   public void add(String route, Handler handler) {
-    BlockingHandlers forGet = route.endsWith("/search") ? pools.searches() : pools.reads();
-    addAsync(
-        route,
-        request -> run(route.startsWith("GET ") ? forGet : pools.writes(), request, handler));
+    BlockingHandlers pool = poolFor(route);
+    addAsync(route, request -> run(pool, request, handler));
+  }
+
+  private BlockingHandlers poolFor(String route) {
+    if (!route.startsWith("GET ")) {
+      return pools.writes();
+    }
+    return switch (route.substring(route.lastIndexOf('/') + 1)) {
+      case "search", "directory" -> pools.searches();
+      case "context", "notifications" -> pools.largeReads();
+      default -> pools.reads();
+    };
   }
 
   /** Adds a handler that may block while a password is hashed. */
