@@ -10,6 +10,7 @@ import parley.proto.store.Entry;
 import parley.proto.store.Follow;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
+import parley.proto.store.Put;
 import parley.proto.store.SetMembership;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
@@ -105,6 +106,7 @@ final class CommandCodec {
       case CLOSE_REPORT -> closeReport(message.getCloseReport());
       case EDIT_POST -> edit(message.getEditPost());
       case MESSAGE -> talkMessage(message.getMessage());
+      case PUT -> put(message.getPut());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "
@@ -114,6 +116,17 @@ final class CommandCodec {
                   + " holds no command that this release knows");
       default -> CommandType.of(message.getCommandCase()).decode(message);
     };
+  }
+
+  private static Command put(Put put) {
+    return new Command.Put(
+        put.getOwner(),
+        put.getKind(),
+        put.getKey(),
+        put.getValue(),
+        put.getSecretValue(),
+        put.getLimit(),
+        put.getReplaces());
   }
 
   private static Command password(SetPassword set) {

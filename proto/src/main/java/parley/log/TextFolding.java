@@ -3,6 +3,7 @@ package parley.log;
 import java.lang.Character.UnicodeScript;
 import java.text.Normalizer;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -37,6 +38,9 @@ public final class TextFolding {
    * for each other become equal.
    */
   public static String fold(String text) {
+    if (isPlainAscii(text)) {
+      return text.toUpperCase(Locale.ROOT);
+    }
     return foldForFilter(text, false)
         .replace('\u0629', '\u0647') // teh marbuta and heh
         .replace('\u0649', '\u064A') // alef maksura and yeh
@@ -111,6 +115,18 @@ public final class TextFolding {
     UnicodeScript script = UnicodeScript.of(c);
     return WITH_OPTIONAL_MARKS.contains(script)
         || (script == UnicodeScript.INHERITED && c != KANA_VOICED && c != KANA_SEMI_VOICED);
+  }
+
+  /** Returns whether a text has only visible ASCII characters and single spaces. */
+  private static boolean isPlainAscii(String text) {
+    char previous = 0;
+    for (char c : text.toCharArray()) {
+      if (c < ' ' || c >= 0x80 || c == ' ' && previous == ' ') {
+        return false;
+      }
+      previous = c;
+    }
+    return true;
   }
 
   private static boolean isAscii(String text) {

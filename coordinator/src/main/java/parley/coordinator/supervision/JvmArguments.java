@@ -67,7 +67,14 @@ final class JvmArguments {
       return flags(heapMb, 128, "-XX:+UseG1GC");
     }
     List<String> flags = flags(heapMb, 128, FOR_LARGE_STATE);
-    return settingMb == 0 ? flags : Stream.concat(flags.stream(), MORE_INLINING.stream()).toList();
+    // The kernel would refuse an initial heap that exceeds the machine.
+    if (settingMb == 0 || settingMb >= machineMb) {
+      return flags;
+    }
+    // Each time a heap grows, G1 moves the young generation to pages that it must touch first.
+    return Stream.of(flags, MORE_INLINING, List.of("-Xms" + heapMb + "m"))
+        .flatMap(List::stream)
+        .toList();
   }
 
   static List<String> frontendMemory(int settingMb, int machineMb) {

@@ -18,7 +18,9 @@ class JvmArgumentsTest {
         .noneMatch(flag -> flag.contains("Inline"));
     assertThat(JvmArguments.timelineMemory(4_096, 8_192))
         .containsAll(JvmArguments.timelineMemory(0, 16_384))
-        .contains("-XX:C1MaxInlineSize=60");
+        .contains("-XX:C1MaxInlineSize=60", "-Xms4096m");
+    assertThat(JvmArguments.timelineMemory(4_096, 2_048))
+        .noneMatch(flag -> flag.startsWith("-Xms"));
   }
 
   @Test

@@ -3,7 +3,9 @@ package parley.timelineservice.state;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.agrona.collections.Object2IntHashMap;
+import java.util.function.IntFunction;
+import org.agrona.collections.Int2IntHashMap;
+import parley.log.Hash64;
 
 /**
  * Finds the id of a user by name, in any case. The name of a declined user may pass to a new user,
@@ -11,8 +13,13 @@ import org.agrona.collections.Object2IntHashMap;
  */
 final class NameTable {
 
-  /** The newest user of each name in lower case. */
-  private final Object2IntHashMap<String> ids = new Object2IntHashMap<>(SocialGraph.UNKNOWN);
+  /**
+   * The newest user of each name, by its {@link #key}. Names as keys would make the garbage
+   * collector scan a random part of this table for each new user.
+   */
+  private final Int2IntHashMap ids = new Int2IntHashMap(SocialGraph.UNKNOWN);
+
+  private final IntFunction<String> nameOf;
 
   /**
    * The earlier users of the few names that were reused, by the index at which the next one was
@@ -20,9 +27,23 @@ final class NameTable {
    */
   private final Map<String, NavigableMap<Long, Integer>> formerIds = new TreeMap<>();
 
+  NameTable(IntFunction<String> nameOf) {
+    this.nameOf = nameOf;
+  }
+
+  /** Returns the first key from a name's hash on that no other name has. Keys are never freed. */
+  private int key(String lower) {
+    for (int key = (int) Hash64.mix(lower.hashCode()); ; key++) {
+      int id = ids.get(key);
+      if (id == SocialGraph.UNKNOWN || lowerCase(nameOf.apply(id)).equals(lower)) {
+        return key;
+      }
+    }
+  }
+
   /** Returns the id of the newest user with this name, or {@link SocialGraph#UNKNOWN}. */
   int id(String name) {
-    return ids.getValue(lowerCase(name));
+    return ids.get(key(lowerCase(name)));
   }
 
   /** Returns the id that an entry at this index means by a name. */
@@ -35,10 +56,10 @@ final class NameTable {
 
   /** Gives a name to the user who is created at this index. */
   void add(String name, int id, long index) {
-    String key = lowerCase(name);
-    int former = ids.put(key, id);
+    String lower = lowerCase(name);
+    int former = ids.put(key(lower), id);
     if (former != SocialGraph.UNKNOWN) {
-      formerIds.computeIfAbsent(key, first -> new TreeMap<>()).put(index, former);
+      formerIds.computeIfAbsent(lower, first -> new TreeMap<>()).put(index, former);
     }
   }
 

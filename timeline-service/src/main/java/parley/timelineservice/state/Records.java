@@ -2,7 +2,6 @@ package parley.timelineservice.state;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +26,23 @@ public final class Records {
     Id(GroupRef group, Command.RecordWrite write) {
       this(write.ownerIn(group), write.kind(), write.key());
     }
+
+    // Chained comparators would slow down the start of a large community.
+    int compareOwnerFirst(Id other) {
+      int order =
+          kind == other.kind ? owner.compareTo(other.owner) : Integer.compare(kind, other.kind);
+      return order == 0 ? Long.compare(key, other.key) : order;
+    }
+
+    int compareKeyFirst(Id other) {
+      return kind == other.kind && key != other.key
+          ? Long.compare(key, other.key)
+          : compareOwnerFirst(other);
+    }
   }
 
-  private final NavigableMap<Id, Stored> byOwner =
-      new TreeMap<>(
-          Comparator.comparingInt(Id::kind).thenComparing(Id::owner).thenComparingLong(Id::key));
-  private final NavigableSet<Id> byKey =
-      new TreeSet<>(
-          Comparator.comparingInt(Id::kind).thenComparingLong(Id::key).thenComparing(Id::owner));
+  private final NavigableMap<Id, Stored> byOwner = new TreeMap<>(Id::compareOwnerFirst);
+  private final NavigableSet<Id> byKey = new TreeSet<>(Id::compareKeyFirst);
 
   /** All kinds that were ever stored, including those of later releases. */
   private final NavigableSet<Integer> kinds = new TreeSet<>();

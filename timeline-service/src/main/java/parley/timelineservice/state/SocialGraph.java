@@ -35,12 +35,12 @@ public final class SocialGraph {
   // Approximate sizes in a JVM with compressed pointers: a user with an empty name, two arrays, a
   // follow.
   private static final int USER_BYTES = 135 + NameIndex.ID_BYTES;
-  private static final int NAME_BYTES = 44;
+
   private static final int ARRAYS_BYTES = 32;
   private static final int FOLLOW_BYTES = 2 * Integer.BYTES + Long.BYTES;
 
-  private final NameTable names = new NameTable();
   private final List<Member> users = new ArrayList<>();
+  private final NameTable names = new NameTable(id -> users.get(id).name);
 
   private final NameIndex nameIndex = new NameIndex();
   private final UserSets sets = new UserSets();
@@ -376,7 +376,6 @@ public final class SocialGraph {
       sets.update(created.id(), name, community);
     }
     bytes += USER_BYTES + name.length();
-    bytes += NameTable.lowerCase(name).equals(name) ? 0 : NAME_BYTES + name.length();
     checksum.add(created);
   }
 

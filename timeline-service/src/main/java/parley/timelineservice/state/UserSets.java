@@ -73,7 +73,7 @@ public final class UserSets {
   private synchronized void set(Kind kind, int user, boolean isIn) {
     if (isIn) {
       sets.get(kind).add(user);
-    } else {
+    } else if (!sets.get(kind).isEmpty()) {
       sets.get(kind).remove(user);
     }
   }

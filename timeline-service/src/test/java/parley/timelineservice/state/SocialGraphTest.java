@@ -63,6 +63,17 @@ class SocialGraphTest {
   }
 
   @Test
+  void namesWithTheSameHashCodeAreDifferentUsers() {
+    assertThat("c0").hasSameHashCodeAs("an");
+    graph.make(new Change.UserCreated(0, "An", 1, 0));
+    assertThat(graph.idInAnyCase("c0")).isEqualTo(SocialGraph.UNKNOWN);
+
+    graph.make(new Change.UserCreated(1, "c0", 2, 0));
+
+    assertThat(List.of("aN", "C0")).map(graph::idInAnyCase).containsExactly(0, 1);
+  }
+
+  @Test
   void aReadersFilterRunsWithoutTheLock() {
     create(9);
     IntStream.range(1, 9).forEach(id -> graph.make(new Change.Followed(0, id, 10L + id)));
