@@ -3,6 +3,7 @@ package parley.frontend.web;
 import com.google.common.base.Throwables;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -30,9 +31,13 @@ public final class BlockingHandlers {
   /** The queue has room for the full shares of this many addresses. */
   private static final int QUEUE_SHARES = 3;
 
+  /** A large read that takes longer is probably waiting, and lets the next one begin. */
+  private static final long TURN_MS = 250;
+
   private final Platform platform;
   private final Executor threads;
   private final HandlerPool queue;
+  private final Optional<StreamAdmission> turns;
 
   /** Lets one handler wait. Only that handler's thread may call it. */
   public interface Waiter {
@@ -44,8 +49,8 @@ public final class BlockingHandlers {
    * Separate pools, so that writes without a primary, searches and slow password hashes cannot
    * starve other requests.
    *
-   * @param largeReads has few threads, because all other requests queue behind each large response
-   *     on the event loops
+   * @param largeReads runs only one handler per processor, because all other requests queue behind
+   *     each large response on the event loops
    */
   public record Pools(
       BlockingHandlers reads,
@@ -55,10 +60,11 @@ public final class BlockingHandlers {
       BlockingHandlers passwords) {
     /** Creates the pools of a frontend. Their threads start on demand. */
     public static Pools on(Platform platform) {
-      int processors = Math.max(2, Runtime.getRuntime().availableProcessors());
+      StreamAdmission turns =
+          new StreamAdmission(Runtime.getRuntime().availableProcessors(), TURN_MS);
       return new Pools(
           new BlockingHandlers(platform, "http-read", 64, 10_000),
-          new BlockingHandlers(platform, "http-large-read", 2 * processors, 10_000),
+          new BlockingHandlers(platform, "http-large-read", 64, 10_000, Optional.of(turns)),
           new BlockingHandlers(platform, "http-search", 64, 10_000),
           new BlockingHandlers(platform, "http-write", 64, 10_000),
           new BlockingHandlers(platform, "http-password", 16, 300));
@@ -67,6 +73,16 @@ public final class BlockingHandlers {
 
   /** Creates a pool with at most {@code size} threads. */
   public BlockingHandlers(Platform platform, String name, int size, int queuedPerAddressMax) {
+    this(platform, name, size, queuedPerAddressMax, Optional.empty());
+  }
+
+  private BlockingHandlers(
+      Platform platform,
+      String name,
+      int size,
+      int queuedPerAddressMax,
+      Optional<StreamAdmission> turns) {
+    this.turns = turns;
     this.platform = platform;
     this.threads = platform.newBlockingPool(name, size, size);
     this.queue = new HandlerPool(size, queuedPerAddressMax, QUEUE_SHARES * queuedPerAddressMax);
@@ -112,7 +128,17 @@ public final class BlockingHandlers {
     Job(Request request, Function<Waiter, Response> handler) {
       this.request = request;
       this.handler = handler;
-      this.task = new HandlerPool.Task(request.address(), 1, () -> onConnection(this::start));
+      this.task = new HandlerPool.Task(request.address(), 1, () -> onConnection(this::startInTurn));
+    }
+
+    private void startInTurn() {
+      Supplier<CompletionStage<?>> run =
+          () -> {
+            start();
+            return response;
+          };
+      turns.ifPresentOrElse(
+          it -> it.admit(request.address(), request.timers(), request.ended(), run), this::start);
     }
 
     private void start() {

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -163,6 +164,11 @@ public final class Request {
     var unused =
         client.timers().schedule(() -> due.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
     return due;
+  }
+
+  /** Returns the connection's thread as a scheduler. */
+  ScheduledExecutorService timers() {
+    return client.timers();
   }
 
   /** Returns the address under which the client's share is counted. */

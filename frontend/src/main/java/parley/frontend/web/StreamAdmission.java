@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * Opens only a few live streams at a time, so that other requests do not queue behind a crowd that
  * reconnects. The other streams wait, and their owners take turns. Any thread may call it.
  *
- * <p>Each {@link Http2Session} has an instance of its own for its other reads.
+ * <p>Each {@link Http2Session} has an instance of its own for its other reads, and {@link
+ * BlockingHandlers} one for large responses.
  */
 final class StreamAdmission {
 
@@ -34,12 +35,18 @@ final class StreamAdmission {
   private final Set<Runnable> opening = new HashSet<>();
 
   private final int openingMax;
+  private final long turnMs;
 
   StreamAdmission() {
     this(OPENING_MAX);
   }
 
   StreamAdmission(int openingMax) {
+    this(openingMax, TURN_MS);
+  }
+
+  StreamAdmission(int openingMax, long turnMs) {
+    this.turnMs = turnMs;
     this.openingMax = openingMax;
   }
 
@@ -66,7 +73,7 @@ final class StreamAdmission {
                 () -> {
                   if (!ended.isDone()) {
                     Future<?> timeout =
-                        thread.schedule(() -> done.complete(null), TURN_MS, TimeUnit.MILLISECONDS);
+                        thread.schedule(() -> done.complete(null), turnMs, TimeUnit.MILLISECONDS);
                     done.thenRun(() -> timeout.cancel(false));
                     open.get().whenComplete((opened, failure) -> done.complete(null));
                   }
