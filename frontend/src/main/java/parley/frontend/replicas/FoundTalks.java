@@ -12,10 +12,12 @@ import parley.proto.store.LookupReply;
  * @param unread how many of all the reader's talks are unread, at most 100; 0 if the question names
  *     one talk
  * @param commands by index: the messages by which the talks are ordered
+ * @param isIncomplete whether the replica stopped at its limit of work
  */
-public record FoundTalks(List<Talk> talks, int unread, Map<Long, Command> commands) {
+public record FoundTalks(
+    List<Talk> talks, int unread, Map<Long, Command> commands, boolean isIncomplete) {
   /** The talks in a log whose format has none. */
-  public static final FoundTalks NONE = new FoundTalks(List.of(), 0, Map.of());
+  public static final FoundTalks NONE = new FoundTalks(List.of(), 0, Map.of(), false);
 
   /**
    * A talk as one of its people sees it.
@@ -38,7 +40,8 @@ public record FoundTalks(List<Talk> talks, int unread, Map<Long, Command> comman
     return new FoundTalks(
         reply.getTalksList().stream().map(FoundTalks::talk).toList(),
         reply.getUnreadTalks(),
-        found.commands());
+        found.commands(),
+        reply.getTalksIncomplete());
   }
 
   private static Talk talk(parley.proto.store.Talk told) {

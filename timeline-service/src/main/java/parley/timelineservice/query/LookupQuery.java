@@ -175,7 +175,10 @@ final class LookupQuery {
   private void addTalks(LookupReply.Builder reply) {
     TalksQuery query = new TalksQuery(request, reads, visibility);
     List<Talk> talks = query.talks();
-    reply.addAllTalks(talks).setUnreadTalks(query.unread());
+    reply
+        .addAllTalks(talks)
+        .setUnreadTalks(query.unread())
+        .setTalksIncomplete(query.isIncomplete());
     if (request.getWithCommands()) {
       add(
           talks.stream().map(query::position).collect(Collectors.toCollection(TreeSet::new)),

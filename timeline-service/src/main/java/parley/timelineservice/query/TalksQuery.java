@@ -54,6 +54,7 @@ final class TalksQuery {
   private final List<Seat> seats = new ArrayList<>();
 
   private int commandsRead;
+  private boolean isIncomplete;
 
   TalksQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
     this.request = request;
@@ -138,7 +139,11 @@ final class TalksQuery {
           !request.getOldest()
               && page.size() == request.getLimit()
               && position(page.last()) > seat.lastIndex();
-      if (isFull || seat.lastIndex() <= request.getBehindIndex() || commandsRead >= READ_MAX) {
+      if (isFull || seat.lastIndex() <= request.getBehindIndex()) {
+        break;
+      }
+      if (commandsRead >= READ_MAX) {
+        isIncomplete = true;
         break;
       }
       Talk talk = read(seat);
@@ -150,6 +155,11 @@ final class TalksQuery {
       }
     }
     return List.copyOf(page);
+  }
+
+  /** Returns whether {@link #talks} stopped at its limit of work. */
+  boolean isIncomplete() {
+    return isIncomplete;
   }
 
   /** Returns the index by which the request orders a talk. */

@@ -148,11 +148,14 @@ class TalksQueryTest {
     commit(new Command.Block("bob", "cy", false));
     assertThat(talks(talksOf("bob"))).containsExactly(older);
 
+    assertThat(queries.lookup(talksOf("bob").build()).getTalksIncomplete()).isFalse();
+
     Arrays.fill(flood, message("dee", 0, "bob"));
     timeline.commit(flood);
     commit(new Command.Block("bob", "dee", false));
     long newer = send("bob", 0, "ann");
     assertThat(talks(talksOf("bob"))).containsExactly(newer);
+    assertThat(queries.lookup(talksOf("bob").build()).getTalksIncomplete()).isTrue();
   }
 
   @Test

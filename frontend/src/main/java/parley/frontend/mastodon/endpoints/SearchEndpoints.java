@@ -102,7 +102,8 @@ final class SearchEndpoints {
     if (request.flag("following")) {
       return pageLinks.results(followed(request, SearchQuery.forNames(name)));
     }
-    int count = pageLinks.limit() + (int) Math.min(request.number("offset", 0), ForwardPage.WIDEST);
+    int count =
+        pageLinks.limit() + (int) Math.min(request.number("offset", 0), PageLinks.RESULTS_MAX);
     return PageAddress.ofHandle(request.value("q"))
         .map(handle -> handle.users(request))
         .orElseGet(
@@ -130,7 +131,7 @@ final class SearchEndpoints {
     List<Group> groups = request.groups().matching(name, wanted);
     // Unless these are all matches, the user's groups may be among the others.
     List<Group> joined =
-        groups.size() < Math.min(wanted, ForwardPage.WIDEST)
+        groups.size() < wanted
             ? groups.stream().filter(AccountEntities::isMember).toList()
             : request.groups().joinedMatching(name);
     first.addAll(joined.stream().map(AccountEntities::asUser).filter(isFurther).toList());

@@ -20,7 +20,6 @@ import parley.proto.v1.GetGroupRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListGroupsRequest;
-import parley.proto.v1.ListGroupsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -103,10 +102,9 @@ public record GroupLookup(AppRequest request) {
         .toList();
   }
 
-  /** Returns the first matches, at most {@link ForwardPage#WIDEST}. */
+  /** Returns the first matches. */
   public List<Group> matching(String query, int count) {
-    return list(
-        ListGroupsRequest.newBuilder().setQuery(query), Math.min(count, ForwardPage.WIDEST));
+    return list(ListGroupsRequest.newBuilder().setQuery(query), count);
   }
 
   /**
@@ -133,10 +131,17 @@ public record GroupLookup(AppRequest request) {
   }
 
   private List<Group> list(ListGroupsRequest.Builder which, int size) {
-    return request
-        .await(() -> find(ParleyGrpc.getListGroupsMethod(), which.setPageSize(size).build()))
-        .map(ListGroupsResponse::getGroupsList)
-        .orElse(List.of());
+    ForwardPage.Source<Group> groups =
+        (pageSize, token) ->
+            request
+                .await(
+                    () ->
+                        find(
+                            ParleyGrpc.getListGroupsMethod(),
+                            ForwardPage.forPage(which.build(), pageSize, token)))
+                .map(page -> new ForwardPage<>(page.getGroupsList(), page.getNextPageToken()))
+                .orElse(new ForwardPage<>(List.of(), ""));
+    return ForwardPage.first(groups, size);
   }
 
   private <Q, R> CompletionStage<Optional<R>> find(MethodDescriptor<Q, R> method, Q question) {

@@ -24,7 +24,7 @@ public record PageLinks(AppRequest request, int limit) {
   private static final String NEWEST = "since_id";
 
   /** A search ends after so many results, because each page reads all results before it again. */
-  private static final int RESULTS_MAX = 2_000;
+  public static final int RESULTS_MAX = 2_000;
 
   private static final byte[] EMPTY_LIST = {'[', ']'};
   private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");

@@ -140,7 +140,7 @@ public record TalkMethods(TalkReader talks, Pages pages) {
         }
       }
       if (listed.size() == count || found.talks().size() < limit) {
-        return new FoundTalks(listed, found.unread(), commands);
+        return new FoundTalks(listed, found.unread(), commands, found.isIncomplete());
       }
     }
   }
@@ -151,7 +151,7 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     FoundTalks all = talks.read(call, reader, talks.lookup().unreadTalks());
     List<FoundTalks.Talk> seen =
         one.talks().stream().filter(talk -> talk.hidden().isEmpty()).toList();
-    return new FoundTalks(seen, all.unread(), one.commands());
+    return new FoundTalks(seen, all.unread(), one.commands(), false);
   }
 
   private static ListTalksResponse page(
@@ -169,6 +169,7 @@ public record TalkMethods(TalkReader talks, Pages pages) {
         .setNextPageToken(
             stretch.token(isLast ? 0 : found.talks().get(page.size() - 1).newestIndex()))
         .setUnreadTalks(found.unread())
+        .setIncomplete(found.isIncomplete())
         .build();
   }
 
