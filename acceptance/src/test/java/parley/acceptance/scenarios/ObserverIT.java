@@ -17,6 +17,7 @@ import parley.acceptance.cluster.HostProbe;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
+import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 
@@ -38,6 +39,12 @@ class ObserverIT {
       hosts.start();
       try (HostProbe observer = hosts.probe(OBSERVER, ANSWER_WITHIN);
           ParleyClient voters = ParleyClient.connect(hosts.frontends())) {
+        // Replies need a log format, which a new cluster chooses without its observer (R18).
+        ParleyClient.await(voters.createUser("cy"));
+        try (Outbox cy = voters.outbox("cy")) {
+          long question = ParleyClient.await(cy.post("question").committed());
+          ParleyClient.await(cy.post(NewPost.of("reply").inReplyTo(question)).committed());
+        }
         hosts.start(OBSERVER).orThrow();
         PATIENCE.await("the observer serves", observer::serves);
         assertThat(observer.replica().orElseThrow().role()).isEqualTo("observer");
@@ -64,7 +71,7 @@ class ObserverIT {
         hosts.powerOff(Set.of(OBSERVER));
       }
       List<String> stored = hosts.storedPosts(1).stream().map(post -> post.text()).toList();
-      assertThat(stored).containsExactly("one", "two", "three", "without it");
+      assertThat(stored).containsExactly("question", "reply", "one", "two", "three", "without it");
     }
   }
 }

@@ -17,7 +17,7 @@ final class MissingPrimary {
   /**
    * Returns one line for operators, which is empty only if a primary serves.
    *
-   * @param hosts all hosts; they count as voters unless a reply names the voters
+   * @param hosts all hosts; they count as voters only in releases whose replies name none
    * @param replies by host; without the hosts that do not answer
    * @param hasZooKeeper whether this host's ZooKeeper peer belongs to a majority
    */
@@ -25,6 +25,9 @@ final class MissingPrimary {
       Collection<Integer> hosts, Map<Integer, StatusReply> replies, boolean hasZooKeeper) {
     if (replies.values().stream().anyMatch(reply -> reply.getStatus().getServing())) {
       return "";
+    }
+    if (replies.isEmpty()) {
+      return "no primary: too few hosts vote (no timeline service answers)";
     }
     List<Integer> voters =
         replies.values().stream()

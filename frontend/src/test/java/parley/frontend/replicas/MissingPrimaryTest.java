@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.proto.store.StatusReply;
@@ -32,5 +33,11 @@ class MissingPrimaryTest {
     assertThat(MissingPrimary.explain(Set.of(1, 2, 3, 4), replies, hasZooKeeper))
         .startsWith("no primary: ")
         .contains(reason);
+  }
+
+  @Test
+  void namesNoObserverAsMissingWhenNoReplicaSaysWhoVotes() {
+    assertThat(MissingPrimary.explain(Set.of(1, 2, 3, 4), Map.of(), true))
+        .isEqualTo("no primary: too few hosts vote (no timeline service answers)");
   }
 }

@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.timelineservice.state.PeerCheckStorage;
@@ -251,13 +253,44 @@ public final class PeerCheck {
     return objection != null && objection.isEmpty();
   }
 
-  /** Returns the newest format of the log that all hosts know; 0 while one has not told (R18). */
-  int commonFormat() {
+  /**
+   * Returns the newest format of the log that all hosts know; 0 while one has not told (R18).
+   *
+   * @param isNewLog whether the log has neither a format nor a command. An observer that has not
+   *     told is then left out: it has no data yet that a new format could strand
+   */
+  public int commonFormat(boolean isNewLog) {
+    for (int other : isNewLog ? voters : Iterables.concat(voters, observers)) {
+      if (hasNotTold(other)) {
+        return 0;
+      }
+    }
+    return toldFormat();
+  }
+
+  /** Returns, for people, which absent hosts keep the log from a newer format (R18). */
+  public Optional<String> delayedUpgrade(int logFormat) {
+    String absent =
+        Stream.concat(voters.stream(), observers.stream())
+            .filter(this::hasNotTold)
+            .map(other -> "host " + other)
+            .collect(Collectors.joining(", "));
+    return absent.isEmpty() || toldFormat() <= logFormat
+        ? Optional.empty()
+        : Optional.of(
+            "the features of log format %d wait for %s: start every host with this release, or remove an unused observer from zoo.cfg"
+                .formatted(toldFormat(), absent));
+  }
+
+  private boolean hasNotTold(int other) {
+    return other != host && !formats.containsKey(other);
+  }
+
+  /** Returns the newest format that this host and all that have told theirs know. */
+  private int toldFormat() {
     int common = format;
     for (int other : Iterables.concat(voters, observers)) {
-      if (other != host) {
-        common = Math.min(common, formats.getOrDefault(other, 0));
-      }
+      common = Math.min(common, formats.getOrDefault(other, format));
     }
     return common;
   }

@@ -203,7 +203,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
 
   @Override
   public int commonFormat() {
-    return peerCheck.commonFormat();
+    return peerCheck.commonFormat(logFormat == 0 && driver.timeline().appliedIndex() == 0);
   }
 
   @Override

@@ -226,6 +226,9 @@ final class StoreService extends QueryService implements AutoCloseable {
           .setLedBecause(metrics.lead().because())
           .setLedForMs(TimeUnit.NANOSECONDS.toMillis(ledNanos));
     }
+    if (now.serving()) {
+      replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
+    }
     addLostFiles(status);
     addBackups(status);
     if (request.getWithMetrics()) {
