@@ -111,6 +111,12 @@ public sealed interface Command {
     R of(EndPoll end);
 
     R of(SetStaff set);
+
+    R of(SetRetention set);
+
+    R of(SetRetentionClock set);
+
+    R of(MarkExpired mark);
   }
 
   /** Returns the answer for this kind of command. */
@@ -491,6 +497,14 @@ public sealed interface Command {
     }
   }
 
+  /** A command that deletes one post or message. */
+  sealed interface Deletion extends Command {
+    long index();
+
+    /** Returns the index of the {@link SetRetention} that demands it; 0 if a user does. */
+    long expiredBy();
+  }
+
   /**
    * Deletes a post. The state machine does not know the authors of posts. So the caller must have
    * read the post, and checked that this is its author.
@@ -498,11 +512,16 @@ public sealed interface Command {
    * @param keepsPictures whether the author wants to show its pictures in another post
    * @param parent the answered post, for a reply that has no {@link Post#parent}; otherwise 0
    */
-  record RemovePost(String author, long index, boolean keepsPictures, long parent)
-      implements Command {
+  record RemovePost(String author, long index, boolean keepsPictures, long parent, long expiredBy)
+      implements Deletion {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
+    }
+
+    /** Deletes a post on a user's demand. */
+    public RemovePost(String author, long index, boolean keepsPictures, long parent) {
+      this(author, index, keepsPictures, parent, 0);
     }
 
     /** Deletes a post and its pictures. */
@@ -1240,10 +1259,15 @@ public sealed interface Command {
    *
    * @param others the people whose open streams learn of it
    */
-  record RemoveMessage(String author, long index, long talk, List<String> others)
-      implements InTalk {
+  record RemoveMessage(String author, long index, long talk, List<String> others, long expiredBy)
+      implements InTalk, Deletion {
     public RemoveMessage {
       others = List.copyOf(others);
+    }
+
+    /** Deletes a message on a user's demand. */
+    public RemoveMessage(String author, long index, long talk, List<String> others) {
+      this(author, index, talk, others, 0);
     }
 
     @Override
@@ -1315,6 +1339,59 @@ public sealed interface Command {
     /** Tells whether the command ends a subscription. */
     public boolean isEnd() {
       return subscription.isEmpty();
+    }
+  }
+
+  /**
+   * Replaces the retention rule of the entry's group, or of the community. See {@link
+   * RetentionPolicy}.
+   *
+   * @param days 0 ends the rule
+   * @param interimDays applies until a day after {@code tick}; 0 for no deletion
+   * @param tick the clock's present tick; 0 without a clock
+   * @param replaces the index of the rule in force; 0 for none
+   */
+  record SetRetention(int days, int interimDays, long tick, long replaces) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Starts, advances, suspends or resumes the clock of the {@link RetentionPolicy}.
+   *
+   * @param cluster the cluster's identity, which a restore changes
+   * @param jumped whether retention is suspended because the cluster's time has jumped
+   * @param restored whether it is suspended because the cluster was restored
+   * @param replaces the index of the last such command; 0 for none
+   * @param timeMs as in {@link Post}
+   */
+  record SetRetentionClock(
+      long tick, long cluster, boolean jumped, boolean restored, long replaces, long timeMs)
+      implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    public boolean isSuspended() {
+      return jumped || restored;
+    }
+  }
+
+  /**
+   * Retention has examined the log up to an index.
+   *
+   * @param rule the index of a {@link SetRetention}, or {@link #UNPINNED}
+   */
+  record MarkExpired(long rule, long throughIndex) implements Command {
+    /** Stands for the ends of pins, whose posts a rule may have passed over. */
+    public static final long UNPINNED = 0;
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
     }
   }
 

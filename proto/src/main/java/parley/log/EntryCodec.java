@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 18;
+  public static final int FORMAT = 19;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -96,6 +96,12 @@ public final class EntryCodec {
    * keeps out older hosts, which would publish her posts.
    */
   public static final int FOLLOWERS_DEFAULT_FORMAT = 18;
+
+  /** The first format with retention, see {@link RetentionPolicy}. */
+  public static final int RETENTION_FORMAT = 19;
+
+  /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
+  public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -209,6 +215,26 @@ public final class EntryCodec {
             batch.putLong(from, timeMs);
           }
         });
+  }
+
+  /** Returns the cluster's time of each entry in a batch, also of erased ones; 0 for none. */
+  public static long[] times(byte[] bytes) {
+    ByteBuffer batch = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    int[] bounds = EntryBounds.of(bytes);
+    long[] times = new long[bounds.length - 1];
+    for (int i = 0; i < times.length; i++) {
+      int position = i;
+      MarkedField.walk(
+          bytes,
+          bounds[i],
+          bounds[i + 1],
+          (field, tagEnd, from, to) -> {
+            if (field.isClusterTime()) {
+              times[position] = batch.getLong(from);
+            }
+          });
+    }
+    return times;
   }
 
   /** Decodes only the entry at this position, from 0. */

@@ -65,6 +65,9 @@ public enum Lifetime {
           CREATE_GROUP,
           SET_GROUP,
           SET_MEMBERSHIP,
+          SET_RETENTION,
+          SET_RETENTION_CLOCK,
+          MARK_EXPIRED,
           COMMAND_NOT_SET ->
           UNTIL_REMOVED;
     };

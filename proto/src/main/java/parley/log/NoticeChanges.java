@@ -55,6 +55,9 @@ public final class NoticeChanges {
           SET_GROUP,
           SET_MEMBERSHIP,
           VOTE,
+          SET_RETENTION,
+          SET_RETENTION_CLOCK,
+          MARK_EXPIRED,
           COMMAND_NOT_SET ->
           List.of();
     };

@@ -62,6 +62,8 @@ public final class PostingKeys {
             PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
             PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
           };
+      case SET_RETENTION_CLOCK ->
+          new long[] {PostingKind.RETENTION_TICKS.key(PostingKind.EVERYBODY)};
       case END_POLL ->
           LongStream.concat(
                   LongStream.of(PostingKind.POLLS.key(((Command.EndPoll) command).index())),
@@ -103,6 +105,8 @@ public final class PostingKeys {
           CREATE_GROUP,
           SET_GROUP,
           DROP,
+          SET_RETENTION,
+          MARK_EXPIRED,
           COMMAND_NOT_SET ->
           NONE;
     };

@@ -108,7 +108,9 @@ public enum PostingKind {
   /** The requests to follow a user, answered ones included. */
   REQUEST_NOTICES,
   /** A user's remaining notifications, such as ended polls, moderation, reports and sign-ups. */
-  OTHER_NOTICES;
+  OTHER_NOTICES,
+  /** Under {@link #EVERYBODY}: every {@link Command.SetRetentionClock}. */
+  RETENTION_TICKS;
 
   /**
    * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot

@@ -82,6 +82,7 @@ public record FrontendServices(
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
           case EntryCodec.STAFF_FORMAT ->
               "there is no staff, and memberships can only be suspended";
+          case EntryCodec.RETENTION_FORMAT -> "there is no retention, and the push key stays";
           case EntryCodec.MAIL_FORMAT -> "there is no email";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->

@@ -176,6 +176,9 @@ public final class EventDecoder {
           SET_JOIN_REASON,
           SET_STAFF,
           VOTE,
+          SET_RETENTION,
+          SET_RETENTION_CLOCK,
+          MARK_EXPIRED,
           COMMAND_NOT_SET ->
           new TimelineEvent.Other();
     };

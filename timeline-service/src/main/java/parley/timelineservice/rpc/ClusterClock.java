@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import parley.log.EntryCodec;
 
 /**
  * Tells the cluster's time, the median of the hosts' clocks. So one wrong clock changes nothing,
@@ -16,9 +17,6 @@ import java.util.function.LongSupplier;
  * while a host is down still agrees with the others. Any thread may call it.
  */
 public final class ClusterClock {
-
-  /** The year 2025. A clock that shows less was not set yet. */
-  private static final long EARLIEST_MS = 1_735_689_600_000L;
 
   private final int host;
   private final Set<Integer> hosts;
@@ -81,7 +79,7 @@ public final class ClusterClock {
     Map<Integer, Long> clocks = clocks();
     long[] sorted = clocks.values().stream().mapToLong(ms -> ms).sorted().toArray();
     int first = 0;
-    while (first < sorted.length - 1 && sorted[first] < EARLIEST_MS) {
+    while (first < sorted.length - 1 && sorted[first] < EntryCodec.EARLIEST_TIME_MS) {
       first++;
     }
     // Take the earlier one of two. From there the time can be corrected without going back.

@@ -488,6 +488,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.Drop drop) {
     long dropped = community.records().indexOf(entry.group(), drop);
+    if (drop.kind() == RecordKind.PIN.number() && community.retention().rules() > 0) {
+      return join(erased(dropped), List.of(inForce()));
+    }
     return ScheduledPosts.isWrite(drop) && !drop.keepsPictures()
         ? closed(dropped)
         : erased(dropped);
@@ -516,6 +519,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .flatMapToInt(role -> graph.groups().users(group, role, 0))
           .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
       changes.addAll(withoutRecords(entry.group().name()));
+      changes.addAll(ended(community.retention().endingWith(entry.group(), false)));
       changes.addAll(withoutStaffInvitations(entry.group().name(), this::namesGroup));
     }
     changes.add(inForce());
@@ -533,6 +537,29 @@ final class CommandChanges implements Command.Cases<List<Change>> {
                 set.member(), one -> one.deed().by().equals(set.member()) && namesGroup(one))
             : community.invitations().of(set).map(this::used).orElse(List.of()),
         List.of(new Change.MembershipSet(user, entry.group().id(), set.role(), since)));
+  }
+
+  /** A new rule examines the log from its start, because the old one may have been shorter. */
+  @Override
+  public List<Change> of(Command.SetRetention set) {
+    boolean isOn = set.days() != 0;
+    return join(
+        isOn ? List.of(inForce()) : List.of(),
+        ended(community.retention().endingWith(entry.group(), isOn)));
+  }
+
+  /** The clock's first command stays in force, because it tells when the clock has started. */
+  @Override
+  public List<Change> of(Command.SetRetentionClock set) {
+    boolean replacesFirst = set.replaces() == community.retention().start().index();
+    return join(List.of(inForce()), ended(replacesFirst ? 0 : set.replaces()));
+  }
+
+  @Override
+  public List<Change> of(Command.MarkExpired mark) {
+    return join(
+        mark.rule() == Command.MarkExpired.UNPINNED ? List.of() : List.of(inForce()),
+        ended(community.retention().endingWith(mark)));
   }
 
   private List<Change> withoutRecords(String owner) {
@@ -571,6 +598,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   /** Returns the end of the entry in force at an index; nothing for 0. */
   private static List<Change> ended(long inForce) {
     return inForce == 0 ? List.of() : List.of(new Change.ForceEnded(inForce));
+  }
+
+  private static List<Change> ended(List<Long> inForce) {
+    return inForce.stream().<Change>map(Change.ForceEnded::new).toList();
   }
 
   /** Returns the end of an entry in force, and of its texts. */

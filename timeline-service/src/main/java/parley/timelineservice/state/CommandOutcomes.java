@@ -10,6 +10,7 @@ import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.log.RetentionPolicy;
 import parley.log.Standing;
 import parley.log.WriteRule;
 
@@ -67,7 +68,20 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       return Outcome.NOT_INVITED;
     }
     Outcome outcome = entry.command().passTo(this);
+    if (outcome == Outcome.DONE
+        && entry.command() instanceof Command.Deletion deletion
+        && deletion.expiredBy() != 0) {
+      return expired(deletion);
+    }
     return outcome == Outcome.DONE ? GroupOutcomes.of(graph, entry, format) : outcome;
+  }
+
+  /** A pin, a changed rule or a suspension stops a deletion that is in flight. */
+  private Outcome expired(Command.Deletion deletion) {
+    return community.retention().deletes(deletion.expiredBy())
+            && !community.isPinned(deletion.index(), deletion.user(), entry.group())
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
   }
 
   @Override
@@ -663,6 +677,34 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   @Override
   public Outcome of(Command.SetMembership set) {
     return needsGroup();
+  }
+
+  @Override
+  public Outcome of(Command.SetRetention set) {
+    Retention retention = community.retention();
+    if (set.replaces() != retention.ruleOf(entry.group()).index()
+        || set.tick() != retention.clock().last().tick()) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
+    return set.replaces() != 0 || retention.rules() < RetentionPolicy.RULES_MAX
+        ? Outcome.DONE
+        : Outcome.TOO_MANY;
+  }
+
+  @Override
+  public Outcome of(Command.SetRetentionClock set) {
+    Retention retention = community.retention();
+    return retention.rules() > 0 && set.replaces() == retention.clock().index()
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
+  public Outcome of(Command.MarkExpired mark) {
+    return mark.rule() == Command.MarkExpired.UNPINNED
+            || community.retention().ruleAt(mark.rule()).index() != 0
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
   }
 
   private Outcome needsGroup() {

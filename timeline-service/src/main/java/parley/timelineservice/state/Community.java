@@ -18,7 +18,9 @@ import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
+import parley.log.RetentionPolicy;
 import parley.log.Standing;
 
 /**
@@ -86,6 +88,7 @@ public final class Community {
   private final Phones phones = new Phones();
   private final Records records = new Records();
   private final AccountLocks locks = new AccountLocks();
+  private final Retention retention = new Retention();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private final Map<String, Set<Long>> reportsByUser = new LinkedHashMap<>();
   private final Map<String, Integer> timesReported = new LinkedHashMap<>();
@@ -124,6 +127,10 @@ public final class Community {
     return locks;
   }
 
+  public Retention retention() {
+    return retention;
+  }
+
   public Records records() {
     return records;
   }
@@ -156,6 +163,12 @@ public final class Community {
   /** Returns whether single sign-on has paused a user's invitations and standing. */
   public boolean isOnHold(String user) {
     return records.find(user, RecordKind.SIGN_ON_HOLD, 0).isPresent();
+  }
+
+  /** Returns whether a post is pinned in its group, or else on its author's profile. */
+  public boolean isPinned(long post, String author, GroupRef group) {
+    String owner = group.name().isEmpty() ? author : group.name();
+    return records.find(owner, RecordKind.PIN, post).isPresent();
   }
 
   /** Returns whether a name is that of an administrator or a host. */
@@ -386,6 +399,14 @@ public final class Community {
     } else if (command instanceof Command.MarkPushed mark) {
       phones.set(index, mark);
       return () -> {};
+    } else if (command instanceof Command.SetRetention set) {
+      return retention.begin(new RetentionPolicy.Rule(index, entry.group(), set));
+    } else if (command instanceof Command.SetRetentionClock set) {
+      return retention.begin(new RetentionPolicy.Clock(index, set));
+    } else if (command instanceof Command.MarkExpired mark) {
+      return retention.begin(index, mark);
+    } else if (command instanceof Command.Drop unpin) {
+      return retention.begin(new Retention.Unpinned(index, unpin.key()));
     }
     throw new IllegalArgumentException(
         "the command at index %d cannot be in force".formatted(index));

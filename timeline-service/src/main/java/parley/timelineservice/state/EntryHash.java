@@ -79,8 +79,8 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.RemovePost remove) {
-    return withIfSet(
-        of(remove.keepsPictures() ? 22 : 11, remove.author(), remove.index()), remove.parent());
+    long removal = of(remove.keepsPictures() ? 22 : 11, remove.author(), remove.index());
+    return withIfSet(withIfSet(removal, remove.parent()), remove.expiredBy());
   }
 
   @Override
@@ -200,7 +200,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.RemoveMessage remove) {
-    return of(34, remove.author(), remove.index());
+    return withIfSet(of(34, remove.author(), remove.index()), remove.expiredBy());
   }
 
   @Override
@@ -280,6 +280,22 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.SetStaff set) {
     return of(49, set.name(), set.staff() ? 1 : 0);
+  }
+
+  @Override
+  public Long of(Command.SetRetention set) {
+    return hash(of(500, "", set.replaces()), set.days(), set.interimDays(), set.tick());
+  }
+
+  @Override
+  public Long of(Command.SetRetentionClock set) {
+    int suspension = (set.jumped() ? 1 : 0) + (set.restored() ? 2 : 0);
+    return hash(of(501, "", set.replaces()), set.tick(), set.cluster(), suspension);
+  }
+
+  @Override
+  public Long of(Command.MarkExpired mark) {
+    return hash(sender, 502, mark.rule(), mark.throughIndex());
   }
 
   @Override

@@ -72,6 +72,8 @@ final class GroupOutcomes {
           : Outcome.NO_SUCH_POST;
     } else if (command instanceof Command.SetGroup set) {
       return settings(set);
+    } else if (command instanceof Command.SetRetention) {
+      return administers ? Outcome.DONE : Outcome.NOT_PROVEN;
     } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT) {
       return asManager();
     }

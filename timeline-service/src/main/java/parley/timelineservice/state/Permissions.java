@@ -33,8 +33,9 @@ final class Permissions {
 
   private boolean allowUser(Entry entry, int format) {
     Command command = entry.command();
-    // The outcome of a SetPassword checks its link.
+    // The outcome of a SetPassword checks its link, and that of a deletion its retention rule.
     if (SentBy.FRONTEND.maySend(command)
+        || command instanceof Command.Deletion deletion && deletion.expiredBy() != 0
         || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
     }

@@ -1,0 +1,150 @@
+package parley.timelineservice.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import parley.log.Command;
+import parley.log.GroupRef;
+import parley.log.RetentionPolicy;
+import parley.log.RetentionPolicy.Clock;
+import parley.log.RetentionPolicy.Rule;
+
+/**
+ * The retention rules, their clock, and how far each has examined the log. All follow from entries
+ * in force, as the {@link Community} does. The replica's loop changes them, and any thread may read
+ * them meanwhile. Each read is atomic.
+ */
+public final class Retention {
+
+  /** The end of a pin, whose post a rule may have passed over. */
+  public record Unpinned(long index, long post) {}
+
+  private record Mark(long index, long throughIndex) {
+    static final Mark NONE = new Mark(0, 0);
+  }
+
+  private final Map<Integer, Rule> byGroup = new TreeMap<>();
+  private final Map<Long, Rule> byIndex = new TreeMap<>();
+  private final Map<Long, Mark> marksByRule = new TreeMap<>();
+  private final NavigableMap<Long, Unpinned> unpinned = new TreeMap<>();
+  private Clock start = Clock.NONE;
+  private Clock clock = Clock.NONE;
+
+  Retention() {}
+
+  /** Returns all rules. */
+  public synchronized RetentionPolicy policy() {
+    return new RetentionPolicy(List.copyOf(byGroup.values()), clock);
+  }
+
+  /** Returns the rules that apply in a group, or outside groups. */
+  public synchronized RetentionPolicy policyIn(GroupRef group) {
+    return new RetentionPolicy(
+        Stream.of(GroupRef.NONE, group)
+            .distinct()
+            .map(this::ruleOf)
+            .filter(rule -> rule.index() != 0)
+            .toList(),
+        clock);
+  }
+
+  /** Returns a group's own rule, or for {@link GroupRef#NONE} that of the community. */
+  public synchronized Rule ruleOf(GroupRef group) {
+    return byGroup.getOrDefault(group.id(), Rule.none(group));
+  }
+
+  /** Returns the rule whose command has this index, if it is in force. */
+  public synchronized Rule ruleAt(long index) {
+    return byIndex.getOrDefault(index, Rule.none(GroupRef.NONE));
+  }
+
+  public synchronized Clock clock() {
+    return clock;
+  }
+
+  /** Returns the clock as of its first command. */
+  public synchronized Clock start() {
+    return start;
+  }
+
+  /** Returns the index up to which a rule has deleted everything but pinned posts. */
+  public synchronized long examinedIndex(Rule rule) {
+    return marksByRule.getOrDefault(rule.index(), Mark.NONE).throughIndex();
+  }
+
+  /** Returns the oldest ends of pins that are not examined yet. */
+  public synchronized List<Unpinned> unpinned(int limit) {
+    return unpinned.values().stream().limit(limit).toList();
+  }
+
+  synchronized int rules() {
+    return byGroup.size();
+  }
+
+  /** Returns whether the rule at an index is in force, and neither waits nor is suspended. */
+  synchronized boolean deletes(long rule) {
+    return !clock.last().isSuspended() && ruleAt(rule).daysAt(clock) != 0;
+  }
+
+  /** Returns the entries in force that end with a group's rule, unless another replaces it. */
+  synchronized List<Long> endingWith(GroupRef group, boolean isReplaced) {
+    long rule = ruleOf(group).index();
+    List<Long> ending = new ArrayList<>(List.of(rule));
+    ending.add(marksByRule.getOrDefault(rule, Mark.NONE).index());
+    if (rule != 0 && !isReplaced && byGroup.size() == 1) {
+      ending.addAll(List.of(start.index(), clock.index()));
+      ending.addAll(unpinned.keySet());
+    }
+    return ending.stream().filter(index -> index != 0).distinct().toList();
+  }
+
+  /** Returns the entries in force that a mark replaces. */
+  synchronized List<Long> endingWith(Command.MarkExpired mark) {
+    return mark.rule() == Command.MarkExpired.UNPINNED
+        ? List.copyOf(unpinned.headMap(mark.throughIndex(), true).keySet())
+        : Stream.ofNullable(marksByRule.get(mark.rule())).map(Mark::index).toList();
+  }
+
+  /** Gives an entry its effect, and returns what ends that effect. So do the other overloads. */
+  synchronized Runnable begin(Rule rule) {
+    byGroup.put(rule.group().id(), rule);
+    byIndex.put(rule.index(), rule);
+    return locked(
+        () -> {
+          byGroup.remove(rule.group().id(), rule);
+          byIndex.remove(rule.index());
+        });
+  }
+
+  synchronized Runnable begin(Clock next) {
+    clock = next;
+    start = next.last().replaces() == 0 ? next : start;
+    return locked(
+        () -> {
+          clock = clock.equals(next) ? Clock.NONE : clock;
+          start = start.equals(next) ? Clock.NONE : start;
+        });
+  }
+
+  synchronized Runnable begin(long index, Command.MarkExpired command) {
+    Mark mark = new Mark(index, command.throughIndex());
+    marksByRule.put(command.rule(), mark);
+    return locked(() -> marksByRule.remove(command.rule(), mark));
+  }
+
+  synchronized Runnable begin(Unpinned end) {
+    unpinned.put(end.index(), end);
+    return locked(() -> unpinned.remove(end.index()));
+  }
+
+  private Runnable locked(Runnable change) {
+    return () -> {
+      synchronized (this) {
+        change.run();
+      }
+    };
+  }
+}
