@@ -152,7 +152,7 @@ packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)
 packages:
 	tar -czf $(PACKAGE).tar.gz --owner=0 --group=0 --mode=u=rwX,go=rX \
 	  --transform 's|^parley|parley-$(VERSION)|' \
-	  --exclude install_tools.sh --exclude scripts/debian --exclude cluster.p12 -C $(dir $(HOME_BUILT)) \
+	  --exclude install_tools.sh --exclude scripts/debian --exclude 'cluster*.p12' -C $(dir $(HOME_BUILT)) \
 	  parley/lib parley/scripts parley/zk-conf parley/design parley/README.md
 	@echo $(PACKAGE).tar.gz
 	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) $(PACKAGE).deb
