@@ -23,6 +23,7 @@ import java.util.Properties;
  * @param sinceMs when backups to this destination were turned on
  * @param madeMs when the newest verified backup began; 0 for none
  * @param completeMs the same for the newest one whose command, if any, has also succeeded
+ * @param file the name of the newest backup in its folder; empty if none is expected there
  * @param failure why attempts keep failing, in one line without secrets; empty if they do not
  */
 public record BackupState(
@@ -32,6 +33,7 @@ public record BackupState(
     long sinceMs,
     long madeMs,
     long completeMs,
+    String file,
     String failure) {
 
   /** Leaves half a day for retries. The alert ParleyBackupTooOld has the same limit. */
@@ -56,6 +58,7 @@ public record BackupState(
               Long.parseLong(values.getProperty("since")),
               Long.parseLong(values.getProperty("made")),
               Long.parseLong(values.getProperty("complete")),
+              values.getProperty("file", ""),
               values.getProperty("failure", "")));
     } catch (NoSuchFileException e) {
       return Optional.empty();
@@ -73,6 +76,7 @@ public record BackupState(
     values.setProperty("since", Long.toString(sinceMs));
     values.setProperty("made", Long.toString(madeMs));
     values.setProperty("complete", Long.toString(completeMs));
+    values.setProperty("file", file);
     values.setProperty("failure", failure);
     Path next = host.resolve(FILE + ".unfinished");
     try (var out =
@@ -93,7 +97,20 @@ public record BackupState(
 
   /** Returns this state with the results of an attempt. */
   public BackupState with(long made, long complete, String newFailure) {
-    return new BackupState(destination, days, hasCommand, sinceMs, made, complete, newFailure);
+    return new BackupState(
+        destination, days, hasCommand, sinceMs, made, complete, file, newFailure);
+  }
+
+  /** Returns this state with another name of the newest backup. */
+  public BackupState withFile(String name) {
+    return new BackupState(
+        destination, days, hasCommand, sinceMs, madeMs, completeMs, name, failure);
+  }
+
+  /** Returns this state after the backups were lost. The time without a complete one runs on. */
+  public BackupState withoutBackups() {
+    long since = completeMs == 0 ? sinceMs : completeMs;
+    return new BackupState(destination, days, hasCommand, since, 0, 0, "", failure);
   }
 
   /** Returns the time without a complete backup. A clock that was set back hides no old backup. */

@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
@@ -27,7 +30,8 @@ import parley.coordinator.supervision.HelperProcess.Result;
  * the interrupted step. Owned by the thread {@code daily-backups}.
  *
  * <p>Only the wall clock outlasts a reboot, so it decides when a backup is due. A jump in either
- * direction causes at most one early backup.
+ * direction causes at most one early backup. A backup is also due if the newest one has left its
+ * folder. A new command only runs, because an early backup would expire an older one early.
  */
 public final class DailyBackups {
   private static final Logger log = LoggerFactory.getLogger(DailyBackups.class);
@@ -58,18 +62,20 @@ public final class DailyBackups {
     this.settings = settings;
     this.clockMs = clockMs;
     int destination = Objects.hash(settings.folder(), settings.command().text());
-    Optional<BackupState> stored = stored().filter(old -> old.destination() == destination);
-    BackupState fresh =
+    Optional<BackupState> stored = stored();
+    Optional<BackupState> same = stored.filter(old -> old.destination() == destination);
+    Optional<BackupState> made =
+        same.or(() -> stored.filter(old -> !old.file().isEmpty() && !isGone(old.file())));
+    save(
         new BackupState(
             destination,
             settings.days(),
             !settings.command().isEmpty(),
-            stored.map(BackupState::sinceMs).orElseGet(clockMs::getAsLong),
-            0,
-            0,
-            "");
-    save(
-        stored.map(old -> fresh.with(old.madeMs(), old.completeMs(), old.failure())).orElse(fresh));
+            same.map(BackupState::sinceMs).orElseGet(clockMs::getAsLong),
+            made.map(BackupState::madeMs).orElse(0L),
+            same.map(BackupState::completeMs).orElse(0L),
+            made.map(BackupState::file).orElse(""),
+            same.map(BackupState::failure).orElse("")));
   }
 
   /** Starts the schedule in the background, unless backups are off or the host is an observer. */
@@ -91,7 +97,7 @@ public final class DailyBackups {
     while (true) {
       tenth.pause(failures == 0 ? POLL_MS : retries.afterMs(failures));
       try {
-        while (hasWork() && !tenth.tryRun(helper -> attempt(helper::run))) {
+        while (hasWork() && !tenth.tryRun(helper -> attempt(helper::run, helper.cancelled()))) {
           tenth.pause(POLL_MS);
         }
       } catch (IOException | RuntimeException e) {
@@ -101,8 +107,17 @@ public final class DailyBackups {
     }
   }
 
+  /** Returns whether a step is due. Forgets the last backup if its file is gone. */
   boolean hasWork() {
+    if (isGone(state.file())) {
+      log.warn("The backup {} is gone, so a new one is made", folder().resolve(state.file()));
+      save(state.withoutBackups());
+    }
     return isDue() || state.completeMs() != state.madeMs();
+  }
+
+  private boolean isGone(String file) {
+    return !file.isEmpty() && !Files.exists(folder().resolve(file));
   }
 
   private boolean isDue() {
@@ -110,15 +125,32 @@ public final class DailyBackups {
     return state.madeMs() == 0 || ageMs < 0 || ageMs >= INTERVAL_MS;
   }
 
-  /** Makes a backup if one is due, and then runs the operator's command. */
-  void attempt(Runner runner) throws IOException, InterruptedException {
-    if ((!isDue() || backUp(runner)) && runCommand(runner)) {
+  /**
+   * Makes a backup if one is due, and then runs the operator's command.
+   *
+   * @param preempted completes when Parley itself kills the program, which is not a failure
+   */
+  void attempt(Runner runner, CompletionStage<?> preempted)
+      throws IOException, InterruptedException {
+    Optional<String> failure = isDue() ? backUp(runner) : Optional.empty();
+    if (failure.isEmpty()) {
+      failure = runCommand(runner);
+      if (isGone(state.file())) {
+        save(state.withFile("")); // The command moves the backups away.
+      }
+    }
+    if (failure.isEmpty()) {
       failures = 0;
       save(state.with(state.madeMs(), state.madeMs(), ""));
+    } else if (preempted.toCompletableFuture().isDone()) {
+      log.info("The backup gave way to service.command, or lost its ZooKeeper lock");
+    } else {
+      fail(failure.get());
     }
   }
 
-  private boolean backUp(Runner runner) throws IOException, InterruptedException {
+  /** Returns why the backup failed; empty if it succeeded. */
+  private Optional<String> backUp(Runner runner) throws IOException, InterruptedException {
     long begunMs = clockMs.getAsLong();
     if (!Path.of(settings.folder()).isAbsolute()) {
       Files.createDirectories(folder().getParent());
@@ -130,28 +162,38 @@ public final class DailyBackups {
     Result result = execute(runner, "The daily backup", new ProcessBuilder(command));
     if (result.outcome() != Outcome.SUCCEEDED) {
       String lastLine = result.output().substring(result.output().lastIndexOf('\n') + 1);
-      fail(
+      return Optional.of(
           result.outcome() == Outcome.FAILED && lastLine.startsWith("parley: ")
               ? lastLine.substring("parley: ".length())
               : "the backup %s; see the coordinator's log".formatted(describe(result)));
-      return false;
     }
-    save(state.with(begunMs, state.completeMs(), state.failure()));
-    return true;
+    save(state.with(begunMs, state.completeMs(), state.failure()).withFile(newestFile()));
+    return Optional.empty();
   }
 
-  private boolean runCommand(Runner runner) throws IOException, InterruptedException {
+  private String newestFile() throws IOException {
+    try (Stream<Path> files = Files.list(folder())) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> BackupSettings.FILE_NAME.matcher(name).matches())
+          .max(Comparator.naturalOrder())
+          .orElse("");
+    }
+  }
+
+  /** Returns why the command failed; empty if it succeeded. */
+  private Optional<String> runCommand(Runner runner) throws IOException, InterruptedException {
     for (List<String> program : settings.programs()) {
       Result result =
           execute(
               runner, "backup.command", new ProcessBuilder(program).directory(folder().toFile()));
       if (result.outcome() != Outcome.SUCCEEDED) {
         // Anybody can read a host's problems, and the output may contain credentials.
-        fail("backup.command %s; see the coordinator's log".formatted(describe(result)));
-        return false;
+        return Optional.of(
+            "backup.command %s; see the coordinator's log".formatted(describe(result)));
       }
     }
-    return true;
+    return Optional.empty();
   }
 
   private static Result execute(Runner runner, String name, ProcessBuilder program)

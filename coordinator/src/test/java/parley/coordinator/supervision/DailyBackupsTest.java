@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,11 @@ class DailyBackupsTest {
   private DailyBackups backups;
   private long nowMs = 1_893_456_000_000L;
   private String command = "copy . && prune";
+  private String folder = "backups";
   private String failing = "";
+  private final CompletableFuture<Void> preempted = new CompletableFuture<>();
+  private Path newest;
+  private int made;
   private Result failure = new Result(Outcome.POSTPONED, "");
 
   @BeforeEach
@@ -38,7 +43,7 @@ class DailyBackupsTest {
         new DailyBackups(
             Path.of("parley"),
             host,
-            new BackupSettings("backups", 7, new Secret(command)),
+            new BackupSettings(folder, 7, new Secret(command)),
             () -> nowMs);
   }
 
@@ -103,14 +108,62 @@ class DailyBackupsTest {
   }
 
   @Test
-  void newCommandOrCorruptStateCausesABackup() throws Exception {
+  void newCommandRunsWithoutAnExtraBackup() throws Exception {
     runAfter(0);
     command = "other";
     restart();
-    assertThat(runAfter(0)).containsExactly("parley", "other");
+    assertThat(runAfter(5)).containsExactly("other");
+    assertThat(runAfter(18)).isEmpty();
+    assertThat(runAfter(1)).containsExactly("parley", "other");
+  }
+
+  @Test
+  void newFolderOrCorruptStateCausesABackup() throws Exception {
+    runAfter(0);
+    folder = "elsewhere";
+    restart();
+    assertThat(runAfter(0)).isEqualTo(ALL);
     Files.writeString(host.folder().path().resolve("backup.state"), "days=");
     restart();
-    assertThat(runAfter(0)).containsExactly("parley", "other");
+    assertThat(runAfter(0)).isEqualTo(ALL);
+  }
+
+  @Test
+  void deletedBackupIsNoLongerReportedAndIsReplaced() throws Exception {
+    runAfter(0);
+    Files.delete(newest);
+    assertThat(runAfter(1)).isEqualTo(ALL);
+
+    Files.delete(newest);
+    Files.delete(newest.getParent());
+    restart();
+    failing = "parley";
+    runAfter(1);
+    assertThat(BackupState.read(host.folder().path()).orElseThrow().completeMs()).isZero();
+    failing = "";
+    assertThat(runAfter(0)).isEqualTo(ALL);
+    assertThat(runAfter(1)).isEmpty();
+  }
+
+  @Test
+  void commandThatMovesBackupsAwayCausesNoFurtherOne() throws Exception {
+    command = "move";
+    restart();
+    assertThat(runAfter(0)).containsExactly("parley", "move");
+    assertThat(runAfter(1)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parley", "copy"})
+  void preemptionRaisesNoAlarmUntilBackupsAreOverdue(String program) throws Exception {
+    failing = program;
+    preempted.complete(null);
+    for (int i = 0; i < 5; i++) {
+      assertThat(runAfter(1)).contains(program);
+    }
+    assertThat(problem()).isEmpty();
+    runAfter(32);
+    assertThat(problem()).startsWith("no complete backup for 37 hours");
   }
 
   /** Advances the clock, and returns the programs that then run. */
@@ -122,10 +175,21 @@ class DailyBackupsTest {
           (program, limit) -> {
             String name = program.command().get(0);
             started.add(name);
-            return name.equals(failing) ? failure : new Result(Outcome.SUCCEEDED, "");
-          });
+            return name.equals(failing) ? failure : succeed(name);
+          },
+          preempted);
     }
     return started;
+  }
+
+  private Result succeed(String program) throws IOException {
+    if (program.equals("parley")) {
+      Path own = Files.createDirectories(data.resolve(folder).resolve("host1"));
+      newest = Files.createFile(own.resolve("%06d-2030-01-01.backup".formatted(++made)));
+    } else if (program.equals("move")) {
+      Files.delete(newest);
+    }
+    return new Result(Outcome.SUCCEEDED, "");
   }
 
   private String problem() throws IOException {

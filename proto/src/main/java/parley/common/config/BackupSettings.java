@@ -13,6 +13,10 @@ import java.util.stream.Stream;
  * @param command backup.command: copies the backups off the machine, and may contain credentials
  */
 public record BackupSettings(String folder, int days, Secret command) {
+  /** Matches a daily backup's name, such as {@code 000012-2030-01-31.backup}. */
+  public static final Pattern FILE_NAME =
+      Pattern.compile("(?<number>\\d{6,18})-(?<day>[-+\\d]+)\\.backup");
+
   static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
 
   static BackupSettings read(Settings.Keys keys, KeyValueFile file) throws ConfigException {

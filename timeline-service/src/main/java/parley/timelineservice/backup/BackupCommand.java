@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
           + " that was acknowledged before the command began, accounts included, and is for its"
           + " owner alone. It gets its name when it is complete and has been read again.",
       "A pipe or a device gets it at once: parley backup /dev/stdout | ssh …",
+      "On an observer it works even if all voters are lost, but the newest posts may be missing.",
       "To be called on a host, as the user whom the host runs as."
     })
 final class BackupCommand implements Callable<Integer> {
@@ -59,11 +60,22 @@ final class BackupCommand implements Callable<Integer> {
     BackupFile backup = new BackupFile(file);
     try (LogDownload service = connect(host, config)) {
       StatusReply status = service.status();
-      refuseOld(status);
-      if (pictures != null && status.getPicturesToCopy() > 0) {
-        throw new IOException(
-            "host %d has still to copy %d pictures itself; take the backup at another host, or later"
-                .formatted(status.getStatus().getHost(), status.getPicturesToCopy()));
+      // An observer or a suspended host may have the last copy, which must not be refused.
+      if (config.host(host.hostId()).observes()) {
+        warnOfObserver(
+            host.hostId(), status.getStatus().getAppliedIndex(), spec.commandLine().getErr());
+      } else if (status.getRole().equals("suspended")) {
+        if (config.voters().size() > 1) {
+          spec.commandLine()
+              .getErr()
+              .printf(
+                  "Warning: host %d is suspended, so the newest posts may be missing. If another"
+                      + " host serves, use that one instead.%n",
+                  host.hostId());
+        }
+      } else {
+        refuseOld(status);
+        refuseMissingPictures(status);
       }
       // Standard output may be the backup itself.
       PrintWriter out =
@@ -81,6 +93,27 @@ final class BackupCommand implements Callable<Integer> {
       }
     }
     return 0;
+  }
+
+  private void refuseMissingPictures(StatusReply status) throws IOException {
+    if (pictures != null && status.getPicturesToCopy() > 0) {
+      throw new IOException(
+          "host %d has still to copy %d pictures itself; take the backup at another host, or later"
+              .formatted(status.getStatus().getHost(), status.getPicturesToCopy()));
+    }
+  }
+
+  /** Warns that an observer's copy may be behind, and refuses an empty one. */
+  static void warnOfObserver(int host, long appliedIndex, PrintWriter err) throws IOException {
+    if (appliedIndex == 0) {
+      throw new IOException(
+          "host %d is an observer that has copied nothing yet; use another host, or restore a backup"
+              .formatted(host));
+    }
+    err.printf(
+        "Warning: host %d is an observer, so the newest posts may be missing. If a voter is left,"
+            + " use that host instead.%n",
+        host);
   }
 
   static LogDownload connect(HostArguments host, ClusterConfig config)

@@ -3,7 +3,7 @@ package parley.timelineservice.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,6 +44,11 @@ final class BackupFile {
   /** Passes on a whole log. */
   interface Log {
     void copyTo(SlotReceiver to) throws IOException;
+  }
+
+  /** Reads a new file back. */
+  private interface Check<T> {
+    T of(BackupFile file) throws IOException;
   }
 
   /** The name as people have typed it. */
@@ -87,17 +92,27 @@ final class BackupFile {
   }
 
   /**
-   * Writes the file and reads it again. Only then the file gets its name, in place of any older
-   * one. A stream gets the same bytes at once.
+   * Writes the file, reads it back and replays it. Only then the file gets its name, in place of
+   * any older one. A stream gets the same bytes at once.
    *
    * @param header without its kind, format and last slot
    * @return a summary of the log
    * @throws IOException in one line for people; no file is left then
    */
   LogSummary write(BackupHeader header, Log log) throws IOException {
-    if (isStream()) {
-      return writeOn(header, log);
-    }
+    return isStream() ? writeOn(header, log) : writeAndCheck(header, log, BackupFile::verify);
+  }
+
+  /**
+   * Writes a regular file likewise, but only reads it back and verifies its checksum.
+   *
+   * @return the file names of the log's pictures and documents
+   */
+  Set<String> writeWithoutReplay(BackupHeader header, Log log) throws IOException {
+    return writeAndCheck(header.toBuilder().setNotReplayed(true).build(), log, BackupFile::scan);
+  }
+
+  private <T> T writeAndCheck(BackupHeader header, Log log, Check<T> check) throws IOException {
     Path path = place.path();
     Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
     Files.deleteIfExists(unfinished);
@@ -108,10 +123,10 @@ final class BackupFile {
         write(header, log, Channels.newOutputStream(file));
         file.force(true);
       }
-      LogSummary logSummary = new BackupFile(unfinished).verify();
+      T result = check.of(new BackupFile(unfinished));
       Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
       sync(path.getParent());
-      return logSummary;
+      return result;
     } finally {
       Files.deleteIfExists(unfinished);
     }
@@ -134,7 +149,7 @@ final class BackupFile {
   }
 
   private void write(BackupHeader header, Log log, OutputStream to) throws IOException {
-    GZIPOutputStream out = new GZIPOutputStream(new BufferedOutputStream(to, 1 << 16));
+    GZIPOutputStream out = new GZIPOutputStream(to, 1 << 16);
     log.copyTo(new Writer(header, out));
     out.finish();
     out.flush();
@@ -177,24 +192,43 @@ final class BackupFile {
             .build()
             .writeDelimitedTo(out);
       }
-      if (keepsSecrets) {
-        slots.writeDelimitedTo(out);
-        return;
-      }
-      LogSlots.Builder saved = slots.toBuilder();
-      for (LogSlot.Builder slot : saved.getSlotsBuilderList()) {
-        byte[] entries = EntryCodec.withoutSecrets(slot.getEntries().toByteArray());
-        slot.setEntries(UnsafeByteOperations.unsafeWrap(entries));
-      }
-      saved.build().writeDelimitedTo(out);
+      // One large write costs the compressor less than many small ones.
+      ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
+      (keepsSecrets ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
+      chunk.writeTo(out);
     }
   }
 
-  /** Returns the header. Only {@link #verify} shows that the file is whole. */
+  private static LogSlots withoutSecrets(LogSlots slots) {
+    LogSlots.Builder saved = slots.toBuilder();
+    for (int i = 0; i < slots.getSlotsCount(); i++) {
+      LogSlot slot = slots.getSlots(i);
+      byte[] entries = slot.getEntries().toByteArray();
+      byte[] erased = EntryCodec.withoutSecrets(entries);
+      if (erased != entries) {
+        saved.setSlots(i, slot.toBuilder().setEntries(UnsafeByteOperations.unsafeWrap(erased)));
+      }
+    }
+    return saved.build();
+  }
+
+  /** Returns the header. Only reading all of it shows that the file is whole. */
   BackupHeader header() throws IOException {
     try (InputStream in = open()) {
       return header(in);
     }
+  }
+
+  /**
+   * Reads the whole file once and verifies its checksum, without applying the log.
+   *
+   * @return the file names of the log's pictures and documents
+   * @throws IOException as {@link #verify}
+   */
+  Set<String> scan() throws IOException {
+    FileList files = new FileList();
+    read(files);
+    return files.names();
   }
 
   /**
@@ -272,7 +306,7 @@ final class BackupFile {
     return new IOException(name + " is no backup of Parley, or damaged from its beginning on");
   }
 
-  private IOException damaged(String why) {
+  IOException damaged(String why) {
     return new IOException("%s is damaged: %s; take another backup".formatted(name, why));
   }
 

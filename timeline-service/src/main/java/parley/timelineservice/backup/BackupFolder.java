@@ -8,17 +8,21 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
+import parley.common.config.BackupSettings;
 import parley.common.terminal.FileProblem;
 import parley.proto.store.BackupHeader;
 
@@ -26,17 +30,33 @@ import parley.proto.store.BackupHeader;
  * One host's daily backups: files such as {@code 000012-2030-01-31.backup}, and the folder {@code
  * pictures} that they share. For one process at a time, which may be killed at any step.
  *
- * <p>The number orders the backups, and rotation counts them, so a wrong clock expires none.
+ * <p>The number orders the backups, and rotation counts their dates, so a wrong clock expires none.
  * Nothing is rotated before a newer backup is verified. Files with other names are never deleted.
+ *
+ * <p>Rotation makes no exception for a replayed backup, which would keep deleted content longer
+ * than members are told. Instead, a new backup is replayed if no recent replayed one would remain.
+ *
+ * <p>Each backup has a {@link FileList} beside it, so that finding unreferenced pictures does not
+ * read the older backups. A missing or corrupt list is rebuilt.
  */
 final class BackupFolder {
-  private static final Pattern NAME =
-      Pattern.compile("(?<number>\\d{6,18})-(?<day>[-+\\d]+)\\.backup");
+  private static final String LIST_SUFFIX = ".files";
+
+  /** One of so many consecutive backups is replayed. */
+  private static final int REPLAY_INTERVAL = 7;
 
   /** Covers the buffers of a backup file, which are written after the check for space. */
   private static final long BUFFERED_BYTES = 1 << 17;
 
-  private record Kept(long number, String day, Path file) {}
+  /**
+   * @param cluster empty if the header is unreadable
+   */
+  private record Kept(long number, String day, Path file, OptionalLong cluster, boolean replayed) {
+    /** A restored or empty cluster does not share a day with its predecessor. */
+    List<?> dayOfCluster() {
+      return List.of(day, cluster.isPresent() ? cluster : file);
+    }
+  }
 
   private final Path path;
   private final PictureFolder pictures;
@@ -57,32 +77,64 @@ final class BackupFolder {
   }
 
   /**
-   * Adds a backup, and keeps the newest one of each of the last {@code days} days that have one.
+   * Adds a backup, and keeps those of the last {@code days} days that have one.
    *
    * @return the number of its pictures and documents that neither this folder nor the host has
    */
   long add(BackupHeader header, BackupFile.Log log, PictureFolder host, int days)
       throws IOException {
     prepare();
-    long number = newestFirst().stream().findFirst().map(Kept::number).orElse(0L) + 1;
+    List<Kept> older = newestFirst();
+    long number = older.isEmpty() ? 1 : older.get(0).number() + 1;
     LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(header.getTimeMs()), ZoneOffset.UTC);
     Path file = path.resolve(String.format(Locale.ROOT, "%06d-%s.backup", number, day));
-    LogSummary summary =
-        new BackupFile(file)
-            .write(
-                header,
-                to ->
-                    log.copyTo(
-                        slots -> {
-                          requireSpace(
-                              slots.getSerializedSize() + BUFFERED_BYTES, reserveBytes / 2);
-                          to.onSlots(slots);
-                        }));
-    out.printf("%s: %s%n", file, summary);
-    Set<String> referenced = summary.files();
-    rotate(days);
-    deleteUnreferenced(referenced);
+    Kept added =
+        new Kept(number, day.toString(), file, OptionalLong.of(header.getCluster()), false);
+    List<Kept> kept = retained(Stream.concat(Stream.of(added), older.stream()).toList(), days);
+    boolean replays =
+        kept.stream()
+            .limit(REPLAY_INTERVAL)
+            .noneMatch(backup -> backup.replayed() && backup.cluster().equals(added.cluster()));
+    Set<String> referenced = write(file, header, withinSpace(log), replays);
+    FileList.write(listOf(file), referenced);
+    for (Kept backup : older) {
+      if (!kept.contains(backup)) {
+        Files.delete(backup.file());
+        Files.deleteIfExists(listOf(backup.file()));
+      }
+    }
+    // Otherwise a power cut could bring back a backup whose pictures are gone.
+    BackupFile.sync(path);
+    deleteUnreferenced(referenced, kept.subList(1, kept.size()));
     return copy(referenced, host);
+  }
+
+  /** Returns the names of the new backup's pictures and documents. */
+  private Set<String> write(Path file, BackupHeader header, BackupFile.Log log, boolean replays)
+      throws IOException {
+    BackupFile backup = new BackupFile(file);
+    if (replays) {
+      LogSummary summary = backup.write(header, log);
+      out.printf("%s, replayed: %s%n", file, summary);
+      return summary.files();
+    }
+    Set<String> files = backup.writeWithoutReplay(header, log);
+    out.printf(
+        "%s, checksummed: %s of the log in %s, and %s%n",
+        file,
+        LogSummary.count(backup.header().getLastSlot(), "slot"),
+        LogSummary.count(backup.size(), "byte"),
+        LogSummary.count(files.size(), "file"));
+    return files;
+  }
+
+  private BackupFile.Log withinSpace(BackupFile.Log log) {
+    return to ->
+        log.copyTo(
+            slots -> {
+              requireSpace(slots.getSerializedSize() + BUFFERED_BYTES, reserveBytes / 2);
+              to.onSlots(slots);
+            });
   }
 
   private void prepare() throws IOException {
@@ -100,56 +152,73 @@ final class BackupFolder {
         Files.delete(leftover);
       }
     }
+    try (var lists = Files.newDirectoryStream(path, "[0-9]*.backup" + LIST_SUFFIX)) {
+      for (Path list : lists) {
+        String name = list.getFileName().toString();
+        if (Files.notExists(path.resolve(name.substring(0, name.lastIndexOf('.'))))) {
+          Files.delete(list);
+        }
+      }
+    }
+  }
+
+  private static Path listOf(Path backup) {
+    return backup.resolveSibling(backup.getFileName() + LIST_SUFFIX);
   }
 
   private List<Kept> newestFirst() throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       return files
-          .map(file -> NAME.matcher(file.getFileName().toString()))
+          .map(file -> BackupSettings.FILE_NAME.matcher(file.getFileName().toString()))
           .filter(Matcher::matches)
-          .map(
-              name ->
-                  new Kept(
-                      Long.parseLong(name.group("number")),
-                      name.group("day"),
-                      path.resolve(name.group())))
+          .map(this::describe)
           .sorted(Comparator.comparingLong(Kept::number).reversed())
           .toList();
     }
   }
 
-  private void rotate(int days) throws IOException {
-    Set<String> seen = new HashSet<>();
-    for (Kept backup : newestFirst()) {
-      if (!seen.add(backup.day() + clusterOf(backup)) || seen.size() > days) {
-        Files.delete(backup.file());
-      }
-    }
-    // Otherwise a power cut could bring back a backup whose pictures are gone.
-    BackupFile.sync(path);
-  }
-
-  /** Keeps a restored or empty cluster from replacing its predecessor's backup of the same day. */
-  private String clusterOf(Kept backup) {
+  private Kept describe(Matcher name) {
+    long number = Long.parseLong(name.group("number"));
+    String day = name.group("day");
+    Path file = path.resolve(name.group());
     try {
-      return Long.toHexString(new BackupFile(backup.file()).header().getCluster());
+      BackupHeader header = new BackupFile(file).header();
+      return new Kept(
+          number, day, file, OptionalLong.of(header.getCluster()), !header.getNotReplayed());
     } catch (IOException e) {
       out.println(FileProblem.words(e));
-      return backup.file().toString();
+      return new Kept(number, day, file, OptionalLong.empty(), false);
     }
   }
 
-  private void deleteUnreferenced(Set<String> ofNewest) throws IOException {
+  /**
+   * Returns the first and the last backup of each of the newest days, newest first. The first may
+   * have posts that were deleted by mistake since. Keeping all would let retries fill the disk.
+   */
+  private static List<Kept> retained(List<Kept> newestFirst, int days) {
+    Map<List<?>, List<Kept>> byDay = new HashMap<>();
+    for (Kept backup : newestFirst) {
+      if (byDay.size() == days && !byDay.containsKey(backup.dayOfCluster())) {
+        break;
+      }
+      byDay.computeIfAbsent(backup.dayOfCluster(), day -> new ArrayList<>()).add(backup);
+    }
+    return byDay.values().stream()
+        .flatMap(day -> Stream.of(day.get(0), day.get(day.size() - 1)).distinct())
+        .sorted(Comparator.comparingLong(Kept::number).reversed())
+        .toList();
+  }
+
+  private void deleteUnreferenced(Set<String> ofNewest, List<Kept> older) throws IOException {
     Set<String> unreferenced = new HashSet<>();
     for (int part = 0; part < PictureFolder.PARTS; part++) {
       pictures.files(part).keySet().stream()
           .filter(name -> !ofNewest.contains(name))
           .forEach(unreferenced::add);
     }
-    List<Kept> kept = newestFirst();
-    for (int i = 1; i < kept.size() && !unreferenced.isEmpty(); i++) {
+    for (int i = 0; i < older.size() && !unreferenced.isEmpty(); i++) {
       try {
-        unreferenced.removeAll(new BackupFile(kept.get(i).file()).verify().files());
+        unreferenced.removeAll(filesOf(older.get(i).file()));
       } catch (IOException e) {
         out.println("No pictures are deleted until this backup expires: " + FileProblem.words(e));
         return;
@@ -157,6 +226,16 @@ final class BackupFolder {
     }
     for (String name : unreferenced) {
       pictures.delete(name);
+    }
+  }
+
+  private static Set<String> filesOf(Path backup) throws IOException {
+    try {
+      return FileList.read(listOf(backup));
+    } catch (IOException missingOrCorrupt) {
+      Set<String> files = new BackupFile(backup).scan();
+      FileList.write(listOf(backup), files);
+      return files;
     }
   }
 

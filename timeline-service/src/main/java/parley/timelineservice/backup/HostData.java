@@ -9,7 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.function.IntFunction;
 import parley.common.config.HostFolder;
+import parley.proto.store.BackupHeader;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
@@ -82,17 +84,19 @@ final class HostData {
     return names.apply(number);
   }
 
-  /** Replaces the data. If this was broken off anywhere, it can be called again. */
-  void replaceBy(BackupFile backup, PrintWriter out) throws IOException {
+  /**
+   * Replaces the data, once the whole backup is replayed. If this was broken off anywhere, it can
+   * be called again.
+   */
+  LogSummary replaceBy(BackupFile backup, PrintWriter out) throws IOException {
     Path next = beside(".unfinished");
     delete(next);
-    SecureRandom random = new SecureRandom();
-    try (ReplicaStorage storage =
-        ReplicaStorage.restore(
-            next, host.acknowledged(), backup.header().getId(), () -> random.nextLong() | 1)) {
-      Replay replay = new Replay(storage);
-      backup.read(replay);
-      replay.finish();
+    LogSummary summary;
+    try {
+      summary = replay(backup, next);
+    } catch (IOException | RuntimeException e) {
+      delete(next);
+      throw e;
     }
     Path aside = aside();
     boolean replaced = exists();
@@ -111,6 +115,23 @@ final class HostData {
     BackupFile.sync(host.path());
     if (replaced) {
       out.printf("The old data is in %s now; delete it when you no longer need it.%n", aside);
+    }
+    return summary;
+  }
+
+  private LogSummary replay(BackupFile backup, Path target) throws IOException {
+    SecureRandom random = new SecureRandom();
+    try (ReplicaStorage storage =
+        ReplicaStorage.restore(
+            target, host.acknowledged(), backup.header().getId(), () -> random.nextLong() | 1)) {
+      Replay replay = new Replay(storage);
+      BackupHeader header = backup.read(replay);
+      replay.finish();
+      return replay.summary(header);
+    } catch (StorageFailure e) {
+      throw e; // The disk's fault, not the backup's.
+    } catch (RuntimeException e) {
+      throw backup.damaged(String.valueOf(e.getMessage()));
     }
   }
 

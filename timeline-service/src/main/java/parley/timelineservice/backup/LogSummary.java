@@ -15,6 +15,7 @@ import parley.log.Standing;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
+import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.StateMachine;
 
@@ -27,29 +28,40 @@ import parley.timelineservice.state.StateMachine;
 record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, String text) {
   /** Applies a log in memory, and so also notices anything that no replica could apply. */
   static final class Builder implements SlotReceiver {
-    private final StateMachine timeline = new StateMachine();
+    private final StateMachine timeline;
+    private final Set<ByteString> pictures = new HashSet<>();
     private long newestMs;
 
-    private final Set<ByteString> pictures = new HashSet<>();
+    Builder() {
+      this(new StateMachine());
+    }
 
-    /**
-     * Applies further slots.
-     *
-     * @throws RuntimeException if the log has a gap, or bytes that are no entries
-     */
+    Builder(StateMachine timeline) {
+      this.timeline = timeline;
+    }
+
     @Override
     public void onSlots(LogSlots slots) {
       for (LogSlot slot : slots.getSlotsList()) {
-        var entries = EntryCodec.decode(slot.getEntries().toByteArray());
-        timeline.apply(slot.getSlot(), entries);
-        for (Entry entry : entries) {
-          if (entry.command() instanceof Command.Post post) {
-            newestMs = Math.max(newestMs, post.timeMs());
-          } else if (entry.command() instanceof Command.AddPicture add && !add.removed()) {
-            pictures.add(add.picture().file());
-          }
+        apply(slot.getSlot(), slot.getEntries().toByteArray());
+      }
+    }
+
+    /**
+     * Applies the next slot.
+     *
+     * @throws RuntimeException if the log has a gap, or bytes that are no entries
+     */
+    AppliedSlot apply(long slot, byte[] batch) {
+      var entries = EntryCodec.decode(batch);
+      for (Entry entry : entries) {
+        if (entry.command() instanceof Command.Post post) {
+          newestMs = Math.max(newestMs, post.timeMs());
+        } else if (entry.command() instanceof Command.AddPicture add && !add.removed()) {
+          pictures.add(add.picture().file());
         }
       }
+      return timeline.apply(slot, entries);
     }
 
     LogSummary build(BackupHeader header) {

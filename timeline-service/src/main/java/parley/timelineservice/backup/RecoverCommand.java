@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
+import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupHeader;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Parameters;
           + " cluster of it. The host is stopped.",
       "FILE gets all of that: restore it on every other host, then start them all. What only the"
           + " lost hosts had is lost. If one of their disks can still be saved, save it, and do not"
-          + " do this."
+          + " do this.",
+      "On an observer, it only writes FILE, in which the newest posts may be missing."
     })
 final class RecoverCommand implements Callable<Integer> {
 
@@ -62,25 +64,34 @@ final class RecoverCommand implements Callable<Integer> {
           "host %d has no data in %s".formatted(host.hostId(), host.folder().timeline()));
     }
     BackupFile given = new BackupFile(file);
+    // Standard output may be the backup itself.
+    PrintWriter out = given.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    if (ClusterConfig.load(host.conf()).host(host.hostId()).observes()) {
+      save(host, true, given, out);
+      out.printf(
+          "Now restore %s on every voter, on one of them with --pictures and a copy of %s. Then"
+              + " move %s away, and start all hosts.%n",
+          file, host.folder().pictures(), host.folder().timeline());
+      return 0;
+    }
     if (!given.isStream()) {
-      recover(given, given, host, data);
+      recover(given, given, host, data, out);
       return 0;
     }
     // This host has to read the backup again, which a stream does not allow.
     BackupFile copy = new BackupFile(data.beside(".backup"));
     try {
-      recover(copy, given, host, data);
+      recover(copy, given, host, data, out);
     } finally {
       copy.delete();
     }
     return 0;
   }
 
-  private void recover(BackupFile backup, BackupFile given, HostArguments host, HostData data)
+  private void recover(
+      BackupFile backup, BackupFile given, HostArguments host, HostData data, PrintWriter out)
       throws IOException {
-    // Standard output may be the backup itself.
-    PrintWriter out = given.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
-    LogSummary logSummary = save(host.hostId(), host.folder(), backup, out);
+    LogSummary logSummary = save(host, false, backup, out);
     if (given.isStream()) {
       backup.copyTo(given);
     }
@@ -96,14 +107,20 @@ final class RecoverCommand implements Callable<Integer> {
         host.hostId(), logSummary, file);
   }
 
-  private static LogSummary save(int host, HostFolder folder, BackupFile backup, PrintWriter out)
+  private LogSummary save(
+      HostArguments arguments, boolean observes, BackupFile backup, PrintWriter out)
       throws IOException {
+    int host = arguments.hostId();
+    HostFolder folder = arguments.folder();
     try (ReplicaStorage storage =
         TableRebuild.openOrRebuild(new DatabaseFile(folder.timeline(), folder.acknowledged()))) {
       DurableState state = storage.durableState();
-      if (!state.voter()) {
+      if (observes) {
+        BackupCommand.warnOfObserver(
+            host, storage.timeline().appliedIndex(), spec.commandLine().getErr());
+      } else if (!state.voter()) {
         throw new IOException(
-            "host %d has no vote: it was copying from others, or was restored and never began; recover another host, or restore a backup"
+            "host %d has no vote: it was copying from others, or was restored and never began; recover another host, or restore a backup. If it was an observer, list it as one in zoo.cfg"
                 .formatted(host));
       }
       List<AcceptedBatch> accepted = state.acceptedAlone();

@@ -2,7 +2,7 @@ package parley.timelineservice.backup;
 
 import java.util.ArrayList;
 import java.util.List;
-import parley.log.EntryCodec;
+import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.paxos.AcceptedBatch;
@@ -10,20 +10,19 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.store.ReplicaStorage;
 
 /** Writes a copied log into a data folder and applies it, as a replica does (R9). */
 public final class Replay implements SlotReceiver {
 
   private final ReplicaStorage storage;
-  private final StateMachine timeline;
+  private final LogSummary.Builder summary;
   private List<AppliedSlot> effects = new ArrayList<>();
 
   /** Continues after the slots that the storage holds. */
   public Replay(ReplicaStorage storage) {
     this.storage = storage;
-    timeline = storage.timeline();
+    summary = new LogSummary.Builder(storage.timeline());
   }
 
   /** Stores further committed slots, then applies them. */
@@ -41,13 +40,17 @@ public final class Replay implements SlotReceiver {
     write(List.of());
   }
 
+  LogSummary summary(BackupHeader header) {
+    return summary.build(header);
+  }
+
   private void write(List<Write> writes) {
     storage.write(writes, effects);
     effects = new ArrayList<>();
   }
 
   private void apply(AcceptedBatch row) {
-    AppliedSlot applied = timeline.apply(row.slot(), EntryCodec.decode(row.batch().bytes()));
+    AppliedSlot applied = summary.apply(row.slot(), row.batch().bytes());
     storage.reads().applied(applied, row.batch());
     effects.add(applied);
   }

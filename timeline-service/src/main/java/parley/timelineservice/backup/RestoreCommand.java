@@ -59,7 +59,7 @@ final class RestoreCommand implements Callable<Integer> {
     HostArguments host = options.stoppedHost();
     if (ClusterConfig.load(host.conf()).host(host.hostId()).observes()) {
       throw new IOException(
-          "host %d is an observer: start it without data, and it copies what the others hold"
+          "host %d is an observer: restore the backup on the voters, and start this host without data, so that it copies theirs"
               .formatted(host.hostId()));
     }
     HostData data = new HostData(host.folder());
@@ -81,15 +81,17 @@ final class RestoreCommand implements Callable<Integer> {
   private void restore(BackupFile backup, HostArguments host, HostData data)
       throws IOException, ConfigException {
     PrintWriter out = spec.commandLine().getOut();
-    LogSummary logSummary = backup.verify();
-    if (data.exists()) {
+    if (data.exists() && !yes) {
+      // The question needs the summary, which costs a replay of its own.
       HostOptions.confirm(
-          yes,
+          false,
           out,
           "Host %d has data, which is moved to %s. Replace it by the backup (%s)?"
-              .formatted(host.hostId(), data.aside(), logSummary));
+              .formatted(host.hostId(), data.aside(), backup.verify()));
+    } else {
+      backup.scan();
     }
-    data.replaceBy(backup, out);
+    LogSummary logSummary = data.replaceBy(backup, out);
     if (pictures != null) {
       restorePictures(new PictureFolder(pictures), host, logSummary, out);
     } else {

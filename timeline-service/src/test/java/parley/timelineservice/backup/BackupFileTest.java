@@ -1,6 +1,7 @@
 package parley.timelineservice.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -8,20 +9,26 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.common.PictureFolder;
 import parley.log.Command;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.More;
+import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.query.GroupLog;
+import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;
@@ -112,6 +119,48 @@ class BackupFileTest {
           .containsExactly(List.of(2L, 5L));
       replica.awaitNoFileHas("old ");
     }
+  }
+
+  @Test
+  void backupWithoutReplayListsTheSameFilesAndHasNoSecrets() throws IOException {
+    List<Entry> entries =
+        Script.of(7, 1)
+            .add(new Command.AddPicture("ann", picture(1), 0))
+            .add(new Command.AddPicture("ann", picture(2), 0))
+            .add(
+                RecordKind.REFRESH_TOKEN.put(
+                    "ann", 0, ByteString.copyFromUtf8("refresh secret"), Command.RecordWrite.NEW))
+            .entries();
+    byte[] batch = EntryCodec.withoutTexts(EntryCodec.encode(entries), (at, user) -> at == 0);
+    LogSlots.Builder log = LogSlots.newBuilder().setUpToSlot(1);
+    log.addSlotsBuilder().setSlot(1).setEntries(ByteString.copyFrom(batch));
+    BackupFile backup = new BackupFile(folder.resolve("backup"));
+
+    assertThat(
+            backup.writeWithoutReplay(
+                BackupHeader.getDefaultInstance(), to -> to.onSlots(log.build())))
+        .containsExactly(picture(2).name())
+        .isEqualTo(backup.verify().files());
+    assertThat(unpacked()).doesNotContain("refresh secret");
+  }
+
+  @Test
+  void backupWithoutReplayIsReadBackBeforeItGetsItsName() throws IOException {
+    BackupFile backup = new BackupFile(folder.resolve("backup"));
+    BackupFile.Log corruptedOnDisk =
+        to -> {
+          to.onSlots(LogSlots.getDefaultInstance());
+          Files.write(folder.resolve("backup.unfinished"), new byte[1], StandardOpenOption.WRITE);
+        };
+    assertThatThrownBy(
+            () -> backup.writeWithoutReplay(BackupHeader.getDefaultInstance(), corruptedOnDisk))
+        .hasMessageContaining("damaged");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  private static Picture picture(int number) {
+    String name = PictureFolder.nameOf(new byte[] {(byte) number});
+    return new Picture(0, ByteString.fromHex(name), 1, 1, "a cat", 1);
   }
 
   @Test

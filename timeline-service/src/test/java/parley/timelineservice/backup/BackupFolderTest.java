@@ -11,12 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.common.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
@@ -38,6 +43,8 @@ class BackupFolderTest {
   private PictureFolder saved;
   private long free = 2 * RESERVE;
   private long cluster = 1;
+  private int days = 3;
+  private boolean replayable = true;
   private final StringWriter out = new StringWriter();
 
   @BeforeEach
@@ -79,7 +86,78 @@ class BackupFolderTest {
     }
     assertThat(names())
         .containsExactly(
-            "000001-2030-01-01.backup", "000005-2099-01-01.backup", "000006-1970-01-01.backup");
+            "000001-2030-01-01.backup",
+            "000002-2099-01-01.backup",
+            "000004-1970-01-01.backup",
+            "000005-2099-01-01.backup",
+            "000006-1970-01-01.backup");
+  }
+
+  @Test
+  void extraBackupKeepsTheDaysFirstOneAndExpiresWithIt() throws IOException {
+    days = 1;
+    add("2030-01-01", CAT);
+    add("2030-01-01");
+    assertThat(names()).containsExactly("000001-2030-01-01.backup", "000002-2030-01-01.backup");
+    assertThat(saved.read(name(CAT))).contains(CAT);
+
+    add("2030-01-02");
+    assertThat(path.toFile().list())
+        .containsExactlyInAnyOrder(
+            "000003-2030-01-02.backup", "000003-2030-01-02.backup.files", "pictures");
+    assertThat(saved.read(name(CAT))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "3, 3", "7, 7", "10, 7"})
+  void oneBackupAWeekIsReplayedAndOneAlwaysRemainsWithoutOutlivingItsDays(int kept, int interval)
+      throws IOException {
+    days = kept;
+    for (int day = 0; day < 16; day++) {
+      add(LocalDate.of(2030, 1, 1).plusDays(day).toString());
+      List<Boolean> replayed = replayed();
+      assertThat(replayed).hasSize(Math.min(day + 1, kept)).contains(true);
+      assertThat(replayed.get(replayed.size() - 1)).isEqualTo(day % interval == 0);
+    }
+  }
+
+  @Test
+  void replayedBackupRemainsWhateverTheClockSays() throws IOException {
+    Random random = new Random(1);
+    for (int i = 0; i < 60; i++) {
+      add("203%d-01-01".formatted(random.nextInt(5)));
+      assertThat(replayed()).contains(true).hasSizeLessThanOrEqualTo(2 * days);
+    }
+  }
+
+  @Test
+  void failedReplayKeepsTheLastReplayedBackup() throws IOException {
+    days = 2;
+    add("2030-01-01");
+    replayable = false;
+    add("2030-01-02");
+    assertThatThrownBy(() -> add("2030-01-03")).hasMessageContaining("is damaged");
+    assertThat(replayed()).containsExactly(true, false);
+  }
+
+  @Test
+  void listsSpareReadingOlderBackupsAndAreRebuilt() throws IOException {
+    days = 4;
+    add("2030-01-01", CAT);
+    add("2030-01-02", DOG);
+    Path first = path.resolve("000001-2030-01-01.backup.files");
+    Path second = path.resolve("000002-2030-01-02.backup.files");
+    Files.delete(first);
+    Files.write(second, Arrays.copyOf(Files.readAllBytes(second), 20));
+    add("2030-01-03");
+    assertThat(FileList.read(first)).containsExactly(name(CAT));
+    assertThat(FileList.read(second)).containsExactly(name(DOG));
+
+    Files.write(path.resolve("000003-2030-01-03.backup"), DOG);
+    add("2030-01-04");
+    add("2030-01-05");
+    assertThat(saved.read(name(CAT))).isEmpty();
+    assertThat(saved.read(name(DOG))).contains(DOG);
   }
 
   @Test
@@ -87,7 +165,8 @@ class BackupFolderTest {
     add("2030-01-01");
     cluster++;
     add("2030-01-01");
-    assertThat(names()).hasSize(2);
+    add("2030-01-01");
+    assertThat(replayed()).containsExactly(true, true, false);
   }
 
   @Test
@@ -104,9 +183,11 @@ class BackupFolderTest {
   void leftoversOfAKilledBackupGoAndCorruptPicturesAreReplaced() throws IOException {
     add("2030-01-01", CAT);
     Files.write(path.resolve("000002-2030-01-02.backup.unfinished"), CAT);
+    Path orphan = Files.write(path.resolve("000009-2029-01-01.backup.files"), CAT);
     Files.write(saved.path().resolve(name(CAT).substring(0, 2)).resolve(name(CAT)), DOG);
     add("2030-01-03", CAT);
     assertThat(names()).containsExactly("000001-2030-01-01.backup", "000002-2030-01-03.backup");
+    assertThat(orphan).doesNotExist();
     assertThat(saved.read(name(CAT))).contains(CAT);
   }
 
@@ -114,6 +195,7 @@ class BackupFolderTest {
   void unreadableBackupKeepsAllPictures() throws IOException {
     add("2030-01-01", CAT);
     Files.write(path.resolve(names().get(0)), DOG);
+    Files.delete(path.resolve(names().get(0) + ".files"));
     add("2030-01-02");
     assertThat(saved.read(name(CAT))).contains(CAT);
     assertThat(out.toString()).contains("No pictures are deleted");
@@ -150,18 +232,30 @@ class BackupFolderTest {
           .setSlot(i + 1)
           .setEntries(ByteString.copyFrom(EntryCodec.encode(batches.get(i))));
     }
+    if (!replayable) {
+      log.getSlotsBuilder(1).setSlot(9);
+    }
     BackupHeader header =
         BackupHeader.newBuilder()
             .setCluster(cluster)
             .setTimeMs(Instant.parse(day + "T12:00:00Z").toEpochMilli())
             .build();
     return new BackupFolder(path, RESERVE, () -> free, new PrintWriter(out, true))
-        .add(header, to -> to.onSlots(log.build()), host, 3);
+        .add(header, to -> to.onSlots(log.build()), host, days);
+  }
+
+  /** Returns for each backup, oldest first, whether it was replayed. */
+  private List<Boolean> replayed() throws IOException {
+    List<Boolean> replayed = new ArrayList<>();
+    for (String name : names()) {
+      replayed.add(!new BackupFile(path.resolve(name)).header().getNotReplayed());
+    }
+    return replayed;
   }
 
   private List<String> names() {
     return Stream.of(path.toFile().list())
-        .filter(name -> !name.equals("pictures"))
+        .filter(name -> !name.equals("pictures") && !name.endsWith(".files"))
         .sorted()
         .toList();
   }

@@ -32,13 +32,18 @@ import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Picture;
+import parley.proto.store.BackupHeader;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.LogSlots;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
+import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
+import parley.timelineservice.paxos.Epoch;
+import parley.timelineservice.paxos.Write;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
@@ -56,6 +61,7 @@ class BackupMainTest {
   private Path data;
   private Path file;
   private volatile int picturesToCopy;
+  private volatile String role = "primary";
   private volatile List<List<Entry>> batches = TestLog.BATCHES;
 
   @BeforeEach
@@ -121,6 +127,45 @@ class BackupMainTest {
     assertThat(one.voter()).isFalse();
     assertThat(one.founders()).isEmpty();
     assertThat(data.resolve("host1/timeline.before-1")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void survivingObserverIsSavedWithAWarningAndKeepsItsData() throws IOException {
+    Files.writeString(
+        conf.resolve("zoo.cfg"),
+        "server.4=127.30.0.4:2888:3888:observer\n",
+        StandardOpenOption.APPEND);
+    ReplicaStorage.open(timeline(4), () -> 44).close();
+    assertThat(onHost(4, "recover", file.toString()).err()).contains("has copied nothing yet");
+    assertThat(file).doesNotExist();
+
+    try (ReplicaStorage storage = ReplicaStorage.open(timeline(4), () -> 44)) {
+      for (int slot = 1; slot <= batches.size(); slot++) {
+        List<Entry> entries = batches.get(slot - 1);
+        Batch batch = new Batch(entries.size(), EntryCodec.encode(entries));
+        storage.write(List.of(new Write.Copied(slot, new Epoch(1, 1, 11), batch)), List.of());
+      }
+    }
+    CommandRun saved = onHost(4, "recover", file.toString());
+    assertThat(saved.exitCode()).isZero();
+    assertThat(saved.err()).contains("the newest posts may be missing");
+    assertThat(saved.out()).contains("on every voter");
+    assertThat(stateOf(4).backup()).isZero();
+    assertThat(onHost(1, "restore", file.toString()).out()).contains("1 user and 2 posts");
+  }
+
+  @Test
+  void backupThatCannotBeReplayedReplacesNothing() throws IOException {
+    survivor();
+    LogSlots.Builder log = LogSlots.newBuilder().setUpToSlot(1);
+    log.addSlotsBuilder().setSlot(1).setEpoch("1@1").setEntries(ByteString.fromHex("0a00"));
+    new BackupFile(file)
+        .writeWithoutReplay(
+            BackupHeader.newBuilder().setId(1).build(), to -> to.onSlots(log.build()));
+
+    assertThat(onHost(1, "restore", file.toString(), "--yes").err()).contains(file + " is damaged");
+    assertThat(stateOf(1).incarnation()).isEqualTo(11);
+    assertThat(timeline(1).resolveSibling("timeline.unfinished")).doesNotExist();
   }
 
   @Test
@@ -398,9 +443,34 @@ class BackupMainTest {
       assertThat(piped.err()).contains("1 user and 2 posts, up to index 3").hasLineCount(1);
 
       picturesThatTheHostLacksAreCounted();
+      lastCopyIsSavedWithAWarning();
     } finally {
       server.shutdownNow();
     }
+  }
+
+  private void lastCopyIsSavedWithAWarning() throws IOException {
+    role = "newcomer";
+    assertThat(onHost(1, "backup", file.toString()).err()).contains("does not hear a primary");
+
+    role = "suspended";
+    savedWithAWarning();
+    assertThat(onHost(1, "daily-backup", "--days=7", folder.resolve("daily").toString()).err())
+        .contains("does not hear a primary");
+
+    role = "observer";
+    Path zoo = conf.resolve("zoo.cfg");
+    Files.writeString(
+        zoo,
+        Files.readString(zoo).replaceFirst(":3888", ":3888:observer")
+            + "server.4=127.30.0.4:2888:3888\n");
+    savedWithAWarning();
+  }
+
+  private void savedWithAWarning() {
+    CommandRun run = onHost(1, "backup", file.toString());
+    assertThat(run.err()).contains("the newest posts may be missing").hasLineCount(1);
+    assertThat(run.exitCode()).isZero();
   }
 
   private void picturesAreCopiedOnce() throws IOException {
@@ -460,11 +530,12 @@ class BackupMainTest {
     public void status(StatusRequest request, StreamObserver<StatusReply> observer) {
       observer.onNext(
           StatusReply.newBuilder()
-              .setRole("primary")
+              .setRole(role)
               .setPicturesToCopy(picturesToCopy)
               .setStatus(
                   StatusUpdate.newBuilder()
                       .setHost(1)
+                      .setAppliedIndex(3)
                       .setCluster(0xab)
                       .setTimeMs(1_893_456_000_000L))
               .build());
