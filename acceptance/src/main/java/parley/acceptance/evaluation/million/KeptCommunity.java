@@ -30,9 +30,13 @@ record KeptCommunity(Path folder, Path build) {
   }
 
   void copyTo(LocalCluster hosts) throws IOException, InterruptedException {
+    copyTo(hosts, LocalCluster.COUNT);
+  }
+
+  void copyTo(LocalCluster hosts, int lastHost) throws IOException, InterruptedException {
     try (Workspace tools = Workspace.create()) {
       List<String> copies = new ArrayList<>();
-      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      for (int host = 1; host <= lastHost; host++) {
         tools.run("cp -a", HostFolder.of(folder, host).path(), hosts.data(host));
         copies.add(HostFolder.of(hosts.data(host), host).path().toString());
       }
