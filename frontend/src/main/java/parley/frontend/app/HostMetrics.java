@@ -96,8 +96,12 @@ record HostMetrics(
         "How long before its expiry the certificate is overdue for renewal; 0 without one.",
         certificate.map(PublicCertificate::warningPeriodMs).orElse(0L) / MS_PER_SECOND);
     if (!view.own().processes().isEmpty()) {
-      metrics.gauge(
-          "storage_damaged", "1 while the host's data needs repair.", view.own().damaged() ? 1 : 0);
+      boolean damaged =
+          view.own().damaged()
+              || view.hosts().stream()
+                  .anyMatch(
+                      host -> host.id() == cluster.ownHost() && host.role().equals("suspended"));
+      metrics.gauge("storage_damaged", "1 while the host's data needs repair.", damaged ? 1 : 0);
       metrics.counter(
           "storage_repairs", "How often the host has repaired its data.", view.own().repairs());
     }

@@ -55,6 +55,17 @@ public record HostFolder(Path path) {
     return Files.notExists(timeline().resolve("timeline.mv.db"));
   }
 
+  /** Returns the folder in which the timeline service saves files that were deleted under it. */
+  public Path rescued() {
+    return path.resolve("timeline.rescued");
+  }
+
+  /** Returns whether {@link #rescued()} holds any file; false if this user cannot tell. */
+  public boolean hasRescuedCopy() {
+    String[] names = rescued().toFile().list();
+    return names != null && names.length > 0;
+  }
+
   /**
    * Returns the file with the number of records that each host has ever acknowledged. It is outside
    * the timeline service's folder, so that a restored old copy of the folder does not restore this

@@ -31,14 +31,26 @@ public record OperatorKey(String frontend, String key) {
   public static OperatorKey renew(HostFolder folder, String frontend) throws IOException {
     byte[] random = new byte[BYTES];
     new SecureRandom().nextBytes(random);
-    String key = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    OperatorKey key =
+        new OperatorKey(frontend, Base64.getUrlEncoder().withoutPadding().encodeToString(random));
+    key.write(folder);
+    return key;
+  }
+
+  /** Writes this key again if the host's file was deleted. */
+  public void writeIfMissing(HostFolder folder) throws IOException {
+    if (Files.notExists(folder.run().resolve(FILE))) {
+      write(folder);
+    }
+  }
+
+  private void write(HostFolder folder) throws IOException {
     Path next = folder.run().resolve(FILE + ".next");
     Files.deleteIfExists(next);
     Files.createFile(
         next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     Files.writeString(next, frontend + " " + key + "\n", StandardCharsets.UTF_8);
     Files.move(next, folder.run().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    return new OperatorKey(frontend, key);
   }
 
   /**

@@ -29,7 +29,8 @@ public final class SetupHost {
       throws ConfigException, IOException {
     Settings settings = config.settings();
     boolean isPublic = settings.httpsListensOnAll() || !settings.httpsName().isEmpty();
-    if (isPublic && folder.lacksDatabase() && matches(config)) {
+    // With a rescued copy, the timeline service refuses to start, and has better advice.
+    if (isPublic && folder.lacksDatabase() && !folder.hasRescuedCopy() && matches(config)) {
       throw new ConfigException(
           "%s: the community's data is missing, and an empty community would be open to everybody. Restore a backup with parley restore. To start over, move %s away if it exists, and run parley setup."
               .formatted(folder.timeline(), folder.path()));

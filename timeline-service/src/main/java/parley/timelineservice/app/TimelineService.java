@@ -6,12 +6,14 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -113,13 +115,21 @@ final class TimelineService {
     Settings settings = config.settings();
     Host self = config.host(process.arguments().hostId());
     SecureRandom random = new SecureRandom();
-    Halt halt = (why, cause) -> halt(process, why, cause);
 
     // A supervisor restarts this process without the checks of the start script.
     SetupHost.requireData(config, process.folder());
     Access access = access(config, self);
-    StorageRepair repair = storageRepair(process, access, random);
+    BooleanSupplier othersVote = othersVote(process, access);
+    new RescuedCopy(process.folder()).admit(othersVote);
+    StorageRepair repair = storageRepair(process, othersVote, random);
     ReplicaStorage storage = openStorage(repair);
+    FileWatch files =
+        new FileWatch(
+            process.folder(),
+            storage,
+            Optional.of(othersVote).filter(any -> !config.voters().equals(Set.of(self.id()))),
+            (why, cause) -> halt(process, why, cause));
+    Halt halt = files;
     long incarnation = storage.durableState().incarnation();
     FoundingGuard founding = new FoundingGuard(config, self.id(), process.folder());
     DurableState admitted = founding.admit(storage.durableState());
@@ -207,7 +217,8 @@ final class TimelineService {
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
     new BackgroundCheck(storage::newCheck, repair, () -> loop.status().isNewcomer(), halt).start();
-    process.probedBy(loop::turn);
+    files.start(loop::suspend);
+    process.probedBy(files.probe(loop::turn));
     new ServiceRegistry(zooKeeper)
         .register(new ServiceEntry(ProcessKind.TIMELINE_SERVICE, self, settings.timelinePort(), 0));
     zooKeeper.start();
@@ -215,6 +226,7 @@ final class TimelineService {
     process.beforeStop(
         () -> {
           loop.close();
+          files.beforeStop(loop::suspend);
           zooKeeper.close();
         });
     process.serving();
@@ -254,16 +266,22 @@ final class TimelineService {
         .orElseGet(() -> Access.byAddress(admits));
   }
 
-  private static StorageRepair storageRepair(
-      HostProcess process, Access access, SecureRandom random) {
+  /** Returns whether the cluster can give this host its data and its vote back. It may block. */
+  private static BooleanSupplier othersVote(HostProcess process, Access access) {
     int self = process.arguments().hostId();
     Set<Integer> voters = process.config().voters();
     List<String> others =
         voters.stream().filter(host -> host != self).map(addresses(process.config())::get).toList();
+    return () -> others.size() > voters.size() / 2 && PeerVotes.allVote(others, access);
+  }
+
+  private static StorageRepair storageRepair(
+      HostProcess process, BooleanSupplier othersVote, SecureRandom random) {
+    int self = process.arguments().hostId();
     return new StorageRepair(
         process.folder(),
-        others.isEmpty() ? OptionalInt.of(self) : OptionalInt.empty(),
-        () -> others.size() > voters.size() / 2 && PeerVotes.allVote(others, access),
+        process.config().voters().equals(Set.of(self)) ? OptionalInt.of(self) : OptionalInt.empty(),
+        othersVote,
         () -> random.nextLong() | 1);
   }
 

@@ -207,7 +207,14 @@ public final class ReplicaDriver {
     if (core.isServing() && service == null) {
       service = new PrimaryService(core, timeline, hosts, batchBytesMax);
       servedEpoch = core.epoch();
-    } else if (!core.isServing() && service != null) {
+    } else if (!core.isServing()) {
+      closeService();
+    }
+  }
+
+  /** Closes the frontends' streams, if this replica serves. */
+  void closeService() {
+    if (service != null) {
       service.close("Host " + core.host() + " is no longer the primary");
       service = null;
     }

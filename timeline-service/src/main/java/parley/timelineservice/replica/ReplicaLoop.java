@@ -80,6 +80,10 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   private final Set<Integer> copyingTo = new HashSet<>();
   private Future<?> ticks;
   private long noticeInNanos;
+
+  /** Why this replica has stopped for good; empty while it runs. */
+  private String suspension = "";
+
   private volatile ReplicaStatus status;
   private volatile long onlineNames;
 
@@ -332,22 +336,23 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   }
 
   private ReplicaStatus currentStatus() {
-    long silentMs = core.primarySilentTicks() * settings.tickMillis();
+    boolean runs = suspension.isEmpty();
+    long silentMs = runs ? core.primarySilentTicks() * settings.tickMillis() : Long.MAX_VALUE;
     return new ReplicaStatus(
         settings.host(),
         core.epoch().number(),
-        core.primaryHost(),
-        core.isServing(),
+        runs ? core.primaryHost() : 0,
+        runs && core.isServing(),
         driver.timeline().appliedIndex(),
         driver.timeline().appliedSlot(),
         core.committedSlot(),
         (int) Math.max(0, Math.min(silentMs, Integer.MAX_VALUE)),
-        core.roleName(),
+        runs ? core.roleName() : "suspended",
         core.promised().toString(),
         peerCheck.incarnation(),
         core.history(),
         driver.timeline().format(),
-        core.obstacle());
+        runs ? core.obstacle() : suspension);
   }
 
   // ------------------------------------------------------------------ handed in by other threads
@@ -440,6 +445,20 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   @Override
   public long onlineNames() {
     return onlineNames;
+  }
+
+  /**
+   * Closes the loop, but keeps the status true: the replica neither votes nor serves until the
+   * process restarts. One thread at a time may call this, again whenever the reason changes.
+   *
+   * @param why one line for people
+   */
+  public void suspend(String why) {
+    close();
+    driver.closeService();
+    electionLatch.leave();
+    suspension = why;
+    publishStatus();
   }
 
   /** Ends the loop, writes what the disk thread still has, and waits for both. */

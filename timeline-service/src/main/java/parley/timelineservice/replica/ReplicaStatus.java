@@ -9,7 +9,7 @@ package parley.timelineservice.replica;
  * @param primarySilentMs the time since a primary was heard; 0 on the primary itself
  * @param cluster the identity of the log's history; 0 while it is unknown
  * @param logFormat the format of the log, as far as it is applied
- * @param role for people: primary, candidate, standby, observer, newcomer or empty
+ * @param role for people: primary, candidate, standby, observer, newcomer, empty or suspended
  * @param obstacle for people: what they must repair before there can be a primary; empty for
  *     nothing
  */

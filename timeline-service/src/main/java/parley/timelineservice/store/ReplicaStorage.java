@@ -288,6 +288,18 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     broken = false;
   }
 
+  /** Work with the storage's files. */
+  public interface FileTask {
+    void run() throws IOException;
+  }
+
+  /** Runs a task while no flush changes the files. The caller must have stopped writing. */
+  public void whileUnchanged(FileTask task) throws IOException {
+    synchronized (database) {
+      task.run();
+    }
+  }
+
   /** Hands a record to the thread that flushes. Waits only while too much is not flushed. */
   private void handOver(UnflushedRecord unflushedRecord) {
     lock.lock();
