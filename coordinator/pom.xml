@@ -110,7 +110,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>parley</groupId>

@@ -26,6 +26,16 @@ class CertsCommandTest {
   }
 
   @Test
+  void optionsThatDoNotFitTogetherChangeNothing() {
+    String folder = conf.toString();
+    assertThat(CommandRun.offline("certs", "--conf", folder, "--renew", "--switch").exitCode())
+        .isEqualTo(2);
+    assertThat(CommandRun.offline("certs", "--conf", folder, "--without", "2").exitCode())
+        .isEqualTo(2);
+    assertThat(conf).isEmptyDirectory();
+  }
+
+  @Test
   void aFolderWithoutHostsGetsNone() {
     CommandRun run = CommandRun.offline("certs", "--conf", conf.toString());
     assertThat(run.exitCode()).isEqualTo(1);

@@ -65,7 +65,7 @@ public final class CoordinatorMain {
         new RepeatedTask(
             "looking at the ZooKeeper peer",
             () -> {
-              if (tell(process, peer.state()) && rehearsed.compareAndSet(false, true)) {
+              if (tell(process, peer) && rehearsed.compareAndSet(false, true)) {
                 sessions.rehearse();
               }
             }),
@@ -102,12 +102,14 @@ public final class CoordinatorMain {
   }
 
   /** Tells people the state of the peer. Returns whether the peer serves. */
-  private static boolean tell(HostProcess process, PeerState state) {
+  private static boolean tell(HostProcess process, EnsemblePeer peer) {
+    PeerState state = peer.state();
     boolean serves = state == PeerState.FOLLOWING || state == PeerState.LEADING;
     if (serves) {
       process.serving();
     } else {
-      process.waiting("a majority of the ZooKeeper peers");
+      process.waiting(
+          "a majority of the ZooKeeper peers" + peer.keyMismatch().map("; "::concat).orElse(""));
     }
     return serves;
   }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -16,6 +19,8 @@ import parley.common.config.Settings;
 import parley.common.config.SetupHost;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Utf8Input;
+import parley.common.tls.ClusterKey;
+import parley.common.tls.KeyProbe;
 import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostStart;
@@ -34,6 +39,9 @@ import parley.coordinator.supervision.StartFailure;
  */
 public final class HostCommand {
   private static final Path PLAN_OUTPUT = Path.of("/proc/self/fd/3");
+
+  /** An unreachable host delays the start by this time. */
+  private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
   private HostCommand() {}
 
@@ -80,6 +88,7 @@ public final class HostCommand {
     if (arguments.folder().lacksDatabase() && marker.forbidsFounding(config)) {
       System.err.println("parley: " + marker.advice(config, arguments.folder()));
     }
+    warnOfOtherKeys(config, host);
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
     try {
@@ -90,6 +99,34 @@ public final class HostCommand {
           "parley: other users' commands may use outdated ports: " + FileProblem.words(e));
     }
     Files.writeString(PLAN_OUTPUT, start.plan(host.address(), obstacles), StandardOpenOption.WRITE);
+  }
+
+  /** The host starts all the same, because the other hosts may be the ones with a wrong key. */
+  private static void warnOfOtherKeys(ClusterConfig config, Host host) {
+    List<Host> others = config.hosts().values().stream().filter(it -> !it.equals(host)).toList();
+    try {
+      Optional<ClusterKey> key = ClusterKey.of(config.folder());
+      if (key.isEmpty() || others.isEmpty()) {
+        return;
+      }
+      others = withOtherKey(others, config, key.get());
+      Optional<ClusterKey> next = key.get().next(config.folder());
+      if (next.isPresent()) {
+        others = withOtherKey(others, config, next.get());
+      }
+      if (!others.isEmpty()) {
+        List<Integer> ids = others.stream().map(Host::id).toList();
+        System.err.println("parley: " + KeyProbe.mismatch(host.id(), ids) + ".");
+      }
+    } catch (ConfigException e) {
+      System.err.println("parley: " + e.getMessage());
+    }
+  }
+
+  private static List<Host> withOtherKey(List<Host> hosts, ClusterConfig config, ClusterKey key) {
+    Map<Integer, KeyProbe.Result> found =
+        KeyProbe.ask(hosts, config.settings().timelinePort(), key, KEY_TIMEOUT);
+    return hosts.stream().filter(host -> found.get(host.id()) == KeyProbe.Result.OTHER).toList();
   }
 
   /**

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,10 +26,10 @@ import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
-import parley.common.tls.ClusterKey;
 import parley.common.tls.HostAddresses;
 import parley.coordinator.ensemble.StuckElectionWatch.Observation;
 import parley.coordinator.ensemble.StuckElectionWatch.Remedy;
+import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.PeerProbe;
 
 /**
@@ -72,6 +73,7 @@ public final class EnsemblePeer implements AutoCloseable {
   private DatadirCleanupManager purge;
   private volatile QuorumPeerConfig peerConfig;
   private volatile RunningPeer peer;
+  private volatile Optional<HostCredentials> credentials = Optional.empty();
   private volatile boolean closed;
   private PeerState reported = PeerState.STOPPED;
   private long mayReplaceNanos = System.nanoTime();
@@ -96,8 +98,8 @@ public final class EnsemblePeer implements AutoCloseable {
    * @throws IOException if the data folder cannot be written
    */
   public void start() throws ConfigException, IOException {
-    ClusterKey.of(config.folder())
-        .ifPresent(key -> QuorumTls.use(key.sign(host.name()), properties));
+    credentials = HostCredentials.follow(config.folder(), host);
+    credentials.ifPresent(own -> QuorumTls.use(own, properties));
     data.prepare(host.id(), config.voters());
     peerConfig = parse();
     QuorumServer own = peerConfig.getServers().get((long) host.id());
@@ -126,6 +128,11 @@ public final class EnsemblePeer implements AutoCloseable {
     return running == null || closed ? PeerState.STOPPED : running.state();
   }
 
+  /** Names the hosts that have another cluster key, in one line. Any thread may call this. */
+  public Optional<String> keyMismatch() {
+    return credentials.flatMap(HostCredentials::mismatch);
+  }
+
   /** Ends the peer and its threads within seconds. A second call does nothing. */
   @Override
   public void close() {
@@ -135,6 +142,7 @@ public final class EnsemblePeer implements AutoCloseable {
     closed = true;
     watch.shutdownNow();
     hosts.close();
+    credentials.ifPresent(HostCredentials::close);
     if (purge != null) {
       purge.shutdown();
     }

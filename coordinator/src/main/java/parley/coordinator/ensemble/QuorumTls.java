@@ -3,7 +3,7 @@ package parley.coordinator.ensemble;
 import java.util.Properties;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import parley.common.tls.HostCertificate;
+import parley.coordinator.tls.HostCredentials;
 
 /**
  * Gives this process's certificate to ZooKeeper, which creates an instance of this class by its
@@ -17,8 +17,8 @@ public final class QuorumTls implements Supplier<SSLContext> {
   public QuorumTls() {}
 
   /** Makes a peer with these settings speak TLS with the others, and nothing else. */
-  static void use(HostCertificate certificate, Properties peer) {
-    context = certificate.forSockets();
+  static void use(HostCredentials credentials, Properties peer) {
+    context = credentials.forSockets();
     peer.setProperty("sslQuorum", "true");
     peer.setProperty("ssl.quorum.context.supplier.class", QuorumTls.class.getName());
     // The cluster's key has signed the certificates of its hosts. They all have the same name, and

@@ -21,12 +21,12 @@ import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.terminal.FileProblem;
-import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.address.ServiceAddress;
 import parley.coordinator.supervision.DeathListener;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
+import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
@@ -192,14 +192,8 @@ public final class FrontendMain {
                     settings.httpsSocket(host, settings.httpsPort()),
                     settings.httpsSocket(host, Settings.HTTP_PORT),
                     new Port80(known, settings::httpsAddress)));
-    return ClusterKey.of(config.folder())
-        .map(
-            key ->
-                new Tls(
-                    key.sign(host.name()).forChannels(),
-                    HostCertificate.name(),
-                    certificate,
-                    ports))
+    return HostCredentials.follow(config.folder(), host)
+        .map(own -> new Tls(own.forChannels(), HostCertificate.name(), certificate, ports))
         .orElseGet(() -> new Tls(Tls.NONE.stores(), Tls.NONE.hostName(), certificate, ports));
   }
 

@@ -42,8 +42,25 @@ final class Certificate {
   /** Creates a certificate that signs itself and others. */
   static X509Certificate ofAuthority(KeyPair keys, String name) throws GeneralSecurityException {
     X500Principal self = new X500Principal("CN=" + name);
-    byte[] extension = value(Der.SEQUENCE, BASIC_CONSTRAINTS, value(Der.OCTETS, MAY_SIGN));
-    return signed(self, keys.getPrivate(), self, keys.getPublic(), extension);
+    return signed(self, keys.getPrivate(), self, keys.getPublic(), maySign());
+  }
+
+  /**
+   * Creates a cross-certificate: whoever trusts the issuer then trusts the other authority, too.
+   */
+  static X509Certificate ofSuccessor(
+      X509Certificate successor, X509Certificate issuer, PrivateKey issuerKey)
+      throws GeneralSecurityException {
+    return signed(
+        issuer.getSubjectX500Principal(),
+        issuerKey,
+        successor.getSubjectX500Principal(),
+        successor.getPublicKey(),
+        maySign());
+  }
+
+  private static byte[] maySign() {
+    return value(Der.SEQUENCE, BASIC_CONSTRAINTS, value(Der.OCTETS, MAY_SIGN));
   }
 
   /** Creates a certificate for either end of a connection between hosts. */

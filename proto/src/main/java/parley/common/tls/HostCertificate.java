@@ -7,38 +7,54 @@ import io.grpc.TlsServerCredentials;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509KeyManager;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * The credentials of one process of a host: its own certificate, and its check of other hosts'
  * certificates. The cluster's key must have signed both. gRPC and ZooKeeper take them in different
- * forms.
+ * forms. Immutable.
  */
 public final class HostCertificate {
-  private final KeyManager[] own;
-  private final TrustManager[] others;
+  private final X509KeyManager own;
+  private final X509TrustManager others;
 
-  private HostCertificate(KeyManager[] own, TrustManager[] others) {
+  /** Hears which certificate a server has presented, on the thread of the TLS handshake. */
+  @FunctionalInterface
+  public interface ServerListener {
+    /**
+     * @param chain the server's own certificate first; the server has not proven yet that it owns
+     *     it
+     */
+    void onCertificate(List<X509Certificate> chain, boolean isTrusted);
+  }
+
+  private HostCertificate(X509KeyManager own, X509TrustManager others) {
     this.own = own;
     this.others = others;
   }
 
-  static HostCertificate of(KeyStore own, char[] password, X509Certificate authority)
+  static HostCertificate of(KeyStore own, char[] password, List<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(own, password);
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
-    trusted.setCertificateEntry("authority", authority);
+    for (X509Certificate authority : authorities) {
+      trusted.setCertificateEntry("authority" + trusted.size(), authority);
+    }
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(trusted);
-    return new HostCertificate(keys.getKeyManagers(), trust.getTrustManagers());
+    return new HostCertificate(
+        (X509KeyManager) keys.getKeyManagers()[0], (X509TrustManager) trust.getTrustManagers()[0]);
   }
 
   /** Returns the name in all certificates of hosts, for clients that check a name. */
@@ -48,8 +64,28 @@ public final class HostCertificate {
 
   /** Returns the certificate that this process presents. */
   public X509Certificate certificate() {
-    X509KeyManager keys = (X509KeyManager) own[0];
-    return keys.getCertificateChain(keys.chooseServerAlias("EC", null, null))[0];
+    return own.getCertificateChain(own.chooseServerAlias("EC", null, null))[0];
+  }
+
+  /** Returns this process's certificate chain and private key, for a TLS library. */
+  public X509KeyManager keyManager() {
+    return own;
+  }
+
+  /** Returns the check of other hosts' certificates, for a TLS library. */
+  public X509TrustManager trustManager() {
+    return others;
+  }
+
+  /** Tells whether these credentials accept every host that the other ones accept. */
+  public boolean acceptsAllOf(HostCertificate other) {
+    return List.of(others.getAcceptedIssuers())
+        .containsAll(List.of(other.others.getAcceptedIssuers()));
+  }
+
+  /** Returns the same credentials, which report each server that they check. */
+  public HostCertificate reportingTo(ServerListener listener) {
+    return new HostCertificate(own, new ReportingTrust(others, listener));
   }
 
   /** Returns the credentials of a server that only hosts may call. */
@@ -70,10 +106,36 @@ public final class HostCertificate {
   public SSLContext forSockets() {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(own, others, null);
+      context.init(new KeyManager[] {own}, new TrustManager[] {others}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has TLS 1.3, but not this one", e);
+    }
+  }
+
+  private record ReportingTrust(X509TrustManager trust, ServerListener listener)
+      implements X509TrustManager {
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      try {
+        trust.checkServerTrusted(chain, authType);
+      } catch (CertificateException e) {
+        listener.onCertificate(List.of(chain), false);
+        throw e;
+      }
+      listener.onCertificate(List.of(chain), true);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      trust.checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return trust.getAcceptedIssuers();
     }
   }
 }

@@ -1,5 +1,6 @@
 package parley.common.tls;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLServerSocket;
@@ -79,6 +81,37 @@ class ClusterKeyTest {
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(ClusterKey.file(conf).toString())
         .hasMessageContaining("scripts/parley certs");
+  }
+
+  @Test
+  @Tag("system")
+  void aHostWithBothKeysWorksWithHostsThatHaveEitherOne() throws Exception {
+    ClusterKey.make(conf);
+    ClusterKey old = ClusterKey.of(conf).orElseThrow();
+    old.makeNext(conf);
+    ClusterKey next = old.next(conf).orElseThrow();
+    HostCertificate both = old.signWith(next, "host1");
+
+    for (HostCertificate other : List.of(old.sign("host2"), next.sign("host2"))) {
+      assertThat(shown(both, other)).isEqualTo(both.certificate());
+      assertThat(shown(other, both)).isEqualTo(other.certificate());
+    }
+  }
+
+  @Test
+  void aLeftoverFileCannotBringARetiredKeyBack() throws Exception {
+    byte[] first = Files.readAllBytes(ClusterKey.make(conf));
+    ClusterKey.of(conf).orElseThrow().makeNext(conf);
+    ClusterKey.switchToNext(conf);
+    ClusterKey second = ClusterKey.of(conf).orElseThrow();
+
+    Files.copy(ClusterKey.file(conf), ClusterKey.nextFile(conf), COPY_ATTRIBUTES);
+    assertThat(second.next(conf)).isEmpty();
+
+    Files.write(ClusterKey.nextFile(conf), first);
+    assertThatThrownBy(() -> second.next(conf))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("was not made for the cluster.p12 beside it");
   }
 
   /** Returns the certificate that a client sees, after both sides have checked each other. */

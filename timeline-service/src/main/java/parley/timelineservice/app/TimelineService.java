@@ -27,11 +27,11 @@ import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
-import parley.common.tls.ClusterKey;
 import parley.common.tls.HostAddresses;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
+import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
@@ -260,9 +260,16 @@ final class TimelineService {
     HostAddresses hosts = new HostAddresses(config);
     int port = config.settings().timelinePort();
     Predicate<InetAddress> admits = address -> hosts.admit(address, port);
-    return ClusterKey.of(config.folder())
-        .map(key -> key.sign(self.name()))
-        .map(own -> new Access(admits, own.forServer(), own.forChannels(), HostCertificate.name()))
+    return HostCredentials.follow(config.folder(), self)
+        .map(
+            own ->
+                new Access(
+                    admits,
+                    own.forServer(),
+                    own.forChannels(),
+                    HostCertificate.name(),
+                    own::mismatch,
+                    own::unfinishedChange))
         .orElseGet(() -> Access.byAddress(admits));
   }
 

@@ -230,6 +230,9 @@ final class StoreService extends QueryService implements AutoCloseable {
       replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
     }
     addLostFiles(status);
+    access.unfinishedKeyChange().get().ifPresent(status::addWarnings);
+    // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
+    String obstacle = access.keyMismatch().get().orElse(now.obstacle());
     addBackups(status);
     if (request.getWithMetrics()) {
       status.setMetrics(metrics.text());
@@ -249,7 +252,7 @@ final class StoreService extends QueryService implements AutoCloseable {
         .setDataBytes(dataBytes())
         .setDiskFreeBytes(settings.timeline().toFile().getUsableSpace())
         .setSyncUs((int) TimeUnit.NANOSECONDS.toMicros(metrics.syncNanos()))
-        .addAllObjections(now.obstacle().isEmpty() ? List.of() : List.of(now.obstacle()))
+        .addAllObjections(obstacle.isEmpty() ? List.of() : List.of(obstacle))
         .addAllObjections(metrics.diskProblem(System.nanoTime()).stream().toList())
         .addAllObjections(largeMessages.problem().stream().toList())
         .addAllObjections(pictures.problem().stream().toList())

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,7 +105,12 @@ class ConnectionFilterTest {
   private static Access withKey(Path conf) throws Exception {
     HostCertificate certificate = ClusterKey.of(conf).orElseThrow().sign("host1");
     return new Access(
-        from -> true, certificate.forServer(), certificate.forChannels(), HostCertificate.name());
+        from -> true,
+        certificate.forServer(),
+        certificate.forChannels(),
+        HostCertificate.name(),
+        Optional::empty,
+        Optional::empty);
   }
 
   private String serve(Access access) throws IOException {
