@@ -35,6 +35,9 @@ public final class ServiceAddress implements AutoCloseable {
     /** Returns false while HTTPS is configured, but cannot be served yet. */
     boolean hasCertificate();
 
+    /** Learns, repeatedly, that this host has the address and has announced it. */
+    void onTaken();
+
     /** Learns, repeatedly, that some host is the holder. */
     void onHeld();
 
@@ -136,6 +139,9 @@ public final class ServiceAddress implements AutoCloseable {
                   claim()));
         }
         election.publish(serves, serves && (rule.claims() || !settings.hasAddress()));
+        if (rule.holds()) {
+          server.onTaken();
+        }
         if (rule.holds() || claim() == Claim.OTHER) {
           server.onHeld();
         }

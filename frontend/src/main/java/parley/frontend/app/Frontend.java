@@ -237,7 +237,7 @@ public final class Frontend implements AutoCloseable {
     // elsewhere.
     availability.onChange(this::updateHttpsPorts);
     updateHttpsPorts();
-    serviceSockets = new ServiceSockets(settings.service().address(), tls.ports());
+    serviceSockets = new ServiceSockets(settings.service().address(), tls.ports(), loop, channels);
     serviceSockets.setAvailable(availability.isAvailable());
     availability.onChange(() -> serviceSockets.setAvailable(availability.isAvailable()));
     clusterTime = replicas.time();

@@ -12,11 +12,15 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.ClusterConfig;
 import parley.coordinator.address.ServiceAddress;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.ConnectionReports;
+import parley.frontend.replicas.ReplicaChannels;
 
 /**
  * The frontend's side of {@code service.address}: its sockets there, and its lines for the status.
@@ -37,15 +41,22 @@ final class ServiceSockets implements ServiceAddress.Server {
   private final CompletableFuture<Void> held = new CompletableFuture<>();
   private final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final ConnectionReports reports;
+  private volatile boolean holds;
   private volatile Runnable finishRequests = () -> {};
   private volatile boolean available;
   private volatile String notice = "";
   private volatile String problem = "";
 
   /** Takes the service address, which is empty if there is none. */
-  ServiceSockets(String address, Optional<HttpsPorts> https) {
+  ServiceSockets(
+      String address, Optional<HttpsPorts> https, FrontendLoop loop, ReplicaChannels stores) {
     this.https = https;
     this.address = address;
+    reports = new ConnectionReports(loop, stores, () -> holds, this::reset);
+    if (!address.isEmpty()) {
+      reports.start();
+    }
   }
 
   /**
@@ -94,10 +105,26 @@ final class ServiceSockets implements ServiceAddress.Server {
                 // This assigns the connection's event loop.
                 context.fireChannelRead(accepted);
                 if (isAtAddress(client)) {
-                  connections.add(client);
+                  track(client);
                 }
               }
             });
+  }
+
+  private void track(Channel client) {
+    connections.add(client);
+    long connection =
+        ConnectionResets.encode(
+            (InetSocketAddress) client.remoteAddress(),
+            ((InetSocketAddress) client.localAddress()).getPort());
+    reports.opened(connection);
+    client.closeFuture().addListener(closed -> reports.closed(connection));
+  }
+
+  private void reset(List<Long> stranded) {
+    for (Channel listener : listeners) {
+      ConnectionResets.start(listener, InetAddresses.forString(address), stranded);
+    }
   }
 
   private void closeWhenMoved(ChannelHandlerContext listener) {
@@ -140,6 +167,7 @@ final class ServiceSockets implements ServiceAddress.Server {
    */
   @Override
   public void vacate(Runnable removal) {
+    holds = false;
     setMinimumTtl(TTL_MAX);
     finishRequests.run();
     connections.close().awaitUninterruptibly(CLOSE_MS_MAX);
@@ -189,6 +217,11 @@ final class ServiceSockets implements ServiceAddress.Server {
   @Override
   public boolean hasCertificate() {
     return https.map(ports -> ports.httpsOpened().isDone()).orElse(true);
+  }
+
+  @Override
+  public void onTaken() {
+    holds = true;
   }
 
   @Override

@@ -59,6 +59,7 @@ public final class RpcServer implements AutoCloseable {
             .addService(
                 StrictRequests.of(
                     new ReplicationService(replica, readers, clock), settings.maxMessageBytes()))
+            .addService(StrictRequests.of(new HandoverService(), REQUEST_BYTES_MAX))
             .addService(StrictRequests.of(health.getHealthService(), REQUEST_BYTES_MAX))
             .build();
   }
