@@ -133,16 +133,17 @@ final class FileWatch implements Halt {
 
   /** Returns whether the copy is saved. It saves it again if somebody has deleted it too. */
   private synchronized boolean rescue(Consumer<String> suspend) {
+    boolean isSaved = !problem.isEmpty() && copy.isComplete();
     if (problem.isEmpty()) {
       report(suspend, "Do not stop it while it saves them in " + copy.path());
-    } else if (copy.isComplete()) {
-      return true;
     }
     try {
       // Without its run folder, this process would seem hung, and could not be stopped.
       folder.create();
       restoreOperatorKey();
-      storage.whileUnchanged(() -> copy.save(files));
+      if (!isSaved) {
+        storage.whileUnchanged(() -> copy.save(files));
+      }
     } catch (IOException e) {
       report(
           suspend,

@@ -153,6 +153,16 @@ class FileWatchTest {
   }
 
   @Test
+  void runFolderIsCreatedAgainAfterTheCopyIsSaved() throws Exception {
+    start(Optional.empty());
+    lose(Loss.FOLDER_DELETED);
+    look(1);
+    MoreFiles.deleteRecursively(host.run());
+    look(FileWatch.LOOKS_PER_ATTEMPT);
+    assertThat(host.run()).isDirectory();
+  }
+
+  @Test
   void filesThatComeBackRestartTheHostWithoutTheCopy() throws Exception {
     start(Optional.empty());
     lose(Loss.FOLDER_MOVED);
