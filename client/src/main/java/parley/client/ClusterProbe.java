@@ -250,7 +250,20 @@ public final class ClusterProbe implements AutoCloseable {
         hasDetails(view) || own.getRole().isEmpty()
             ? own
             : find(best, own.getId()).filter(ClusterProbe::hasDetails).orElse(own);
-    return host(frontend, shown, own.getProblem());
+    return host(
+        frontend,
+        shown,
+        own.getProblem(),
+        view.hasJoining() ? Optional.of(joining(view.getJoining())) : Optional.empty());
+  }
+
+  private static ClusterStatus.Joining joining(Cluster.Joining joining) {
+    return new ClusterStatus.Joining(
+        joining.getStep(),
+        joining.getPercent(),
+        joining.hasSecondsLeft()
+            ? Optional.of(Duration.ofSeconds(joining.getSecondsLeft()))
+            : Optional.empty());
   }
 
   private static Optional<Cluster.Host> find(Cluster view, int id) {
@@ -273,7 +286,7 @@ public final class ClusterProbe implements AutoCloseable {
     for (Cluster view : views) {
       for (Cluster.Host host : view.getHostsList()) {
         if (best.replica().isEmpty() && host.getAddress().equals(frontend.host())) {
-          best = host(frontend, host, problem);
+          best = host(frontend, host, problem, Optional.empty());
         }
       }
     }
@@ -281,14 +294,18 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   private static ClusterStatus.Host host(
-      ServerAddress frontend, Cluster.Host host, String problem) {
+      ServerAddress frontend,
+      Cluster.Host host,
+      String problem,
+      Optional<ClusterStatus.Joining> joining) {
     return new ClusterStatus.Host(
         frontend,
         host.getId(),
         problem,
         host.getZooKeeper(),
         host.getDiskFreeBytes(),
-        host.getRole().isEmpty() ? Optional.empty() : Optional.of(replica(host)));
+        host.getRole().isEmpty() ? Optional.empty() : Optional.of(replica(host)),
+        joining);
   }
 
   private static ClusterStatus.Replica replica(Cluster.Host host) {

@@ -46,6 +46,7 @@ public record ClusterStatus(
    *     belongs to no majority
    * @param diskFreeBytes 0 if unknown
    * @param replica the state of its timeline service; empty if no frontend knows it
+   * @param joining empty unless the host reports that it is copying the data of the others
    */
   public record Host(
       ServerAddress frontend,
@@ -53,7 +54,28 @@ public record ClusterStatus(
       String problem,
       String zooKeeper,
       long diskFreeBytes,
-      Optional<Replica> replica) {}
+      Optional<Replica> replica,
+      Optional<Joining> joining) {
+
+    /** Creates the state of a host that is not joining. */
+    public Host(
+        ServerAddress frontend,
+        int id,
+        String problem,
+        String zooKeeper,
+        long diskFreeBytes,
+        Optional<Replica> replica) {
+      this(frontend, id, problem, zooKeeper, diskFreeBytes, replica, Optional.empty());
+    }
+  }
+
+  /**
+   * How far a new host, or one that has lost its disk, is with copying the data.
+   *
+   * @param step a few words for people, such as "copying the log"
+   * @param left an estimate; empty while there is none
+   */
+  public record Joining(String step, int percent, Optional<Duration> left) {}
 
   /**
    * The state of a timeline service.

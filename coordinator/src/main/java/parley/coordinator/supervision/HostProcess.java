@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.JoinProgress;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -192,6 +193,16 @@ public final class HostProcess implements Closeable {
   /** Tells people what this process waits for before it serves, in a few words. */
   public void waiting(String forWhat) {
     tell("waiting for " + forWhat);
+  }
+
+  /** Tells people how far this process is with copying the data. Logs each tenth of the way. */
+  public void joining(JoinProgress progress) {
+    int tenth = JoinProgress.parse(state).map(before -> before.percent() / 10).orElse(-1);
+    if (tenth == progress.percent() / 10) {
+      state = progress.line();
+    } else {
+      tell(progress.line());
+    }
   }
 
   /**

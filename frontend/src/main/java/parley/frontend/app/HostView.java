@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.JoinProgress;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.config.RepairNotes;
@@ -98,7 +99,10 @@ final class HostView implements OwnHost {
         data.toFile().getUsableSpace(),
         processes.stream().map(HostView::process).toList(),
         notes.damage().isPresent(),
-        notes.repairs());
+        notes.repairs(),
+        processes.stream()
+            .flatMap(process -> JoinProgress.parse(process.doing()).stream())
+            .findAny());
   }
 
   private String problem(List<ProcessState> processes) {

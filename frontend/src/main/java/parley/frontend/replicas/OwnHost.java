@@ -1,7 +1,9 @@
 package parley.frontend.replicas;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import parley.common.JoinProgress;
 
 /**
  * Reads the state of this frontend's host without its timeline service, which may be the broken
@@ -21,6 +23,7 @@ public interface OwnHost {
    * @param zooKeeper the role of its ZooKeeper peer; empty if the peer belongs to no majority
    * @param damaged whether its data has damage that is not repaired yet
    * @param repairs how often its data was repaired
+   * @param joining how far its timeline service is with copying the data; empty unless it copies
    */
   record View(
       String problem,
@@ -28,11 +31,12 @@ public interface OwnHost {
       long diskFreeBytes,
       List<Process> processes,
       boolean damaged,
-      int repairs) {
+      int repairs,
+      Optional<JoinProgress> joining) {
 
     /** Creates the view of a host of which only a problem is known. */
     public View(String problem) {
-      this(problem, "", 0, List.of(), false, 0);
+      this(problem, "", 0, List.of(), false, 0, Optional.empty());
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import parley.common.JoinProgress;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;
@@ -65,6 +66,9 @@ public record ClusterMethods(
         Cluster.newBuilder()
             .setAnsweringHost(whole.getAnsweringHost())
             .setServiceNotice(whole.getServiceNotice());
+    if (whole.hasJoining()) {
+      cluster.setJoining(whole.getJoining());
+    }
     for (Cluster.Host host : whole.getHostsList()) {
       cluster
           .addHostsBuilder()
@@ -87,6 +91,7 @@ public record ClusterMethods(
             .setPostsPerSecond(view.postsPerSecond())
             .setAnsweringHost(ownHost)
             .setServiceNotice(serviceNotice.get());
+    view.own().joining().map(ClusterMethods::joining).ifPresent(cluster::setJoining);
     if (view.lastChange() != null) {
       cluster.setLastChange(event(view.lastChange()));
     }
@@ -116,6 +121,13 @@ public record ClusterMethods(
     }
     view.events().forEach(event -> cluster.addEvents(event(event)));
     return cluster.build();
+  }
+
+  private static Cluster.Joining joining(JoinProgress progress) {
+    Cluster.Joining.Builder joining =
+        Cluster.Joining.newBuilder().setStep(progress.step()).setPercent(progress.percent());
+    progress.left().ifPresent(left -> joining.setSecondsLeft(left.toSeconds()));
+    return joining.build();
   }
 
   private static Cluster.Backups backups(ClusterWatch.Backups backups) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,20 +39,24 @@ final class StorageRepair {
   private final OptionalInt onlyVoter;
   private final BooleanSupplier othersVote;
   private final LongSupplier incarnations;
+  private final Consumer<DatabaseFile> stateCopy;
 
   /**
    * @param onlyVoter this host, if no other one votes
    * @param othersVote whether the cluster can give this host its data and its vote back; may block
+   * @param stateCopy may fill a vacant folder with the state of another host (R19)
    */
   StorageRepair(
       HostFolder folder,
       OptionalInt onlyVoter,
       BooleanSupplier othersVote,
-      LongSupplier incarnations) {
+      LongSupplier incarnations,
+      Consumer<DatabaseFile> stateCopy) {
     this.folder = folder;
     this.onlyVoter = onlyVoter;
     this.othersVote = othersVote;
     this.incarnations = incarnations;
+    this.stateCopy = stateCopy;
     file = new DatabaseFile(folder.timeline(), folder.acknowledged());
     notes = new RepairNotes(folder.timeline());
   }
@@ -72,7 +77,9 @@ final class StorageRepair {
     log.warn("Repairing this host's data, because {}", notes.damage().orElseThrow());
 
     try {
-      return repaired(TableRebuild.run(file, onlyVoter), "The tables are rebuilt from the log");
+      ReplicaStorage rebuilt = TableRebuild.run(file, onlyVoter);
+      noteRepair("The tables are rebuilt from the log");
+      return rebuilt;
     } catch (StorageFailure e) {
       log.warn("The tables cannot be rebuilt: {}", e.getMessage());
       if (e.damage() == StorageFailure.Damage.NONE && !notes.blocksServing()) {
@@ -84,6 +91,9 @@ final class StorageRepair {
   }
 
   private ReplicaStorage openAsItIs() {
+    if (file.isVacant()) {
+      stateCopy.accept(file);
+    }
     return ReplicaStorage.open(folder.timeline(), folder.acknowledged(), incarnations);
   }
 
@@ -96,11 +106,12 @@ final class StorageRepair {
 
   private ReplicaStorage rejoin() throws IOException {
     file.moveAside();
-    return repaired(
-        openAsItIs(), "This host copies the data from the others, and votes again afterwards");
+    // Before the copy, so that a crash during it is not taken for damage.
+    noteRepair("This host copies the data from the others, and votes again afterwards");
+    return openAsItIs();
   }
 
-  private ReplicaStorage repaired(ReplicaStorage storage, String how) throws IOException {
+  private void noteRepair(String how) throws IOException {
     if (Files.isDirectory(folder.search())) {
       // The search index may have been fed from the damaged tables.
       try (Stream<Path> files = Files.list(folder.search())) {
@@ -111,7 +122,6 @@ final class StorageRepair {
     }
     notes.repaired();
     log.warn(how);
-    return storage;
   }
 
   private ReplicaStorage tolerate(StorageFailure failure) {

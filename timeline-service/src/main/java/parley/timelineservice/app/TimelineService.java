@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ import parley.timelineservice.pictures.PictureKeeper;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.replica.Disk;
 import parley.timelineservice.replica.Halt;
+import parley.timelineservice.replica.Identity;
 import parley.timelineservice.replica.PeerCheck;
 import parley.timelineservice.replica.ReplicaLoop;
 import parley.timelineservice.replica.ReplicaSettings;
@@ -58,8 +60,10 @@ import parley.timelineservice.rpc.PeerVotes;
 import parley.timelineservice.rpc.RpcServer;
 import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
+import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Community;
+import parley.timelineservice.state.PeerCheckStorage.LogFingerprint;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.search.Machine;
@@ -121,7 +125,7 @@ final class TimelineService {
     Access access = access(config, self);
     BooleanSupplier othersVote = othersVote(process, access);
     new RescuedCopy(process.folder()).admit(othersVote);
-    StorageRepair repair = storageRepair(process, othersVote, random);
+    StorageRepair repair = storageRepair(process, access, othersVote, random);
     ReplicaStorage storage = openStorage(repair);
     FileWatch files =
         new FileWatch(
@@ -208,6 +212,7 @@ final class TimelineService {
             key -> OperatorKey.isThatOf(process.folder(), key)),
         loop,
         storage.reads(),
+        storage::newExport,
         pictures,
         readers,
         clock,
@@ -230,6 +235,7 @@ final class TimelineService {
           zooKeeper.close();
         });
     process.serving();
+    JoinWatch.start(loop, process);
     log.info(
         "Host {} serves as incarnation {}: promised {}, committed slot {}, applied index {}",
         self.id(),
@@ -283,13 +289,36 @@ final class TimelineService {
   }
 
   private static StorageRepair storageRepair(
-      HostProcess process, BooleanSupplier othersVote, SecureRandom random) {
+      HostProcess process, Access access, BooleanSupplier othersVote, SecureRandom random) {
     int self = process.arguments().hostId();
+    LongSupplier incarnations = () -> random.nextLong() | 1;
     return new StorageRepair(
         process.folder(),
         process.config().voters().equals(Set.of(self)) ? OptionalInt.of(self) : OptionalInt.empty(),
         othersVote,
-        () -> random.nextLong() | 1);
+        incarnations,
+        stateCopy(process, access, incarnations)::fill);
+  }
+
+  private static StateCopy stateCopy(
+      HostProcess process, Access access, LongSupplier incarnations) {
+    int self = process.arguments().hostId();
+    ClusterConfig config = process.config();
+    Settings settings = config.settings();
+    int format = Math.min(EntryCodec.FORMAT, settings.formatMax());
+    return new StateCopy(
+        config.voters().stream().filter(host -> host != self).toList(),
+        (host, incarnation, fromPrimary) ->
+            new StateDownload(
+                addresses(config).get(host),
+                access,
+                RpcSettings.maxMessageBytes(settings.batchBytesMax(), settings.pipelineDepth()),
+                new Identity(
+                    self, incarnation, config.voters(), 0, format, new LogFingerprint(0, 0, 0)),
+                StateCopy.COMMANDS_MIN,
+                fromPrimary),
+        incarnations,
+        process::joining);
   }
 
   private static ReplicaStorage openStorage(StorageRepair repair) throws StartFailure, IOException {

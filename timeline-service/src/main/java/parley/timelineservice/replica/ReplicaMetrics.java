@@ -95,8 +95,8 @@ public final class ReplicaMetrics {
   /** {@link #UNKNOWN} while the replica is not up to date. */
   private volatile long posts = UNKNOWN;
 
-  /** The committed slot that a primary has told last. Only the loop uses it. */
-  private long committedSlot = Long.MAX_VALUE;
+  /** The committed slot that a primary has told last. */
+  private volatile long committedSlot = Long.MAX_VALUE;
 
   private long heardNanos;
 
@@ -155,6 +155,12 @@ public final class ReplicaMetrics {
   void heardOfCommitted(long slot, long nanos) {
     committedSlot = slot;
     heardNanos = nanos;
+  }
+
+  /** Returns the committed slot that a primary has told last; 0 if none has. */
+  public long primarysCommittedSlot() {
+    long slot = committedSlot;
+    return slot == Long.MAX_VALUE ? 0 : slot;
   }
 
   /**

@@ -36,7 +36,7 @@ public final class PeerVotes {
                   .withWaitForReady()
                   .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
                   .status(StatusRequest.getDefaultInstance());
-          if (!Set.of("primary", "standby", "candidate").contains(reply.getRole())) {
+          if (!votes(reply.getRole())) {
             return false;
           }
           clusters.add(reply.getStatus().getCluster());
@@ -47,5 +47,9 @@ public final class PeerVotes {
       }
     }
     return clusters.size() == 1;
+  }
+
+  static boolean votes(String role) {
+    return Set.of("primary", "standby", "candidate").contains(role);
   }
 }

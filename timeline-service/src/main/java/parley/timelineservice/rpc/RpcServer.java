@@ -9,10 +9,12 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import parley.common.StrictRequests;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.replica.Replica;
+import parley.timelineservice.state.StateSource;
 import parley.timelineservice.state.TimelineReads;
 
 /**
@@ -39,7 +41,8 @@ public final class RpcServer implements AutoCloseable {
       Executor readers,
       ClusterClock clock,
       Access access,
-      StoreService store) {
+      StoreService store,
+      StateCopyService stateCopy) {
     this.store = store;
     server =
         NettyServerBuilder.forAddress(address, access.server())
@@ -60,6 +63,7 @@ public final class RpcServer implements AutoCloseable {
                 StrictRequests.of(
                     new ReplicationService(replica, readers, clock), settings.maxMessageBytes()))
             .addService(StrictRequests.of(new HandoverService(), REQUEST_BYTES_MAX))
+            .addService(StrictRequests.of(stateCopy, REQUEST_BYTES_MAX))
             .addService(StrictRequests.of(health.getHealthService(), REQUEST_BYTES_MAX))
             .build();
   }
@@ -68,6 +72,7 @@ public final class RpcServer implements AutoCloseable {
    * Begins to serve.
    *
    * @param address where to listen; port 0 for any free one
+   * @param exports begins a copy of the state for a newcomer; may block on the disk
    * @param pictures the files of this host
    * @param readers runs what may block on the disk: few threads, a bounded queue that rejects
    * @param access decides which callers are served
@@ -79,6 +84,7 @@ public final class RpcServer implements AutoCloseable {
       RpcSettings settings,
       Replica replica,
       TimelineReads reads,
+      Supplier<StateSource> exports,
       PictureStore pictures,
       Executor readers,
       ClusterClock clock,
@@ -87,7 +93,16 @@ public final class RpcServer implements AutoCloseable {
     StoreService store =
         new StoreService(threads, settings, replica, reads, pictures, readers, clock, access);
     RpcServer rpc =
-        new RpcServer(threads, address, settings, replica, readers, clock, access, store);
+        new RpcServer(
+            threads,
+            address,
+            settings,
+            replica,
+            readers,
+            clock,
+            access,
+            store,
+            new StateCopyService(replica, exports));
     try {
       rpc.server.start();
     } catch (IOException e) {

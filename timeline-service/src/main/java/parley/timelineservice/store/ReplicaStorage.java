@@ -21,6 +21,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.PeerCheckStorage;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSource;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -233,6 +234,11 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   /** Begins to check the stored data. The previous check must have ended. */
   public StateCheck newCheck() {
     return database.newCheck();
+  }
+
+  /** Begins a copy of the applied state for a newcomer (R19). The previous one must be closed. */
+  public StateSource newExport() {
+    return database.newExport();
   }
 
   /** Returns the applied timeline for readers. The caller tells it of further slots. */

@@ -56,7 +56,8 @@ class BackgroundCheckTest {
 
   @Test
   void restIsPostponedUntilTheSnapshotIsClosed() throws IOException {
-    StorageRepair repair = new StorageRepair(host, OptionalInt.of(1), () -> false, () -> 1);
+    StorageRepair repair =
+        new StorageRepair(host, OptionalInt.of(1), () -> false, () -> 1, vacant -> {});
     BackgroundCheck check =
         new BackgroundCheck(replica.storage::newCheck, repair, () -> false, Assertions::fail);
     for (long rest : new long[] {9, 90 + 99, 99}) {

@@ -147,6 +147,7 @@ final class LocalReplica implements AutoCloseable {
                 key -> false),
             loop,
             storage.reads(),
+            storage::newExport,
             store,
             readers,
             clock,

@@ -338,7 +338,8 @@ class StorageRepairTest {
   }
 
   private StorageRepair repair() {
-    return new StorageRepair(host, onlyVoter, () -> othersVote, () -> NEW_INCARNATION);
+    return new StorageRepair(
+        host, onlyVoter, () -> othersVote, () -> NEW_INCARNATION, vacant -> {});
   }
 
   private DatabaseFile file() {

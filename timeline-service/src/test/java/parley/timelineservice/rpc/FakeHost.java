@@ -97,6 +97,9 @@ public final class FakeHost implements AutoCloseable {
             settings(),
             replica,
             reads,
+            () -> {
+              throw new UnsupportedOperationException("a fake host has no files");
+            },
             pictures,
             readers,
             clock,

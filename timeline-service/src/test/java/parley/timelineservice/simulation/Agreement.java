@@ -49,6 +49,13 @@ final class Agreement {
     return true;
   }
 
+  /** R19: a state copy holds only slots that a replica has applied. */
+  void onStateCopied(SimulatedNode node, AcceptedBatch row) {
+    boolean isChosen =
+        row.slot() <= chosen.size() && chosen.get((int) row.slot() - 1).equals(row.batch());
+    Violation.unless(isChosen, NAME, "%s copies %s, which is not chosen", node, row);
+  }
+
   /** A replica got its vote: still no majority of voters may be without anything chosen. */
   void onVoter(SimulatedNode node) {
     int majority = nodes.size() / 2 + 1;

@@ -68,7 +68,8 @@ class BrokenVariantsTest {
     Variant.all().forEach(variant -> checks.add(variant.caught().check()));
     assertThat(rules)
         .containsAll(
-            IntStream.rangeClosed(1, 16).mapToObj(n -> "R" + n).collect(Collectors.toList()));
+            IntStream.rangeClosed(1, 16).mapToObj(n -> "R" + n).collect(Collectors.toList()))
+        .contains("R19");
     assertThat(checks).containsExactlyInAnyOrderElementsOf(CHECKS);
   }
 }

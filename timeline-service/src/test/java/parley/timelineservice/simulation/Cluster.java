@@ -45,6 +45,9 @@ final class Cluster {
   /** Whether callers may leave while their frontend has no primary. */
   boolean abandonsCommands;
 
+  /** Whether a host that has lost its disk may copy a voter's state (R19). */
+  boolean copiesState;
+
   Cluster(int voters, int observers, SplittableRandom random, Tally tally) {
     this(voters, observers, random, tally, new History(), List.of());
   }
@@ -117,6 +120,25 @@ final class Cluster {
 
   SimulatedDisk newDisk() {
     return new SimulatedDisk(random.nextLong() | 1);
+  }
+
+  /**
+   * Returns what a host starts with after it has lost its disk. The source may be cut off or far
+   * behind. A copy that fails leaves an empty disk.
+   */
+  SimulatedDisk replacementDisk(SimulatedNode node) {
+    if (!copiesState) {
+      return newDisk();
+    }
+    SimulatedNode source = nodes.get(random.nextInt(voters));
+    if (source == node || !source.disk().voter() || source.disk().effective().isEmpty()) {
+      return newDisk();
+    }
+    tally.fault(Tally.Fault.STATE_COPIED);
+    SimulatedDisk copy = source.disk().stateCopy(random.nextLong() | 1);
+    copy.rows(1, Long.MAX_VALUE, Integer.MAX_VALUE)
+        .forEach(row -> invariants.onStateCopied(node, row));
+    return copy;
   }
 
   private SimulatedFrontend newFrontend(int host) {

@@ -244,7 +244,7 @@ final class Disturbance {
             .count();
     if (!cluster.votes(node) || node.disk().voter() && replaced < cluster.minority()) {
       fault(Fault.DISK_REPLACED, node);
-      node.replaceDisk(cluster.newDisk());
+      node.replaceDisk(cluster.replacementDisk(node));
     }
   }
 

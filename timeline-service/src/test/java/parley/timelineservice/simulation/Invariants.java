@@ -70,6 +70,11 @@ final class Invariants {
     decisions.onDurable(node, write);
   }
 
+  void onStateCopied(SimulatedNode node, AcceptedBatch row) {
+    agreement.onStateCopied(node, row);
+    commits.onDurable(node.host(), new Write.Copied(row.slot(), row.epoch(), row.batch()));
+  }
+
   void onVoter(SimulatedNode node) {
     agreement.onVoter(node);
   }

@@ -41,6 +41,7 @@ public final class SimulatedDisk {
   private long contiguousSlot;
 
   private final StateModel tables = new StateModel();
+  private final List<Effects> storedEffects = new ArrayList<>();
   private final List<Entry> effective = new ArrayList<>();
   private long appliedSlot;
   private long posts;
@@ -57,6 +58,14 @@ public final class SimulatedDisk {
     this.backup = backup;
     log.forEach(this::put);
     committedSlot = log.size();
+  }
+
+  /** Returns a new disk with the slots that this one has applied, and their effects (R19). */
+  SimulatedDisk stateCopy(long newIncarnation) {
+    SimulatedDisk copy =
+        new SimulatedDisk(newIncarnation, 0, rows(1, appliedSlot, Integer.MAX_VALUE));
+    storedEffects.forEach(copy::store);
+    return copy;
   }
 
   /** Queues a write of the core. */
@@ -156,6 +165,7 @@ public final class SimulatedDisk {
     AppliedSlot slot = effects.applied();
     check(slot.slot() == appliedSlot + 1, "applied in order", slot.slot(), appliedSlot);
     appliedSlot = slot.slot();
+    storedEffects.add(effects);
     tables.write(slot.changes());
     digest = slot.digest();
     format = slot.format();

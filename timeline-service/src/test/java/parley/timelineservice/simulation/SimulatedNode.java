@@ -212,9 +212,9 @@ final class SimulatedNode implements ReplicaDriver.Environment {
     effectsLeft = effects;
   }
 
-  void replaceDisk(SimulatedDisk empty) {
+  void replaceDisk(SimulatedDisk other) {
     crash();
-    disk = empty;
+    disk = other;
   }
 
   void tick() {

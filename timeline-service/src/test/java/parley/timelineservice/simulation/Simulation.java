@@ -21,6 +21,9 @@ final class Simulation {
   /** In one run of so many, frontends resend some commands as placeholders (R12). */
   private static final int ABANDONING = 12;
 
+  /** In one run of so many, lost disks are replaced by state copies (R19). */
+  private static final int COPYING = 7;
+
   private final long seed;
   private final int voters;
   private final int observers;
@@ -43,6 +46,7 @@ final class Simulation {
         forgetOneHost(cluster, faults);
       }
       cluster.abandonsCommands = seed % ABANDONING == 0;
+      cluster.copiesState = seed % COPYING == 1;
       new Disturbance(cluster, faults).run(STEPS_MIN + random.nextInt(STEPS_MORE));
       new Recovery(cluster).demand();
     } catch (Violation e) {

@@ -50,6 +50,7 @@ class SimulationTest {
     assertThat(fixed.slots()).as("slots chosen in all runs").isGreaterThan(30L * runs);
     assertThat(fixed.reads()).as("reads in all runs").isGreaterThan(10L * runs);
     assertThat(fixed.count(Tally.Fault.COMMAND_ABANDONED)).as("abandoned commands").isPositive();
+    assertThat(fixed.count(Tally.Fault.STATE_COPIED)).as("state copies").isPositive();
     return fixed;
   }
 

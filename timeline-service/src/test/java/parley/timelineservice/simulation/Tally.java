@@ -17,6 +17,7 @@ final class Tally {
     DIED_HALF_WAY,
     CUT,
     DISK_REPLACED,
+    STATE_COPIED,
     DISK_SLOW,
     PAUSED,
     BUSY,

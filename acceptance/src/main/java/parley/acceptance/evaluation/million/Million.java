@@ -18,7 +18,7 @@ import parley.acceptance.evaluation.million.generator.Population;
  * that fails or times out says so, and the others still run. For one thread.
  */
 public final class Million {
-  /** In the order in which they run. The last three leave the hosts busy for minutes. */
+  /** In the order in which they run. The last four leave the hosts busy for minutes. */
   private enum Row {
     EXACT,
     PAGES,
@@ -29,7 +29,8 @@ public final class Million {
     PEAK,
     DELETION,
     ANNOUNCEMENT,
-    SEARCH;
+    SEARCH,
+    REJOIN;
 
     String label() {
       return name().toLowerCase(Locale.ROOT);
@@ -122,6 +123,7 @@ public final class Million {
       case DELETION -> disruptions.deletion();
       case ANNOUNCEMENT -> disruptions.announcement();
       case SEARCH -> new SearchPurge(testbed).measure(disruptions.deleteStarOnce());
+      case REJOIN -> new Rejoin(testbed).measure();
     }
   }
 

@@ -24,6 +24,8 @@ final class StatusJson {
 
   private record BackupFields(int host, int days, Long ageSeconds, boolean hasCommand) {}
 
+  private record JoiningFields(String step, int percent, Long secondsLeft) {}
+
   private record ChangeFields(String time, String text) {}
 
   private record HostFields(
@@ -43,6 +45,7 @@ final class StatusJson {
       Integer syncMicros,
       Long picturesToCopy,
       String searchNotice,
+      JoiningFields joining,
       String zooKeeper,
       String version) {}
 
@@ -74,6 +77,11 @@ final class StatusJson {
         backups.hasCommand());
   }
 
+  private static JoiningFields fields(ClusterStatus.Joining joining) {
+    return new JoiningFields(
+        joining.step(), joining.percent(), joining.left().map(Duration::toSeconds).orElse(null));
+  }
+
   private static HostFields fields(ClusterStatus cluster, Host host) {
     Optional<Replica> replica = host.replica().filter(Replica::hasDetails);
     return new HostFields(
@@ -93,6 +101,7 @@ final class StatusJson {
         orNull(replica, Replica::syncMicros),
         orNull(replica, Replica::picturesToCopy),
         replica.map(Replica::searchNotice).filter(notice -> !notice.isEmpty()).orElse(null),
+        host.joining().map(StatusJson::fields).orElse(null),
         host.zooKeeper().isEmpty() ? null : host.zooKeeper(),
         orNull(replica, Replica::version));
   }

@@ -133,7 +133,9 @@ final class StatusTable {
     return List.of(
         host.id() == 0 ? NOTHING : Integer.toString(host.id()),
         host.frontend().host(),
-        host.replica().map(Replica::role).orElse(NO_ANSWER),
+        host.replica()
+            .map(Replica::role)
+            .orElse(host.joining().isPresent() ? "joining" : NO_ANSWER),
         cluster.lag(host).map(lag -> Long.toString(lag)).orElse(NOTHING),
         cell(replica, its -> its.memoryPercent() + "%"),
         cell(replica, its -> size(its.dataBytes())),

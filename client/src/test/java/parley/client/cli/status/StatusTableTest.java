@@ -180,6 +180,19 @@ class StatusTableTest {
   }
 
   @Test
+  void aJoiningHostShowsItsProgressBeforeItsReplicaAnswers() {
+    var joining = new ClusterStatus.Joining("copying", 40, Optional.of(Duration.ofSeconds(125)));
+    ServerAddress frontend = new ServerAddress("127.0.0.3", 3055);
+    Host host = new Host(frontend, 3, "", "", 1, Optional.empty(), Optional.of(joining));
+    ClusterStatus cluster = new ClusterStatus(List.of(host), 1, 1, Optional.empty());
+
+    assertThat(new StatusTable(Style.PLAIN).of(cluster)).contains("127.0.0.3  joining");
+    assertThat(StatusJson.of(cluster))
+        .contains("\"joining\":{\"step\":\"copying\",\"percent\":40,\"secondsLeft\":125}");
+    assertThat(StatusJson.of(CLUSTER)).doesNotContain("joining");
+  }
+
+  @Test
   void aSearchNoticeIsALineButNoProblem() throws Exception {
     Replica indexing =
         new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 0, "indexing");

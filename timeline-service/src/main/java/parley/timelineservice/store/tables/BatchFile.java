@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Arrays;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.zip.CRC32C;
@@ -38,6 +39,13 @@ final class BatchFile implements AutoCloseable {
     }
   }
 
+  /** Hears of each write, after it. */
+  interface Observer {
+    Observer NONE = (from, to) -> {};
+
+    void onWritten(long from, long to);
+  }
+
   static final String NAME = "timeline.entries";
 
   private static final int SUM = Integer.BYTES;
@@ -50,6 +58,7 @@ final class BatchFile implements AutoCloseable {
 
   private final ByteArrayOutputStream appended = new ByteArrayOutputStream();
   private long end;
+  private volatile Observer observer = Observer.NONE;
 
   private BatchFile(FileChannel file) {
     this.file = file;
@@ -103,7 +112,7 @@ final class BatchFile implements AutoCloseable {
   /** Makes the appended extents durable. */
   void sync() throws IOException {
     if (appended.size() > 0) {
-      Folder.writeAll(file, ByteBuffer.wrap(appended.toByteArray()), end);
+      write(ByteBuffer.wrap(appended.toByteArray()), end);
       end = end();
       appended.reset();
       force();
@@ -189,7 +198,7 @@ final class BatchFile implements AutoCloseable {
       if (sum(left) != sum) {
         throw damaged(extent);
       }
-      Folder.writeAll(file, summed(left), extent.at());
+      write(summed(left), extent.at());
     } finally {
       lock.writeLock().unlock();
     }
@@ -197,7 +206,25 @@ final class BatchFile implements AutoCloseable {
 
   /** Overwrites a whole extent, which nobody will read again. */
   void erase(Extent extent) throws IOException {
-    Folder.writeAll(file, ByteBuffer.allocate(SUM + extent.length()), extent.at());
+    write(ByteBuffer.allocate(SUM + extent.length()), extent.at());
+  }
+
+  private void write(ByteBuffer bytes, long at) throws IOException {
+    long to = at + bytes.remaining();
+    Folder.writeAll(file, bytes, at);
+    observer.onWritten(at, to);
+  }
+
+  void observe(Observer only) {
+    observer = only;
+  }
+
+  /** Reads any range, or less at the file's end. A write may be under way. */
+  byte[] readRaw(long at, int length) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(length);
+    return Folder.readAll(file, bytes, at)
+        ? bytes.array()
+        : Arrays.copyOf(bytes.array(), bytes.position());
   }
 
   void force() throws IOException {

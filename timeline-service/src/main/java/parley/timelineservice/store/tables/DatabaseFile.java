@@ -45,6 +45,9 @@ public final class DatabaseFile {
   private static final String GUARD_FILE = "timeline.acknowledged";
   private static final String NAME_UNFINISHED = "timeline-unfinished";
 
+  /** While this database exists, the {@link BatchFile} belongs to an unfinished state copy. */
+  private static final String NAME_COPY = "timeline-copy";
+
   /**
    * The options of H2's database.
    *
@@ -142,16 +145,15 @@ public final class DatabaseFile {
    * @throws StorageFailure with one line for people
    */
   public Connection openOrCreate(Contents initial) {
-    if (folder.toString().contains(";")) {
-      throw new StorageFailure("the path of a data folder must not contain ';': " + folder);
-    }
+    requireUsablePath();
     try {
       Files.createDirectories(folder);
+      discardUnfinishedCopy();
       if (!files.names().contains(NAME + SUFFIX)) {
         if (BatchFile.size(files) > 0) {
           throw missing();
         }
-        writeUnfinished(initial);
+        writeNew(NAME_UNFINISHED, initial);
         files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
       }
       for (String name : OTHER_FILES) {
@@ -170,9 +172,58 @@ public final class DatabaseFile {
     return StorageFailure.damagedState("the database file %s is missing beside its log", path());
   }
 
-  private void writeUnfinished(Contents contents) throws SQLException, IOException {
-    files.delete(NAME_UNFINISHED + SUFFIX);
-    Connection connection = connect(NAME_UNFINISHED, options);
+  /** Returns whether the folder holds no replica. It first deletes an unfinished state copy. */
+  public boolean isVacant() {
+    try {
+      if (Files.isDirectory(folder)) {
+        discardUnfinishedCopy();
+      }
+    } catch (IOException e) {
+      throw new StorageFailure("the data folder " + folder + " cannot be used: " + e, e);
+    }
+    return all().stream().allMatch(Files::notExists);
+  }
+
+  /** Creates the database and the {@link BatchFile} of a vacant folder, both or neither. */
+  void createFromCopy(Contents contents) throws SQLException, IOException {
+    requireUsablePath();
+    Files.createDirectories(folder);
+    try {
+      writeNew(
+          NAME_COPY,
+          empty -> {
+            files.sync();
+            contents.writeTo(empty);
+            files.sync();
+          });
+      files.rename(NAME_COPY + SUFFIX, NAME + SUFFIX);
+      syncName();
+    } finally {
+      discardUnfinishedCopy();
+    }
+  }
+
+  private void discardUnfinishedCopy() throws IOException {
+    List<String> names = files.names();
+    if (names.contains(NAME_COPY + SUFFIX)) {
+      // An older release may have created a replica beside it.
+      if (!names.contains(NAME + SUFFIX)) {
+        files.delete(BatchFile.NAME);
+        files.sync();
+      }
+      files.delete(NAME_COPY + SUFFIX);
+    }
+  }
+
+  private void requireUsablePath() {
+    if (folder.toString().contains(";")) {
+      throw new StorageFailure("the path of a data folder must not contain ';': " + folder);
+    }
+  }
+
+  private void writeNew(String name, Contents contents) throws SQLException, IOException {
+    files.delete(name + SUFFIX);
+    Connection connection = connect(name, options);
     try {
       contents.writeTo(connection);
       Sql.update(connection, "CHECKPOINT SYNC");
@@ -187,7 +238,7 @@ public final class DatabaseFile {
       throw missing();
     }
     try {
-      writeUnfinished(contents);
+      writeNew(NAME_UNFINISHED, contents);
       if (!files.names().contains(NAME + SUFFIX + DAMAGED)) {
         // A rename would leave no database after a crash.
         files.copy(NAME + SUFFIX, NAME + SUFFIX + DAMAGED);

@@ -67,6 +67,10 @@ final class LogCheck {
     return false;
   }
 
+  long index() {
+    return index;
+  }
+
   private void check(List<AcceptedBatch> page, Epoch promised) throws SQLException {
     long indexBefore = index;
     Deque<SlotRow> rows = new ArrayDeque<>(slotRows(page.size()));

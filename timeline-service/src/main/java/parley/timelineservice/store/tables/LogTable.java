@@ -77,6 +77,15 @@ final class LogTable {
                 row.getInt(4)));
   }
 
+  static Epoch highestEpoch(Connection connection) throws SQLException {
+    return Sql.list(
+            connection,
+            "SELECT DISTINCT epoch_number, epoch_host, epoch_incarnation FROM log",
+            row -> new Epoch(row.getLong(1), row.getInt(2), row.getLong(3)))
+        .stream()
+        .reduce(Epoch.NONE, Epoch::max);
+  }
+
   /** Collects a batch for its slot. {@link #flush} stores it. */
   void add(AcceptedBatch row) {
     added.put(row.slot(), row);

@@ -20,6 +20,7 @@ import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSource;
 import parley.timelineservice.store.h2.H2Compactor;
 import parley.timelineservice.store.h2.H2SingleWriter;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -66,6 +67,8 @@ public final class ReplicaDatabase implements AutoCloseable {
 
   /** Opened at the start, because H2 writes its settings whenever a connection opens. */
   private final Connection checkConnection;
+
+  private final Connection exportConnection;
 
   private Map<Integer, Long> founders;
 
@@ -120,11 +123,8 @@ public final class ReplicaDatabase implements AutoCloseable {
             : UpgradeCheck.replay(connection, file.files(), entries, stored);
     timeline = stored.progress().newStateMachine();
     readConnections = new ReadConnections(file::connect);
-    checkConnection = file.connect();
-    checkConnection.setAutoCommit(false);
-    Sql.update(
-        checkConnection, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
-    Sql.update(checkConnection, "SET LAZY_QUERY_EXECUTION TRUE");
+    checkConnection = connectForSnapshots(file);
+    exportConnection = connectForSnapshots(file);
     StateReader.restore(checkConnection, entries, timeline);
     checkConnection.commit();
     Checksums.requireState(timeline, stateHash);
@@ -148,6 +148,14 @@ public final class ReplicaDatabase implements AutoCloseable {
       commit();
     }
     postings.start();
+  }
+
+  private static Connection connectForSnapshots(DatabaseFile file) throws SQLException {
+    Connection reader = file.connect();
+    reader.setAutoCommit(false);
+    Sql.update(reader, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
+    Sql.update(reader, "SET LAZY_QUERY_EXECUTION TRUE");
+    return reader;
   }
 
   /**
@@ -202,6 +210,11 @@ public final class ReplicaDatabase implements AutoCloseable {
   /** Begins to check the stored data. The previous check must have ended. */
   public StateCheck newCheck() {
     return new StateCheck(file, checkConnection, entries, this);
+  }
+
+  /** Begins a copy of the applied state. The previous one must be closed. */
+  public StateSource newExport() {
+    return new StateExport(file, exportConnection, entries, this);
   }
 
   /**

@@ -124,13 +124,7 @@ public final class Salvage {
     if (voter) {
       table.writeFounders(Map.of(onlyVoter.getAsInt(), old.incarnation()));
     }
-    Epoch promised =
-        Sql.list(
-                connection,
-                "SELECT DISTINCT epoch_number, epoch_host, epoch_incarnation FROM log",
-                row -> new Epoch(row.getLong(1), row.getInt(2), row.getLong(3)))
-            .stream()
-            .reduce(hard.promised(), Epoch::max);
+    Epoch promised = Epoch.max(hard.promised(), LogTable.highestEpoch(connection));
     return new HardState(voter, promised, hard.committedSlot());
   }
 

@@ -3,6 +3,10 @@ package parley.timelineservice.store.tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** The tables of a replica's database, and the functions with which people read them. */
@@ -13,6 +17,9 @@ final class Schema {
 
   /** Databases store this name, so the class must keep it. */
   private static final String FUNCTIONS = "parley.timelineservice.store.TimelineFunctions";
+
+  private static final Set<String> OWN_TABLES =
+      Set.of("replica", "founders", "checksums", "author_index");
 
   private static final String[] STATEMENTS = {
     """
@@ -173,6 +180,22 @@ final class Schema {
         statement.execute(sql);
       }
     }
+  }
+
+  /**
+   * Returns the tables of a state copy (R19), each with about its number of rows. They are all but
+   * those that belong to one replica.
+   */
+  static Map<String, Long> copiedTables(Connection connection) throws SQLException {
+    Map<String, Long> tables = new TreeMap<>();
+    Sql.list(
+            connection,
+            "SELECT table_name, row_count_estimate FROM information_schema.tables"
+                + " WHERE table_schema = 'PUBLIC'",
+            row -> Map.entry(row.getString(1).toLowerCase(Locale.ROOT), row.getLong(2)))
+        .forEach(table -> tables.put(table.getKey(), table.getValue()));
+    tables.keySet().removeAll(OWN_TABLES);
+    return tables;
   }
 
   private static String alias(String function) {

@@ -74,6 +74,10 @@ public final class StateCheck {
     return scan != null;
   }
 
+  long checkedIndex() {
+    return log.index();
+  }
+
   private ReplicaRow openSnapshot() throws SQLException {
     synchronized (writerLock) {
       return new ReplicaTable(connection).read();
