@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +23,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.util.ServiceUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.RepeatedTask;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -49,6 +51,7 @@ public final class EnsemblePeer implements AutoCloseable {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
   private static final Duration REPLACE_INTERVAL_MIN = Duration.ofMinutes(1);
   private static final int CONNECT_MS = 300;
+  private static final int FOLLOW_MS = 200;
 
   // This class of ZooKeeper replaces the process's handler of uncaught errors when it is loaded.
   static {
@@ -75,6 +78,7 @@ public final class EnsemblePeer implements AutoCloseable {
   private volatile RunningPeer peer;
   private volatile Optional<HostCredentials> credentials = Optional.empty();
   private volatile boolean closed;
+  private Map<Integer, Host> followed;
   private PeerState reported = PeerState.STOPPED;
   private long mayReplaceNanos = System.nanoTime();
 
@@ -85,6 +89,7 @@ public final class EnsemblePeer implements AutoCloseable {
     this.config = config;
     this.host = host;
     this.data = new PeerData(folder);
+    this.followed = config.hosts();
     this.properties = PeerProperties.of(config, host, folder);
     this.hosts = new HostAddresses(config);
     this.fatal = fatal;
@@ -120,6 +125,11 @@ public final class EnsemblePeer implements AutoCloseable {
     purge.start();
     launch();
     watch.scheduleWithFixedDelay(this::watchOnce, 200, 1000, TimeUnit.MILLISECONDS);
+    watch.scheduleWithFixedDelay(
+        new RepeatedTask("following the hosts of zoo.cfg", this::followHosts),
+        FOLLOW_MS,
+        FOLLOW_MS,
+        TimeUnit.MILLISECONDS);
   }
 
   /** Returns the present state of the peer. Any thread may call this, and it never blocks. */
@@ -173,7 +183,7 @@ public final class EnsemblePeer implements AutoCloseable {
   }
 
   private String zooCfg() {
-    return config.folder().resolve("zoo.cfg").toString();
+    return config.zooCfg().toString();
   }
 
   private void refuseUnusable(InetSocketAddress address) throws ConfigException {
@@ -198,6 +208,22 @@ public final class EnsemblePeer implements AutoCloseable {
     if (!closed) {
       log.error("This process cannot go on: {}", why);
       fatal.accept(why);
+    }
+  }
+
+  /** A peer serves observers that it does not know, so only their addresses matter here. */
+  private void followHosts() {
+    Map<Integer, Host> present = config.hosts();
+    try {
+      if (!present.equals(followed)) {
+        followed.keySet().forEach(id -> properties.remove("server." + id));
+        present.keySet().forEach(id -> properties.put("server." + id, config.serverLine(id)));
+        followed = present;
+        peer.move(parse().getServers());
+      }
+      peer.dismissFormerHosts();
+    } catch (IOException | ConfigException e) {
+      log.warn("The ZooKeeper peer cannot follow the hosts of zoo.cfg: {}", e.getMessage());
     }
   }
 

@@ -3,18 +3,27 @@ package parley.coordinator.ensemble;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Leader;
+import org.apache.zookeeper.server.quorum.Learner;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ZabState;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
@@ -93,6 +102,61 @@ final class RunningPeer {
     main.close();
     thread.join(limit.toMillis());
     return !thread.isAlive();
+  }
+
+  /**
+   * Gives other peers their new addresses, and ends the connections to their former ones. The peer
+   * keeps running, because a restart would interrupt all sessions. ZooKeeper itself replaces these
+   * fields in the same way when a name resolves differently.
+   */
+  void move(Map<Long, QuorumServer> servers) {
+    for (QuorumServer known : config.getServers().values()) {
+      QuorumServer next = servers.get(known.id);
+      if (next != null && !next.hostname.equals(known.hostname)) {
+        known.hostname = next.hostname;
+        known.addr = next.addr;
+        known.electionAddr = next.electionAddr;
+      }
+    }
+    QuorumPeer peer = main.peer;
+    if (peer != null && peer.getQuorumCnxManager() != null) {
+      peer.getQuorumCnxManager().softHalt(); // The next election connects again.
+    }
+  }
+
+  /**
+   * Ends what machines that are no longer hosts have kept: their connections as peers, and their
+   * sessions with ephemeral nodes. They cannot delete these nodes, so a replaced primary would
+   * otherwise stay first in the election.
+   */
+  void dismissFormerHosts() throws IOException {
+    QuorumPeer peer = main.peer;
+    if (peer == null) {
+      return;
+    }
+    Stream<Socket> leaders =
+        Stream.of(peer.follower, peer.observer).filter(Objects::nonNull).map(Learner::getSocket);
+    Stream<Socket> learners =
+        Stream.ofNullable(peer.leader)
+            .flatMap(leader -> leader.getLearners().stream())
+            .map(LearnerHandler::getSocket);
+    for (Socket socket : Stream.concat(leaders, learners).filter(Objects::nonNull).toList()) {
+      if (socket.isConnected() && !hosts.include(socket.getInetAddress())) {
+        socket.close();
+      }
+    }
+    ZooKeeperServer server = peer.getActiveServer();
+    if (server == null || !server.isRunning() || server.getServerCnxnFactory() == null) {
+      return;
+    }
+    for (ServerCnxn client : server.getServerCnxnFactory().getConnections()) {
+      InetSocketAddress from = client.getRemoteSocketAddress();
+      if (from != null
+          && !hosts.include(from.getAddress())
+          && !server.getZKDatabase().getEphemerals(client.getSessionId()).isEmpty()) {
+        server.closeSession(client.getSessionId());
+      }
+    }
   }
 
   private void run() {

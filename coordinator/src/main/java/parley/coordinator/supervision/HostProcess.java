@@ -121,6 +121,7 @@ public final class HostProcess implements Closeable {
     try {
       HostProcess process = new HostProcess(kind, parsed, config, installation);
       Runtime.getRuntime().addShutdownHook(new Thread(process::stop, "stop"));
+      new HostsWatch(config, parsed.hostId()).start();
       log.info(
           "The {} of host {} starts: pid {}, configuration {}, data {}.",
           kind.label(),
@@ -164,7 +165,7 @@ public final class HostProcess implements Closeable {
     return installation;
   }
 
-  /** Returns the configuration, which names this host. */
+  /** Returns the configuration, which names this host. Its other hosts follow zoo.cfg. */
   public ClusterConfig config() {
     return config;
   }
@@ -292,6 +293,11 @@ public final class HostProcess implements Closeable {
     @Override
     public String state() {
       return state;
+    }
+
+    @Override
+    public String hosts() {
+      return config.describeHosts();
     }
 
     @Override

@@ -24,15 +24,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Requests are single bytes. {@link #PROBE} is sent back once the {@link Probe} has completed.
  * The answer to {@link #STATE} is a line for people, at once. {@link #CHECK} and {@link
- * #CHECK_BY_ADDRESS} get the line of {@link Answers#checkConfiguration}. Any other byte ends the
- * connection. The thread {@code liveness} accepts connections and does housekeeping. Each
- * connection has a thread {@code liveness-answers}, at most {@value #CONNECTIONS_MAX}.
+ * #CHECK_BY_ADDRESS} get the line of {@link Answers#checkConfiguration}, and {@link #HOSTS} that of
+ * {@link Answers#hosts}. Any other byte ends the connection. The thread {@code liveness} accepts
+ * connections and does housekeeping. Each connection has a thread {@code liveness-answers}, at most
+ * {@value #CONNECTIONS_MAX}.
  */
 final class LivenessServer implements Closeable {
   static final int PROBE = 'p';
   static final int STATE = 's';
   static final int CHECK = 'c';
   static final int CHECK_BY_ADDRESS = 'a';
+  static final int HOSTS = 'h';
 
   private static final int CONNECTIONS_MAX = 16;
   private static final int SECOND_MS = 1_000;
@@ -55,6 +57,9 @@ final class LivenessServer implements Closeable {
   interface Answers extends Probe {
     /** Returns what the process does, in a few words for people. */
     String state();
+
+    /** Returns the hosts that the process uses now, for {@code parley replace}. */
+    String hosts();
 
     /**
      * Reads the configuration again, for a start script that has no room for a JVM of its own.
@@ -164,6 +169,8 @@ final class LivenessServer implements Closeable {
           }
         } else if (question == STATE) {
           out.write((answers.state() + "\n").getBytes(StandardCharsets.UTF_8));
+        } else if (question == HOSTS) {
+          out.write((answers.hosts() + "\n").getBytes(StandardCharsets.UTF_8));
         } else if (question == CHECK || question == CHECK_BY_ADDRESS) {
           String line = answers.checkConfiguration(question == CHECK_BY_ADDRESS);
           out.write((line + "\n").getBytes(StandardCharsets.UTF_8));

@@ -36,11 +36,11 @@ public final class SessionCloser {
 
   private static final Logger log = LoggerFactory.getLogger(SessionCloser.class);
 
-  private final String connect;
+  private final ClusterConfig config;
   private final int timeoutMs;
 
   public SessionCloser(ClusterConfig config) {
-    this.connect = config.zooKeeperConnectString();
+    this.config = config;
     this.timeoutMs = config.settings().zooKeeperSessionMs();
   }
 
@@ -48,6 +48,7 @@ public final class SessionCloser {
   public Result close(SessionCredentials sessionCredentials, Duration limit)
       throws InterruptedException {
     CompletableFuture<KeeperState> answer = new CompletableFuture<>();
+    String connect = config.zooKeeperConnectString();
     ZooKeeper zooKeeper;
     try {
       zooKeeper =

@@ -12,6 +12,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.curator.ensemble.EnsembleProvider;
+import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.ExponentialBackoffRetry;
@@ -47,6 +49,7 @@ public final class ZooKeeperClient implements AutoCloseable {
   private static final int PATIENCE_SESSIONS = 10;
 
   private final ClusterConfig config;
+  private final EnsembleProvider ensemble;
   private final Optional<SessionFile> sessionFile;
   private final Consumer<String> fatal;
   private final long sessionNanos;
@@ -84,6 +87,7 @@ public final class ZooKeeperClient implements AutoCloseable {
   private ZooKeeperClient(
       ClusterConfig config, Optional<SessionFile> sessionFile, Consumer<String> fatal) {
     this.config = config;
+    this.ensemble = new FixedEnsembleProvider(config.zooKeeperConnectString());
     this.sessionFile = sessionFile;
     this.fatal = fatal;
     this.sessionNanos = TimeUnit.MILLISECONDS.toNanos(config.settings().zooKeeperSessionMs());
@@ -249,7 +253,7 @@ public final class ZooKeeperClient implements AutoCloseable {
         new SessionRecorder(sessionFile, state -> execute(() -> onHandleState(opening, state)));
     curator =
         CuratorFrameworkFactory.builder()
-            .connectString(config.zooKeeperConnectString())
+            .ensembleProvider(ensemble)
             .zookeeperFactory(recorder)
             .sessionTimeoutMs(sessionMs)
             .connectionTimeoutMs(sessionMs)
@@ -299,6 +303,8 @@ public final class ZooKeeperClient implements AutoCloseable {
   }
 
   private void tick() {
+    // Curator applies it when the connection next changes, so an intact one stays.
+    ensemble.setConnectionString(config.zooKeeperConnectString());
     long now = System.nanoTime();
     if (zooKeeperState == ZooKeeperState.SUSPENDED && now - disconnectedAt >= sessionNanos) {
       become(ZooKeeperState.LOST);

@@ -56,6 +56,11 @@ class LivenessServerTest {
     }
 
     @Override
+    public String hosts() {
+      return "";
+    }
+
+    @Override
     public String checkConfiguration(boolean byAddress) {
       return "";
     }

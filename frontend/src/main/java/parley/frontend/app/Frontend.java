@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -85,6 +84,7 @@ public final class Frontend implements AutoCloseable {
   private static final int MAILBOX_TASKS = 20_000;
   private static final int CALLS_MS = 200;
   private static final int RETRY_MS = 250;
+  private static final int HOSTS_MS = 1_000;
   private static final int TOKENS_MS = 1_000;
   private static final int DRAIN_LOOK_MS = 10;
 
@@ -156,7 +156,7 @@ public final class Frontend implements AutoCloseable {
    * Starts a frontend on this machine's network.
    *
    * @param host this host's id
-   * @param stores addresses of the timeline services by host id
+   * @param stores addresses of the timeline services by host id; may be a view that changes
    * @param listen the address for gRPC
    * @param listenForHttp the address for HTTP
    * @param ownPictures the folder in which this host's timeline service keeps pictures
@@ -223,9 +223,7 @@ public final class Frontend implements AutoCloseable {
     ReplicaChannels channels = environment.replicas();
     HostPictures pictures =
         new HostPictures(
-            platform,
-            ownPictures,
-            List.copyOf(Maps.filterKeys(channels.byHost(), id -> id != host).values()));
+            platform, ownPictures, Maps.filterKeys(channels.byHost(), id -> id != host).values());
     long producerId = newProducerId();
     int silentMs = settings.primarySilentMs();
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
@@ -305,13 +303,11 @@ public final class Frontend implements AutoCloseable {
     integrations = Integrations.create(environment, settings, loop, services, replicas);
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
-    Map<Integer, String> addresses = new TreeMap<>();
-    Map<Integer, String> pages = new TreeMap<>();
-    stores.forEach(
-        (id, store) -> {
-          addresses.put(id, store.getHostString());
-          settings.publicPage(store.getHostString()).ifPresent(page -> pages.put(id, page));
-        });
+    Map<Integer, String> addresses = Maps.transformValues(stores, InetSocketAddress::getHostString);
+    Map<Integer, String> pages =
+        Maps.filterValues(
+            Maps.transformValues(addresses, address -> settings.publicPage(address).orElse("")),
+            page -> !page.isEmpty());
     parley =
         new ParleyService(
             loop,
@@ -353,6 +349,7 @@ public final class Frontend implements AutoCloseable {
               pictures,
               webSettings,
               clusterTime::nowMs);
+      loop.every(HOSTS_MS, () -> web.setHosts(new TreeSet<>(pages.values())));
       new HostMetrics(
               loop,
               cluster,

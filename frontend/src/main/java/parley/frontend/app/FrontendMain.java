@@ -1,11 +1,11 @@
 package parley.frontend.app;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -61,11 +61,7 @@ public final class FrontendMain {
     ClusterConfig config = process.config();
     Settings settings = config.settings();
     Host host = config.host(process.arguments().hostId());
-    Map<Integer, InetSocketAddress> stores = new TreeMap<>();
-    for (Host each : config.hosts().values()) {
-      stores.put(
-          each.id(), InetSocketAddress.createUnresolved(each.address(), settings.timelinePort()));
-    }
+    Map<Integer, InetSocketAddress> stores = addresses(config, settings.timelinePort());
     Optional<PublicCertificate> certificate = certificate(config, process.folder());
     Optional<Challenges> challenges =
         settings.hasHttps()
@@ -227,10 +223,13 @@ public final class FrontendMain {
   private static Challenges challenges(ClusterConfig config, Host own, HostFolder folder) {
     return new Challenges(
         folder.https(),
-        config.hosts().values().stream()
-            .filter(host -> !host.equals(own))
-            .map(host -> InetSocketAddress.createUnresolved(host.address(), Settings.HTTP_PORT))
-            .toList());
+        Maps.filterKeys(addresses(config, Settings.HTTP_PORT), id -> id != own.id()).values());
+  }
+
+  /** Returns a view that follows zoo.cfg. */
+  private static Map<Integer, InetSocketAddress> addresses(ClusterConfig config, int port) {
+    return Maps.transformValues(
+        config.liveHosts(), host -> InetSocketAddress.createUnresolved(host.address(), port));
   }
 
   /** Returns an empty key if the disk is full, because users can be served without one. */

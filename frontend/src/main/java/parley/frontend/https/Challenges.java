@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -47,7 +48,7 @@ public final class Challenges {
   private static final int WAITING_MAX = 64;
 
   private final Path folder;
-  private final List<InetSocketAddress> otherHosts;
+  private final Collection<InetSocketAddress> otherHosts;
 
   /** Separate threads, because disks and other hosts may be slow, and anybody may ask. */
   private final ThreadPoolExecutor threads =
@@ -63,11 +64,11 @@ public final class Challenges {
    * Creates the folder.
    *
    * @param webroot the folder that certbot gets as its webroot
-   * @param otherHosts the addresses of the other hosts' port 80
+   * @param otherHosts the addresses of the other hosts' port 80; may be a view that changes
    */
-  public Challenges(Path webroot, List<InetSocketAddress> otherHosts) {
+  public Challenges(Path webroot, Collection<InetSocketAddress> otherHosts) {
     this.folder = webroot.resolve(PATH.substring(1));
-    this.otherHosts = List.copyOf(otherHosts);
+    this.otherHosts = otherHosts;
     threads.allowCoreThreadTimeOut(true);
     try {
       makeFolder();

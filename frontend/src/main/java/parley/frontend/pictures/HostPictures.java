@@ -8,7 +8,6 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,7 +41,7 @@ public final class HostPictures implements PictureSource {
   private static final int PIECES_WAITING_MAX = 16_384;
 
   private final PictureFolder folder;
-  private final List<ManagedChannel> otherHosts;
+  private final Iterable<ManagedChannel> otherHosts;
 
   private final Executor threads;
   private final Executor pieceThreads;
@@ -72,9 +71,10 @@ public final class HostPictures implements PictureSource {
 
   /**
    * @param folder the folder of this host
-   * @param otherHosts channels to their timeline services
+   * @param otherHosts channels to their timeline services; may be a view that changes
    */
-  public HostPictures(Platform platform, PictureFolder folder, List<ManagedChannel> otherHosts) {
+  public HostPictures(
+      Platform platform, PictureFolder folder, Iterable<ManagedChannel> otherHosts) {
     this.folder = folder;
     this.otherHosts = otherHosts;
     threads = platform.newPool("picture-files", THREADS, WAITING_MAX);

@@ -23,8 +23,8 @@ public final class Availability {
   /** Counts ticks rather than time, so that a pause of this process sends nobody away. */
   static final int TICKS_TO_CHANGE = 10;
 
-  private final int hosts;
   private final List<Runnable> listeners = new ArrayList<>();
+  private int hosts;
   private boolean available;
   private int contraryTicks;
 
@@ -44,6 +44,11 @@ public final class Availability {
   /** Runs the listener on the loop after each change of {@link #isAvailable}. */
   public void onChange(Runnable listener) {
     listeners.add(listener);
+  }
+
+  /** Takes the present number of hosts, which changes with the observers. */
+  void setHosts(int hosts) {
+    this.hosts = hosts;
   }
 
   /** Records that this frontend serves now. */

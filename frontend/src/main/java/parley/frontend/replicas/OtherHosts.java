@@ -59,6 +59,7 @@ public final class OtherHosts {
             .filter(host -> host != replicas.ownHost())
             .filter(host -> replicas.isAlive(host) || answers.containsKey(host))
             .count();
+    availability.setHosts(replicas.hosts().size());
     availability.tickWithoutPrimary((int) reached, answers.containsValue(ServingStatus.SERVING));
   }
 

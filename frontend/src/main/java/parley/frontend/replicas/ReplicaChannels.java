@@ -1,6 +1,5 @@
 package parley.frontend.replicas;
 
-import com.google.common.collect.Maps;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -15,12 +14,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
-import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;
+import parley.common.PerHost;
 
 /**
  * Keeps one channel to each timeline service, or to each other frontend. Its settings make gRPC
@@ -31,11 +29,12 @@ public final class ReplicaChannels implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 16 << 20;
   private static final int WINDOW_BYTES = 4 << 20;
 
-  private final SortedMap<Integer, ManagedChannel> channels = new TreeMap<>();
+  private final PerHost<?, ManagedChannel> channels;
 
   /**
    * @param thread from {@link #newThread}
-   * @param addresses by host id; host names are resolved again at each connection attempt
+   * @param addresses by host id, and may change; host names are resolved again at each connection
+   *     attempt
    * @param credentials this host's certificate, and the authority that it trusts
    * @param name the name in the certificates of all hosts
    */
@@ -44,12 +43,17 @@ public final class ReplicaChannels implements AutoCloseable {
       Map<Integer, InetSocketAddress> addresses,
       ChannelCredentials credentials,
       String name) {
-    this(Maps.transformValues(addresses, address -> open(thread, address, credentials, name)));
+    channels =
+        new PerHost<>(
+            addresses,
+            (host, address) -> open(thread, address, credentials, name),
+            ManagedChannel::shutdownNow);
   }
 
   /** Takes over channels that are open, by host id. */
   public ReplicaChannels(Map<Integer, ManagedChannel> open) {
-    channels.putAll(open);
+    channels =
+        new PerHost<>(Map.copyOf(open), (host, channel) -> channel, ManagedChannel::shutdownNow);
   }
 
   /**
@@ -63,17 +67,18 @@ public final class ReplicaChannels implements AutoCloseable {
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 
-  /** Returns the channels by host id. */
+  /** Returns a view of the channels by host id, which {@link #retryBroken} may change. */
   public SortedMap<Integer, ManagedChannel> byHost() {
-    return Collections.unmodifiableSortedMap(channels);
+    return channels.byHost();
   }
 
   /**
-   * Connects again to hosts that could not be reached. Call it some times a second. gRPC's own
-   * pauses grow to two minutes, but a host should be used as soon as it is back.
+   * Connects again to hosts that have moved or could not be reached. Call it some times a second.
+   * gRPC's own pauses grow to two minutes, but a host should be used as soon as it is back.
    */
   public void retryBroken() {
-    for (ManagedChannel channel : channels.values()) {
+    channels.update();
+    for (ManagedChannel channel : byHost().values()) {
       if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
         channel.resetConnectBackoff();
       }
@@ -82,7 +87,7 @@ public final class ReplicaChannels implements AutoCloseable {
 
   @Override
   public void close() {
-    channels.values().forEach(ManagedChannel::shutdownNow);
+    channels.close();
   }
 
   private static ManagedChannel open(

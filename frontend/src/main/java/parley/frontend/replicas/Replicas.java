@@ -29,9 +29,14 @@ public final class Replicas {
   private final FrontendLoop loop;
   private final int ownHost;
   private final long silentNanos;
+  private final Map<Integer, ManagedChannel> channels;
+
+  /** Includes removed hosts, to which calls under way may still refer. They look dead. */
   private final Map<Integer, Watch> watches = new LinkedHashMap<>();
+
   private final List<Runnable> listeners = new ArrayList<>();
   private final ClusterTime time;
+  private List<Integer> hosts;
   private boolean hasHeardPrimary;
   private int logFormat;
 
@@ -44,6 +49,7 @@ public final class Replicas {
 
   /**
    * @param ownHost this frontend's host, whose replica is preferred
+   * @param channels by host; may be a view that changes on the loop
    * @param silentMs after this time without a status, a replica counts as silent; after this time
    *     without a primary, its data counts as old
    */
@@ -52,16 +58,37 @@ public final class Replicas {
     this.loop = loop;
     this.time = new ClusterTime(loop::nanoTime);
     this.ownHost = ownHost;
+    this.channels = channels;
     this.silentNanos = TimeUnit.MILLISECONDS.toNanos(silentMs);
-    List<Integer> hosts = new ArrayList<>(channels.keySet());
-    hosts.sort(Comparator.comparing(host -> host != ownHost));
+    hosts = ownFirst();
     hosts.forEach(host -> watches.put(host, new Watch(host, channels.get(host))));
+  }
+
+  private List<Integer> ownFirst() {
+    return channels.keySet().stream()
+        .sorted(Comparator.comparing(host -> host != ownHost))
+        .toList();
   }
 
   /** Begins to watch. */
   public void start() {
     watches.values().forEach(Watch::open);
-    loop.every(TICK_MS, () -> watches.values().forEach(Watch::checkSilence));
+    loop.every(TICK_MS, this::tick);
+  }
+
+  private void tick() {
+    channels.forEach(
+        (host, channel) -> {
+          Watch watch = watches.get(host);
+          if (watch == null) {
+            watches.put(host, new Watch(host, channel));
+            watches.get(host).open();
+          } else {
+            watch.channel = channel;
+          }
+        });
+    hosts = ownFirst();
+    watches.values().forEach(Watch::checkSilence);
   }
 
   /** Runs the listener after each status update. */
@@ -71,7 +98,7 @@ public final class Replicas {
 
   /** Returns all hosts, this frontend's own first. */
   public List<Integer> hosts() {
-    return List.copyOf(watches.keySet());
+    return hosts;
   }
 
   /** Returns the host of this frontend. */
@@ -171,7 +198,7 @@ public final class Replicas {
 
   private final class Watch {
     final int host;
-    final ManagedChannel channel;
+    private ManagedChannel channel;
     private LoopCall<WatchRequest, StatusUpdate> call;
     private StatusUpdate statusUpdate;
     private boolean gone;

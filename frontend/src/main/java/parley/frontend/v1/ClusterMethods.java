@@ -20,7 +20,7 @@ import parley.proto.v1.ParleyGrpc;
  * Answers GetCluster. It needs no primary, because people ask most when there is none.
  *
  * @param ownHost the host that answers
- * @param addresses the addresses of all hosts, as {@code zoo.cfg} names them
+ * @param addresses the addresses of all hosts, as {@code zoo.cfg} names them at present
  * @param pages the addresses of the hosts' pages
  * @param serviceNotice tells whether this host holds the service address
  */
@@ -100,7 +100,7 @@ public record ClusterMethods(
       host.backups().map(ClusterMethods::backups).ifPresent(added::setBackups);
       added
           .setId(host.id())
-          .setAddress(addresses.get(host.id()))
+          .setAddress(addresses.getOrDefault(host.id(), ""))
           .setRole(host.role())
           .setLag(host.lag())
           .setMemoryPercent(host.memoryPercent())

@@ -85,7 +85,8 @@ public final class Web implements AutoCloseable {
   private final WebManifest manifest = new WebManifest();
   private final StreamAdmission streams = new StreamAdmission();
   private final Router router = new Router(this::file);
-  private final HttpHeaders headers = new DefaultHttpHeaders();
+  private volatile HttpHeaders headers = new DefaultHttpHeaders();
+  private List<String> hosts;
 
   /** The header is formatted once a second. */
   private record DateHeader(long seconds, AsciiString text) {}
@@ -127,8 +128,6 @@ public final class Web implements AutoCloseable {
     this.clusterMs = clusterMs;
     Map<String, String> common =
         Map.of(
-            POLICY,
-            policy(" " + PageAssets.bootHash(StaticFiles::text), hosts),
             "x-content-type-options",
             "nosniff",
             // No cache may keep what only members read. Files and pictures say otherwise.
@@ -143,6 +142,7 @@ public final class Web implements AutoCloseable {
             "access-control-expose-headers",
             EXPOSED);
     common.forEach((name, value) -> headers.add(AsciiString.of(name), AsciiString.of(value)));
+    setHosts(hosts);
     router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
@@ -153,6 +153,15 @@ public final class Web implements AutoCloseable {
     router.addRewrite(ALTERED_LINK, "/invite/$1");
     router.add(
         "GET /api", request -> done(page("api", request).with(POLICY, policy("", List.of()))));
+  }
+
+  /** Lets pages fail over to these hosts' pages from now on. One thread at a time may call. */
+  public void setHosts(Collection<String> present) {
+    if (!List.copyOf(present).equals(hosts)) {
+      hosts = List.copyOf(present);
+      String policy = policy(" " + PageAssets.bootHash(StaticFiles::text), present);
+      headers = headers.copy().set(AsciiString.of(POLICY), AsciiString.of(policy));
+    }
   }
 
   /** Returns a policy that lets a page load its own files, and data of these hosts. */

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,9 +25,17 @@ import java.util.stream.Collectors;
 
 /**
  * The configuration of a cluster, as every service reads it from a folder. {@code zoo.cfg} names
- * the hosts, and no other file does. {@code parley.conf} has the settings. Immutable.
+ * the hosts, and no other file does. {@code parley.conf} has the settings.
+ *
+ * <p>Thread-safe. Only {@link #adoptHosts} changes it: a running host follows addresses and
+ * observers, but never voters or settings.
  */
 public final class ClusterConfig {
+  /** The advice for an operator whose zoo.cfg names other voters than the cluster has. */
+  public static final String VOTERS_ARE_FIXED =
+      "the number of voters changes only by backup and restore (see maintenance.md), and the line"
+          + " of any further host must end with :observer";
+
   private static final String CLIENT_PORT = "clientPort";
   private static final String SETTINGS = "parley.conf";
   private static final String PUBLIC_SETTINGS = "public.conf";
@@ -37,10 +47,10 @@ public final class ClusterConfig {
   private static final Map<String, Integer> ZOOKEEPER_DEFAULTS = zooKeeperDefaults();
 
   private final Path folder;
-  private final SortedMap<Integer, Host> hosts;
   private final int clientPort;
-  private final Map<String, String> zooKeeper;
   private final Settings settings;
+  private volatile SortedMap<Integer, Host> hosts;
+  private volatile Map<String, String> zooKeeper;
 
   private ClusterConfig(
       Path folder,
@@ -153,9 +163,58 @@ public final class ClusterConfig {
     return folder;
   }
 
-  /** Returns all hosts by id, in ascending order. */
+  /** Returns the present hosts by id, in ascending order. The result never changes. */
   public SortedMap<Integer, Host> hosts() {
     return hosts;
+  }
+
+  /**
+   * Returns a read-only view of {@link #hosts} that follows {@link #adoptHosts}. An iteration sees
+   * one state, but two calls may see different ones.
+   */
+  public Map<Integer, Host> liveHosts() {
+    return new AbstractMap<>() {
+      @Override
+      public Set<Map.Entry<Integer, Host>> entrySet() {
+        return hosts.entrySet();
+      }
+    };
+  }
+
+  /**
+   * Takes over the server lines of a newer configuration, and nothing else.
+   *
+   * @param self the running host
+   * @throws ConfigException if the voters or that host's own line differ; nothing changes then
+   */
+  public synchronized void adoptHosts(ClusterConfig next, int self) throws ConfigException {
+    if (!next.voters().equals(voters())) {
+      throw new ConfigException(
+          "%s: the voters are %s instead of %s; %s."
+              .formatted(zooCfg(), next.voters(), voters(), VOTERS_ARE_FIXED));
+    }
+    if (!serverLine(self).equals(next.serverLine(self))) {
+      throw new ConfigException(
+          "%s: the line of host %d itself has changed, which needs a restart of that host."
+              .formatted(zooCfg(), self));
+    }
+    Map<String, String> properties = new TreeMap<>(zooKeeper);
+    hosts.keySet().forEach(id -> properties.remove("server." + id));
+    next.hosts.keySet().forEach(id -> properties.put("server." + id, next.serverLine(id)));
+    zooKeeper = Collections.unmodifiableMap(properties);
+    hosts = next.hosts;
+  }
+
+  /** Returns a host's line, such as {@code 10.0.0.4:2888:3888:observer}; empty if it has none. */
+  public String serverLine(int id) {
+    return zooKeeper.getOrDefault("server." + id, "");
+  }
+
+  /** Returns all hosts in one line. Equal results mean equal numbers, addresses and roles. */
+  public String describeHosts() {
+    return hosts.values().stream()
+        .map(host -> host.id() + "=" + host.address() + (host.observes() ? " (observer)" : ""))
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the ids of the hosts that vote. */
@@ -257,7 +316,8 @@ public final class ClusterConfig {
     return settings;
   }
 
-  Path zooCfg() {
+  /** Returns the path of zoo.cfg. */
+  public Path zooCfg() {
     return folder.resolve("zoo.cfg");
   }
 

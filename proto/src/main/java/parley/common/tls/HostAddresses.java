@@ -30,7 +30,7 @@ public final class HostAddresses implements AutoCloseable {
   private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
 
   /** Java itself remembers answers of the name service for 30 s. */
-  private static final int LOOK_UP_S = 2;
+  private static final int LOOK_UP_S = 1;
 
   private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -39,6 +39,7 @@ public final class HostAddresses implements AutoCloseable {
   /** The names whose last lookup has failed. */
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
+  private final Collection<Host> hosts;
   private final NameService names;
   private final ScheduledExecutorService thread;
   private final AtomicLong toldNanos = new AtomicLong(System.nanoTime() - SILENT_NANOS);
@@ -51,10 +52,11 @@ public final class HostAddresses implements AutoCloseable {
 
   /** Begins to look up the names of all hosts. */
   public HostAddresses(ClusterConfig config) {
-    this(config.hosts().values(), InetAddress::getAllByName);
+    this(config.liveHosts().values(), InetAddress::getAllByName);
   }
 
   HostAddresses(Collection<Host> hosts, NameService names) {
+    this.hosts = hosts;
     this.names = names;
     thread =
         new ScheduledThreadPoolExecutor(
@@ -64,23 +66,20 @@ public final class HostAddresses implements AutoCloseable {
               created.setDaemon(true);
               return created;
             });
-    for (Host host : hosts) {
-      if (NUMERIC.matcher(host.address()).matches()) {
-        lookUp(host.address());
-      } else {
-        thread.scheduleWithFixedDelay(
-            new RepeatedTask("looking up " + host.address(), () -> lookUp(host.address())),
-            0,
-            LOOK_UP_S,
-            TimeUnit.SECONDS);
-      }
-    }
+    hosts.stream().map(Host::address).filter(NUMERIC.asMatchPredicate()).forEach(this::lookUp);
+    thread.scheduleWithFixedDelay(
+        new RepeatedTask(
+            "looking up the hosts", () -> hosts.forEach(host -> lookUp(host.address()))),
+        0,
+        LOOK_UP_S,
+        TimeUnit.SECONDS);
   }
 
   /** Tells whether an address belongs to the cluster. */
   public boolean include(InetAddress address) {
     return address.isLoopbackAddress()
-        || known.values().stream().anyMatch(host -> host.contains(address));
+        || hosts.stream()
+            .anyMatch(host -> known.getOrDefault(host.address(), List.of()).contains(address));
   }
 
   /**

@@ -45,9 +45,8 @@ final class FoundingGuard {
     if (!founders.isEmpty() && !founders.equals(config.voters())) {
       throw new StartFailure(
           StartFailure.FAILED,
-          "this host's data belongs to a cluster of the hosts %s, but zoo.cfg names %s: write the"
-                  .formatted(founders, config.voters())
-              + " same server lines as on the others; addresses may be new");
+          "this host's data belongs to a cluster of the hosts %s, but zoo.cfg names %s: addresses may be new, but %s"
+              .formatted(founders, config.voters(), ClusterConfig.VOTERS_ARE_FIXED));
     }
     boolean isEmpty = !stored.voter() && stored.backup() == 0 && stored.committedSlot() == 0;
     if (isEmpty && marker.forbidsFounding(config)) {

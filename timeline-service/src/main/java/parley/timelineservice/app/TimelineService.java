@@ -1,15 +1,16 @@
 package parley.timelineservice.app;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,7 @@ import parley.timelineservice.replica.ReplicaSettings;
 import parley.timelineservice.replica.ReplicaStatus;
 import parley.timelineservice.rpc.Access;
 import parley.timelineservice.rpc.ClusterClock;
+import parley.timelineservice.rpc.HostLists;
 import parley.timelineservice.rpc.PeerLinks;
 import parley.timelineservice.rpc.PeerPictures;
 import parley.timelineservice.rpc.PeerVotes;
@@ -144,8 +146,7 @@ final class TimelineService {
 
     RpcThreads rpcThreads = new RpcThreads();
     Map<Integer, String> addresses = addresses(config);
-    Map<Integer, String> peerAddresses = new TreeMap<>(addresses);
-    peerAddresses.remove(self.id());
+    Map<Integer, String> peerAddresses = Maps.filterKeys(addresses, host -> host != self.id());
     int maxMessageBytes =
         RpcSettings.maxMessageBytes(settings.batchBytesMax(), settings.pipelineDepth());
     ThreadPoolExecutor readers = readers();
@@ -154,7 +155,7 @@ final class TimelineService {
             self.id(),
             incarnation,
             config.voters(),
-            config.observers(),
+            Maps.filterValues(config.liveHosts(), Host::observes).keySet(),
             core.cluster(),
             Math.min(EntryCodec.FORMAT, settings.formatMax()),
             storage,
@@ -181,7 +182,7 @@ final class TimelineService {
         new ReplicaLoop(
             new ReplicaSettings(
                 self.id(),
-                config.hosts().keySet(),
+                config.liveHosts().keySet(),
                 settings.heartbeatMs() / HEARTBEAT_TICKS,
                 settings.batchBytesMax()),
             peerCheck,
@@ -234,6 +235,7 @@ final class TimelineService {
           files.beforeStop(loop::suspend);
           zooKeeper.close();
         });
+    new HostListCheck(config, self, new HostLists(rpcThreads, access)).start(loop::status, halt);
     process.serving();
     JoinWatch.start(loop, process);
     log.info(
@@ -283,8 +285,9 @@ final class TimelineService {
   private static BooleanSupplier othersVote(HostProcess process, Access access) {
     int self = process.arguments().hostId();
     Set<Integer> voters = process.config().voters();
-    List<String> others =
-        voters.stream().filter(host -> host != self).map(addresses(process.config())::get).toList();
+    Collection<String> others =
+        Maps.filterKeys(addresses(process.config()), host -> host != self && voters.contains(host))
+            .values();
     return () -> others.size() > voters.size() / 2 && PeerVotes.allVote(others, access);
   }
 
@@ -348,11 +351,8 @@ final class TimelineService {
   }
 
   private static Map<Integer, String> addresses(ClusterConfig config) {
-    Map<Integer, String> addresses = new TreeMap<>();
-    for (Host host : config.hosts().values()) {
-      addresses.put(host.id(), host.address() + ":" + config.settings().timelinePort());
-    }
-    return addresses;
+    return Maps.transformValues(
+        config.liveHosts(), host -> host.at(config.settings().timelinePort()));
   }
 
   private static ThreadPoolExecutor readers() {

@@ -2,6 +2,7 @@ package parley.timelineservice.paxos;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import parley.timelineservice.paxos.Message.Accept;
 import parley.timelineservice.paxos.Message.Ack;
 import parley.timelineservice.paxos.Message.Chunk;
@@ -49,6 +50,9 @@ public final class PaxosReplica {
   private final CatchUp catchUp;
   private final EarlyAccepts earlyAccepts;
 
+  /** The other voters, and then the present observers. */
+  private List<Integer> others;
+
   private Role role = new Role.Standby();
   private long tick;
 
@@ -86,6 +90,7 @@ public final class PaxosReplica {
 
   public PaxosReplica(PaxosConfig config, DurableState disk) {
     this.config = config;
+    others = config.others();
     incarnation = disk.incarnation();
     jitter = config.seed();
     acceptor = new Acceptor(disk, effects, writes);
@@ -128,6 +133,14 @@ public final class PaxosReplica {
     endRound();
   }
 
+  /** Takes the present hosts. Those that are no voters are observers, and count in no majority. */
+  public void onHosts(Set<Integer> hosts) {
+    others = config.otherVoters();
+    hosts.stream()
+        .filter(host -> host != config.self() && !config.voters().contains(host))
+        .forEach(others::add);
+  }
+
   /** Counts one tick of the driver's clock. */
   public void tick() {
     tick++;
@@ -135,13 +148,9 @@ public final class PaxosReplica {
       diskKeptUpTick = tick;
     }
     if (tick % config.heartbeatTicks() == 0) {
-      config
-          .others()
-          .forEach(
-              host ->
-                  effects.send(
-                      host,
-                      membership.helloTo(host, acceptor.promised(), acceptor.committedSlot())));
+      for (int host : others) {
+        effects.send(host, membership.helloTo(host, acceptor.promised(), acceptor.committedSlot()));
+      }
       if (role instanceof Primary primary) {
         heartbeat(primary);
       } else if (role instanceof Candidate candidate && candidate.asked()) {
@@ -494,7 +503,7 @@ public final class PaxosReplica {
   }
 
   private void ask(Candidate candidate) {
-    for (int host : config.others()) {
+    for (int host : others) {
       if (!candidate.answeredBy(host)) {
         effects.send(host, new Prepare(candidate.epoch()));
       }
@@ -728,7 +737,7 @@ public final class PaxosReplica {
             acceptor.committedSlot(),
             primary.round(),
             hasCommittedReproposals());
-    config.others().forEach(host -> effects.send(host, heartbeat));
+    others.forEach(host -> effects.send(host, heartbeat));
   }
 
   private void onHeartbeat(Envelope envelope, Heartbeat heartbeat) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +31,13 @@ public final class PeerCheck {
 
   private static final Logger log = LoggerFactory.getLogger(PeerCheck.class);
 
+  /** The record count that marks an incarnation whose successor votes. It survives restarts. */
+  private static final long REPLACED = Long.MAX_VALUE;
+
   private final int host;
   private final long incarnation;
   private final SortedSet<Integer> voters;
-  private final SortedSet<Integer> observers;
+  private final Set<Integer> observers;
   private final int format;
   private final PeerCheckStorage storage;
   private final Halt halt;
@@ -51,6 +56,11 @@ public final class PeerCheck {
   /** The incarnation with which each other host has last introduced itself. */
   private final Map<Integer, Long> incarnations = new ConcurrentHashMap<>();
 
+  /** The incarnation with which each other host was last heard as a voter. */
+  private final Map<Integer, Long> voting = new ConcurrentHashMap<>();
+
+  private final Map<Integer, Long> newcomers = new ConcurrentHashMap<>();
+
   private record OwnerCheck(String label, Runnable onPassed) {}
 
   /** Holds null unless this replica's data may be a copy of another host's. */
@@ -60,7 +70,7 @@ public final class PeerCheck {
    * Creates a check that has heard of no other replica.
    *
    * @param voters the hosts whose majority decides
-   * @param observers the hosts that never vote; other hosts need not know of them yet
+   * @param observers the hosts that never vote; may be a view that changes
    * @param cluster the digest of the founders' record; 0 while it is unknown
    * @param format the newest format of the log that this host knows
    * @param halt ends a replica that has forgotten records which it reported to others
@@ -69,7 +79,7 @@ public final class PeerCheck {
       int host,
       long incarnation,
       SortedSet<Integer> voters,
-      SortedSet<Integer> observers,
+      Set<Integer> observers,
       long cluster,
       int format,
       PeerCheckStorage storage,
@@ -77,7 +87,7 @@ public final class PeerCheck {
     this.host = host;
     this.incarnation = incarnation;
     this.voters = new TreeSet<>(voters);
-    this.observers = new TreeSet<>(observers);
+    this.observers = observers;
     this.cluster = cluster;
     this.format = format;
     this.storage = storage;
@@ -156,7 +166,45 @@ public final class PeerCheck {
   /** Returns the highest number of durable records that a replica has ever reported to this one. */
   public long mostHeard(long ofIncarnation) {
     // The records that a copy has written must not make the original look stale.
-    return ofIncarnation == incarnation ? 0 : storage.mostHeard(ofIncarnation);
+    return ofIncarnation == incarnation || isReplaced(ofIncarnation)
+        ? 0
+        : storage.mostHeard(ofIncarnation);
+  }
+
+  /** Notes an incarnation of another host that has no vote yet. */
+  public void onNewcomer(int other, long newcomer) {
+    newcomers.put(other, newcomer);
+  }
+
+  /**
+   * Notes that an incarnation votes for another host. Its predecessors are refused from now on,
+   * because they lack its promises, and may return at the same address.
+   *
+   * @return false if it is such a predecessor itself
+   */
+  public synchronized boolean onVoter(int other, long voter, Map<Integer, Long> founders) {
+    if (!voters.contains(host)) {
+      return true; // An observer may miss a replacement, and counts in no majority.
+    }
+    if (isReplaced(voter)) {
+      return false;
+    }
+    long founder = founders.getOrDefault(other, voter);
+    long former = voting.getOrDefault(other, voter);
+    // A successor gets its vote only after this replica has answered it as a newcomer (R15).
+    if (former != voter && former != founder && newcomers.getOrDefault(other, 0L) != voter) {
+      storage.heard(voter, REPLACED);
+      return false;
+    }
+    voting.put(other, voter);
+    LongStream.of(former, founder)
+        .filter(predecessor -> predecessor != voter && predecessor != incarnation)
+        .forEach(predecessor -> storage.heard(predecessor, REPLACED));
+    return true;
+  }
+
+  private boolean isReplaced(long ofIncarnation) {
+    return storage.mostHeard(ofIncarnation) == REPLACED;
   }
 
   /**
@@ -180,6 +228,11 @@ public final class PeerCheck {
               "the data belongs to cluster",
               Long.toHexString(cluster),
               Long.toHexString(other.cluster())));
+    }
+    if (isReplaced(other.incarnation())) {
+      return Optional.of(
+          "host %d runs on data that was replaced, and whose successor has voted since"
+              .formatted(other.host()));
     }
     formats.put(other.host(), other.format());
     incarnations.put(other.host(), other.incarnation());
@@ -317,6 +370,7 @@ public final class PeerCheck {
       possibleOwners().forEach(other -> objections.put(other, ownerProblem(other, check)));
     }
     verdicts.forEach((other, why) -> why.ifPresent(text -> objections.put(other, text)));
+    objections.keySet().removeIf(other -> !voters.contains(other) && !observers.contains(other));
     return objections;
   }
 }

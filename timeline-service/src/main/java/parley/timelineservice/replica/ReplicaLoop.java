@@ -131,10 +131,15 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     // A late tick counts once. This replica's own pause must not look like silence of the others.
     ticks =
         thread.scheduleWithFixedDelay(
-            () -> add(() -> driver.tick(System.nanoTime())),
+            () -> add(this::tick),
             settings.tickMillis(),
             settings.tickMillis(),
             TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    core.onHosts(settings.hosts());
+    driver.tick(System.nanoTime());
   }
 
   private boolean takeTurn() {

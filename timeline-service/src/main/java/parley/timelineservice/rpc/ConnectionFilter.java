@@ -6,7 +6,10 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -26,6 +29,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
   private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Access access;
+  private final Map<Channel, InetAddress> callers = new ConcurrentHashMap<>();
   private final AtomicLong toldNanos = new AtomicLong(System.nanoTime() - SILENT_NANOS);
 
   ConnectionFilter(Access access) {
@@ -38,11 +42,24 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     // A connection without an address is gone already.
     if (caller.remoteAddress() instanceof InetSocketAddress from
         && access.admits().test(from.getAddress())) {
+      callers.put(caller, from.getAddress());
       caller.pipeline().addLast(new FirstByte());
       listening.fireChannelRead(accepted);
     } else {
       caller.unsafe().closeForcibly();
     }
+  }
+
+  /** Closes the connections of machines that are no longer hosts. Any thread may call it. */
+  void dismissFormerHosts() {
+    callers.keySet().removeIf(caller -> !caller.isOpen());
+    callers.forEach(
+        (caller, address) -> {
+          if (caller.isRegistered() && !access.admits().test(address)) {
+            // An ordinary close would let gRPC wait for the end of its streams.
+            caller.eventLoop().execute(() -> caller.unsafe().close(caller.voidPromise()));
+          }
+        });
   }
 
   private void tellOfKey(InetSocketAddress other) {

@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import com.google.common.collect.Maps;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,7 +14,6 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -69,13 +69,13 @@ final class LargeMessageCheck implements AutoCloseable {
    * @param losesLarge whether only small messages reach the host at an address; may block
    */
   LargeMessageCheck(RpcSettings settings, Predicate<String> losesLarge) {
-    this.others = new TreeMap<>(settings.addresses());
-    this.others.remove(settings.host());
+    this.others = Maps.filterKeys(settings.addresses(), host -> host != settings.host());
     this.losesLarge = losesLarge;
   }
 
   /** Sends each host a large message. */
   void look() {
+    lost.keySet().retainAll(others.keySet());
     others.forEach(
         (host, address) -> {
           if (losesLarge.test(address)) {

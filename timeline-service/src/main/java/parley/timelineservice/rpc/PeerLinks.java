@@ -1,10 +1,11 @@
 package parley.timelineservice.rpc;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.PerHost;
 import parley.timelineservice.paxos.Envelope;
 import parley.timelineservice.replica.PeerCheck;
 
@@ -19,13 +20,14 @@ public final class PeerLinks implements AutoCloseable {
 
   private final PeerCheck peerCheck;
   private final int maxMessageBytes;
-  private final Map<Integer, PeerLink> links = new TreeMap<>();
+  private final PerHost<String, PeerLink> links;
+  private final Future<?> updates;
 
   /**
    * Begins to connect to all other replicas.
    *
    * @param peerCheck decides which hosts to talk to; called on {@code readers}, since it may block
-   * @param peers the other replicas' {@code address:port} by host number
+   * @param peers the other replicas' {@code address:port} by host number; the links follow changes
    * @param maxMessageBytes the longest message that the others take; longer ones are dropped
    * @param clock hears what the others' clocks show
    * @param access how this host shows itself to the others
@@ -40,12 +42,14 @@ public final class PeerLinks implements AutoCloseable {
       Access access) {
     this.peerCheck = peerCheck;
     this.maxMessageBytes = maxMessageBytes;
-    peers.forEach(
-        (host, address) ->
-            links.put(
-                host,
+    links =
+        new PerHost<>(
+            peers,
+            (host, address) ->
                 new PeerLink(
-                    threads, peerCheck, readers, host, address, maxMessageBytes, clock, access)));
+                    threads, peerCheck, readers, host, address, maxMessageBytes, clock, access),
+            PeerLink::close);
+    updates = threads.followHosts(links::update);
   }
 
   /**
@@ -53,9 +57,10 @@ public final class PeerLinks implements AutoCloseable {
    * one host keep their order.
    */
   public void send(int host, Envelope envelope) {
-    PeerLink link = links.get(host);
+    PeerLink link = links.byHost().get(host);
     if (link == null) {
-      throw new IllegalArgumentException("Host " + host + " is not one of " + links.keySet());
+      log.debug("Dropped for host {}, which has just come, gone or moved", host);
+      return;
     }
     parley.proto.replication.Envelope proto =
         MessageCodec.toProto(envelope, peerCheck.durableRecords(), peerCheck.cluster());
@@ -74,6 +79,7 @@ public final class PeerLinks implements AutoCloseable {
   /** Ends all connections. Later messages are dropped. */
   @Override
   public void close() {
-    links.values().forEach(PeerLink::close);
+    updates.cancel(false);
+    links.close();
   }
 }

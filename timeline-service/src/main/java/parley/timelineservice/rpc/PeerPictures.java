@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import parley.common.PerHost;
 import parley.common.PictureFolder;
 import parley.common.StatusWords;
 import parley.proto.store.GetPictureRequest;
@@ -30,27 +31,32 @@ public final class PeerPictures implements OtherHosts, AutoCloseable {
 
   private record Peer(int host, PeerChannel channel) {}
 
-  private final List<Peer> peers = new ArrayList<>();
+  private final PerHost<String, Peer> peers;
+  private int reads;
 
   /**
-   * @param addresses the other hosts' {@code address:port} by host number
+   * @param addresses the other hosts' {@code address:port} by host number; may change
    * @param access how this host shows itself to the others
    */
   public PeerPictures(RpcThreads threads, Map<Integer, String> addresses, Access access) {
-    addresses.forEach(
-        (host, address) ->
-            peers.add(
+    peers =
+        new PerHost<>(
+            addresses,
+            (host, address) ->
                 new Peer(
                     host,
-                    new PeerChannel(threads, address, 2 * PictureTransfers.PIECE_BYTES, access))));
+                    new PeerChannel(threads, address, 2 * PictureTransfers.PIECE_BYTES, access)),
+            peer -> peer.channel().close());
   }
 
   @Override
   public Optional<byte[]> read(String name) throws IOException {
+    peers.update();
+    List<Peer> order = new ArrayList<>(peers.byHost().values());
     // Begin with another host each time, so that they share the work.
-    Collections.rotate(peers, 1);
+    Collections.rotate(order, ++reads);
     IOException unknown = null;
-    for (Peer peer : peers) {
+    for (Peer peer : order) {
       try {
         return Optional.of(read(name, peer.channel()));
       } catch (StatusRuntimeException e) {
@@ -94,6 +100,6 @@ public final class PeerPictures implements OtherHosts, AutoCloseable {
   /** Ends all connections, and a copy that is under way. */
   @Override
   public void close() {
-    peers.forEach(peer -> peer.channel().close());
+    peers.close();
   }
 }

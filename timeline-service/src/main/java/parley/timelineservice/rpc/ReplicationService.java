@@ -14,6 +14,8 @@ import parley.proto.replication.Envelope;
 import parley.proto.replication.Goodbye;
 import parley.proto.replication.Introduced;
 import parley.proto.replication.ReplicationGrpc;
+import parley.timelineservice.paxos.Message.Hello;
+import parley.timelineservice.paxos.Message.MemberState;
 import parley.timelineservice.replica.Identity;
 import parley.timelineservice.replica.PeerCheck;
 import parley.timelineservice.replica.Replica;
@@ -77,7 +79,7 @@ final class ReplicationService extends ReplicationGrpc.ReplicationImplBase {
     if (objection.isEmpty()) {
       introduced.put(other.host(), other.incarnation());
     } else {
-      introduced.remove(other.host());
+      introduced.remove(other.host(), other.incarnation());
     }
     return Introduced.newBuilder()
         .setIdentity(MessageCodec.toProto(peerCheck.introduction()))
@@ -116,11 +118,23 @@ final class ReplicationService extends ReplicationGrpc.ReplicationImplBase {
         parley.timelineservice.paxos.Envelope envelope = MessageCodec.fromProto(proto);
         requireIntroduced(envelope, proto.getCluster());
         peerCheck.heard(envelope.incarnation(), proto.getDurableRecords());
+        if (envelope.message() instanceof Hello hello) {
+          requireNotReplaced(envelope.incarnation(), hello);
+        }
         replica.onPeerMessage(envelope).whenComplete((done, failure) -> onTaken());
       } catch (IllegalArgumentException e) {
         log.warn("Ending a stream that said to be of host {}: {}", proto.getFrom(), e.getMessage());
         end();
         call.onError(RpcErrors.of(e));
+      }
+    }
+
+    private void requireNotReplaced(long incarnation, Hello hello) {
+      if (hello.memberState() != MemberState.VOTER) {
+        peerCheck.onNewcomer(host, incarnation);
+      } else if (!peerCheck.onVoter(host, incarnation, hello.founders())) {
+        throw new IllegalArgumentException(
+            "its incarnation %016x was replaced".formatted(incarnation));
       }
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import parley.common.StrictRequests;
@@ -31,6 +32,7 @@ public final class RpcServer implements AutoCloseable {
 
   private final Server server;
   private final StoreService store;
+  private final Future<?> dismissals;
   private final HealthStatusManager health = new HealthStatusManager();
 
   private RpcServer(
@@ -44,11 +46,13 @@ public final class RpcServer implements AutoCloseable {
       StoreService store,
       StateCopyService stateCopy) {
     this.store = store;
+    ConnectionFilter filter = new ConnectionFilter(access);
+    dismissals = threads.followHosts(filter::dismissFormerHosts);
     server =
         NettyServerBuilder.forAddress(address, access.server())
             .bossEventLoopGroup(threads.io())
             .workerEventLoopGroup(threads.io())
-            .channelFactory(() -> threads.listening(new ConnectionFilter(access)))
+            .channelFactory(() -> threads.listening(filter))
             .flowControlWindow(RpcSettings.WINDOW_BYTES)
             .directExecutor()
             .maxInboundMessageSize(settings.maxMessageBytes())
@@ -130,6 +134,7 @@ public final class RpcServer implements AutoCloseable {
   /** Ends all calls and stops listening. Waits for that, but at most one second. */
   @Override
   public void close() {
+    dismissals.cancel(false);
     health.enterTerminalState();
     server.shutdownNow();
     try {

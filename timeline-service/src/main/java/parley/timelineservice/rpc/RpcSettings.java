@@ -2,14 +2,14 @@ package parley.timelineservice.rpc;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * The settings of the network endpoints.
  *
  * @param host this host's number
- * @param addresses {@code address:port} of each timeline service, this one included, by host
+ * @param addresses {@code address:port} of each timeline service, this one included, by host; may
+ *     be a view that changes
  * @param maxMessageBytes the longest message that is taken; see {@link #maxMessageBytes}
  * @param heartbeatMillis the longest time between two status updates
  * @param graphBytesMax memory for users and follows; when it is full, no further ones are accepted
@@ -40,10 +40,6 @@ public record RpcSettings(
   static final int WINDOW_BYTES = 4 << 20;
 
   private static final int OTHER_BYTES = 4 << 20;
-
-  public RpcSettings {
-    addresses = new TreeMap<>(addresses);
-  }
 
   /**
    * Returns the length of the longest message. That is a Promise with everything accepted above the

@@ -13,9 +13,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import parley.common.RepeatedTask;
 
 /**
  * The threads for the network traffic of a process. {@code rpc-io} moves the bytes of all
@@ -60,6 +62,12 @@ public final class RpcThreads implements AutoCloseable {
     ServerChannel socket = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     socket.pipeline().addLast(filter);
     return socket;
+  }
+
+  /** Repeats a task that follows the hosts of zoo.cfg, until the result is cancelled. */
+  Future<?> followHosts(Runnable task) {
+    return timer.scheduleWithFixedDelay(
+        new RepeatedTask("following the hosts of zoo.cfg", task), 200, 200, TimeUnit.MILLISECONDS);
   }
 
   ScheduledExecutorService timer() {

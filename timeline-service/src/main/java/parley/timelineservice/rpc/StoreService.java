@@ -12,14 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import parley.common.BackupState;
+import parley.common.PerHost;
 import parley.common.terminal.FileProblem;
 import parley.proto.store.Applied;
 import parley.proto.store.CopyLogRequest;
@@ -57,13 +56,12 @@ final class StoreService extends QueryService implements AutoCloseable {
   private final PictureStore pictures;
   private final Executor readers;
   private final ClusterClock clock;
-  private final Access access;
   private final StatusPublisher publisher;
   private final EncodedRunCache runs;
 
   private final PictureTransfers transfers;
   private final LargeMessageCheck largeMessages;
-  private final Map<Integer, PeerChannel> primaries = new ConcurrentHashMap<>();
+  private final PerHost<String, PeerChannel> relays;
 
   StoreService(
       RpcThreads threads,
@@ -82,7 +80,6 @@ final class StoreService extends QueryService implements AutoCloseable {
     this.pictures = pictures;
     this.readers = readers;
     this.clock = clock;
-    this.access = access;
     this.publisher =
         new StatusPublisher(
             replica,
@@ -95,6 +92,12 @@ final class StoreService extends QueryService implements AutoCloseable {
 
     this.transfers = new PictureTransfers(settings.host(), pictures);
     this.largeMessages = new LargeMessageCheck(threads, settings, access);
+    this.relays =
+        new PerHost<>(
+            settings.addresses(),
+            (host, address) ->
+                new PeerChannel(threads, address, settings.maxMessageBytes(), access),
+            PeerChannel::close);
   }
 
   @Override
@@ -119,20 +122,13 @@ final class StoreService extends QueryService implements AutoCloseable {
       return refuse(frontend, RpcErrors.secondHop(settings.host()));
     }
     int primaryHost = now.primaryHost();
-    if (primaryHost == settings.host() || !settings.addresses().containsKey(primaryHost)) {
+    relays.update();
+    PeerChannel primary = relays.byHost().get(primaryHost);
+    if (primaryHost == settings.host() || primary == null) {
       return refuse(frontend, RpcErrors.noPrimary(settings.host()));
     }
-    return new Relay(primaryHost, publisher, frontend).open(behind(primaryHost));
-  }
-
-  private StoreGrpc.StoreStub behind(int primaryHost) {
-    PeerChannel channel =
-        primaries.computeIfAbsent(
-            primaryHost,
-            host ->
-                new PeerChannel(
-                    threads, settings.addresses().get(host), settings.maxMessageBytes(), access));
-    return Forwarded.mark(StoreGrpc.newStub(channel.channel()), settings.host());
+    return new Relay(primaryHost, publisher, frontend)
+        .open(Forwarded.mark(StoreGrpc.newStub(primary.channel()), settings.host()));
   }
 
   private static StreamObserver<FrontendMessage> refuse(
@@ -339,7 +335,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     publisher.close();
     largeMessages.close();
     transfers.close();
-    primaries.values().forEach(PeerChannel::close);
+    relays.close();
   }
 
   /** Drops what a frontend still sends on a stream that was refused. */

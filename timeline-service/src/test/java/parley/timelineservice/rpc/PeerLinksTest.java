@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -189,9 +190,18 @@ class PeerLinksTest {
   }
 
   @Test
-  void hostThatIsNoPeerIsRefused() {
-    links = links(Map.of());
-    assertThatThrownBy(() -> links.send(9, fetch(1))).hasMessageContaining("Host 9");
+  void linkFollowsAHostThatIsAddedAndThenMoves(@TempDir Path otherData) throws IOException {
+    Map<Integer, String> peers = new ConcurrentHashMap<>();
+    links = links(peers);
+    links.send(2, fetch(1));
+    peers.put(2, address + ":" + startPeer(0));
+    probeUntilDelivered();
+
+    try (FakeHost successor = new FakeHost(2, otherData)) {
+      peer = successor.replica;
+      peers.put(2, successor.serve(address, 0));
+      probeUntilDelivered();
+    }
   }
 
   @Test

@@ -1,0 +1,93 @@
+package parley.timelineservice.app;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import parley.common.RepeatedTask;
+import parley.common.config.ClusterConfig;
+import parley.common.config.Host;
+import parley.timelineservice.replica.Halt;
+import parley.timelineservice.replica.ReplicaStatus;
+import parley.timelineservice.rpc.HostLists;
+import parley.timelineservice.rpc.HostLists.Reply;
+
+/**
+ * Finds out whether the other hosts' zoo.cfg excludes this host: it was replaced or removed, or
+ * counts other voters.
+ */
+record HostListCheck(ClusterConfig config, Host self, HostLists others) {
+  private static final long PAUSE_MS = 2_000;
+
+  /**
+   * Halts an excluded host, so that it serves no outdated data. Checks before it returns, and later
+   * on a thread of its own, but only while the replica hears no primary.
+   */
+  void start(Supplier<ReplicaStatus> replica, Halt halt) {
+    Runnable check =
+        new RepeatedTask(
+            "comparing zoo.cfg with the other hosts'",
+            () -> {
+              ReplicaStatus now = replica.get();
+              if (now.primaryHost() == 0 || now.primarySilentMs() > PAUSE_MS) {
+                refusal(now.isNewcomer()).ifPresent(why -> halt.halt(why, null));
+              }
+            });
+    check.run();
+    var unused =
+        Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("host-list", true))
+            .scheduleWithFixedDelay(check, PAUSE_MS, PAUSE_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Returns why this host must not run; empty if a voter accepts it, or none tells a reason.
+   *
+   * @param isNewcomer whether it waits for a vote, which other voters would never give it
+   */
+  private Optional<String> refusal(boolean isNewcomer) {
+    Optional<String> refusal = Optional.empty();
+    for (Host other : config.hosts().values()) {
+      if (other.observes() || other.id() == self.id()) {
+        continue;
+      }
+      Reply reply = others.voters(other.at(config.settings().timelinePort()));
+      if (reply instanceof Reply.Accepted accepted) {
+        return isNewcomer ? compareVoters(other, accepted.voters()) : Optional.empty();
+      } else if (reply instanceof Reply.Refused && refusal.isEmpty()) {
+        refusal =
+            others
+                .addresses(other.at(config.settings().frontendPort()))
+                .flatMap(addresses -> compareAddress(other, addresses.get(self.id())));
+      }
+    }
+    return refusal;
+  }
+
+  private Optional<String> compareVoters(Host other, Set<Integer> voters) {
+    return voters.isEmpty() || voters.equals(config.voters())
+        ? Optional.empty()
+        : Optional.of(
+            "%s names the voters %s, but host %d runs with the voters %s: %s"
+                .formatted(
+                    config.zooCfg(),
+                    config.voters(),
+                    other.id(),
+                    voters,
+                    ClusterConfig.VOTERS_ARE_FIXED));
+  }
+
+  private Optional<String> compareAddress(Host other, String named) {
+    return self.address().equalsIgnoreCase(named)
+        ? Optional.empty()
+        : Optional.of(
+            "the other hosts refuse this machine (%s), because zoo.cfg at host %d %s. If it was replaced or removed, stop Parley here, and erase its data and keys. Otherwise correct that file"
+                .formatted(
+                    self.address(),
+                    other.id(),
+                    named == null
+                        ? "has no host " + self.id()
+                        : "names %s as host %d".formatted(named, self.id())));
+  }
+}

@@ -1,0 +1,74 @@
+package parley.timelineservice.rpc;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.proto.store.StatusReply;
+import parley.proto.store.StatusRequest;
+import parley.proto.store.StoreGrpc;
+import parley.proto.v1.Cluster;
+import parley.proto.v1.GetClusterRequest;
+import parley.proto.v1.ParleyGrpc;
+
+/** Asks other hosts what their zoo.cfg says. Each call blocks for up to five seconds. */
+public record HostLists(RpcThreads threads, Access access) {
+  private static final Logger log = LoggerFactory.getLogger(HostLists.class);
+  private static final int REPLY_BYTES_MAX = 1 << 20;
+  private static final long ANSWER_SECONDS = 5;
+
+  /** What a call to a timeline service has shown. */
+  public sealed interface Reply {
+    /** It accepts this host. {@code voters} is empty unless it votes, and names them. */
+    record Accepted(Set<Integer> voters) implements Reply {}
+
+    /** It has closed the connection, which it does to strangers without a word. */
+    record Refused() implements Reply {}
+
+    /** It cannot be reached, or is silent. */
+    record Absent() implements Reply {}
+  }
+
+  /** Asks the timeline service at {@code address:port}. */
+  public Reply voters(String address) {
+    try (PeerChannel peer = new PeerChannel(threads, address, REPLY_BYTES_MAX, access)) {
+      StatusReply reply =
+          StoreGrpc.newBlockingStub(peer.channel())
+              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+              .status(StatusRequest.getDefaultInstance());
+      boolean votes = Set.of("primary", "standby").contains(reply.getRole());
+      return new Reply.Accepted(votes ? new TreeSet<>(reply.getVotersList()) : Set.of());
+    } catch (StatusRuntimeException e) {
+      boolean isAbsent =
+          e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
+              || e.getCause() instanceof ConnectException
+              || e.getCause() instanceof NoRouteToHostException;
+      return isAbsent ? new Reply.Absent() : new Reply.Refused();
+    }
+  }
+
+  /** Returns the hosts' addresses, as the frontend at {@code address:port} tells anybody. */
+  public Optional<Map<Integer, String>> addresses(String frontend) {
+    Access plaintext = Access.byAddress(access.admits());
+    try (PeerChannel peer = new PeerChannel(threads, frontend, REPLY_BYTES_MAX, plaintext)) {
+      return Optional.of(
+          ParleyGrpc.newBlockingStub(peer.channel())
+              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+              .getCluster(GetClusterRequest.getDefaultInstance())
+              .getHostsList()
+              .stream()
+              .collect(Collectors.toMap(Cluster.Host::getId, Cluster.Host::getAddress)));
+    } catch (StatusRuntimeException e) {
+      log.debug("The frontend at {} does not answer", frontend, e);
+      return Optional.empty();
+    }
+  }
+}

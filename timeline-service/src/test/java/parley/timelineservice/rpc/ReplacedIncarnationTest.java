@@ -1,0 +1,79 @@
+package parley.timelineservice.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import parley.timelineservice.replica.PeerCheck;
+
+/** A machine that returns at its successor's address lacks that successor's promises (R17). */
+class ReplacedIncarnationTest {
+  private static final Map<Integer, Long> FOUNDERS = Map.of(1, 10L, 2, 20L, 3, 30L);
+
+  private final FakePast disk = new FakePast();
+  private PeerCheck survivor = host(1, 10, disk);
+
+  @Test
+  void formerIncarnationMayReturnUntilItsSuccessorVotes() {
+    survivor.onVoter(2, 20, FOUNDERS);
+    assertThat(objectionTo(21)).isEmpty();
+    assertThat(objectionTo(20)).isEmpty();
+
+    survivor.onVoter(2, 21, FOUNDERS);
+    assertThat(objectionTo(20).orElseThrow()).contains("replaced");
+    assertThat(survivor.mostHeard(20)).as("would make it discard its data and rejoin").isZero();
+  }
+
+  @Test
+  void refusalSurvivesARestartAndALateMessage() {
+    survivor.onVoter(2, 21, FOUNDERS);
+    survivor.onNewcomer(2, 22);
+    survivor.onVoter(2, 22, FOUNDERS);
+    survivor = host(1, 10, disk);
+    assertThat(survivor.onVoter(2, 21, FOUNDERS)).isFalse();
+    assertThat(objectionTo(20)).isPresent();
+    assertThat(objectionTo(21)).isPresent();
+    assertThat(objectionTo(22)).isEmpty();
+  }
+
+  @Test
+  void predecessorThatARestartHasForgottenCannotDisplaceItsSuccessor() {
+    survivor.onVoter(2, 21, FOUNDERS);
+    survivor = host(1, 10, disk);
+    survivor.onNewcomer(2, 22);
+    assertThat(survivor.onVoter(2, 22, FOUNDERS)).isTrue();
+    assertThat(survivor.onVoter(2, 21, FOUNDERS)).isFalse();
+    assertThat(objectionTo(21)).isPresent();
+    assertThat(objectionTo(22)).isEmpty();
+  }
+
+  @Test
+  void observerAcceptsASuccessorThatItNeverSawAsANewcomer() {
+    survivor = host(4, 40, disk);
+    survivor.onVoter(2, 21, FOUNDERS);
+    assertThat(survivor.onVoter(2, 22, FOUNDERS)).isTrue();
+    assertThat(objectionTo(22)).isEmpty();
+  }
+
+  private Optional<String> objectionTo(long incarnation) {
+    return survivor.objection(host(2, incarnation, new FakePast()).introduction());
+  }
+
+  private static PeerCheck host(int host, long incarnation, FakePast disk) {
+    return new PeerCheck(
+        host,
+        incarnation,
+        new TreeSet<>(List.of(1, 2, 3)),
+        Set.of(4),
+        0,
+        1,
+        disk,
+        (why, cause) -> {
+          throw new AssertionError(why, cause);
+        });
+  }
+}
