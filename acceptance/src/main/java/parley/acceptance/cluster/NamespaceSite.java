@@ -32,7 +32,7 @@ final class NamespaceSite {
       ip -n "$1c" link add bridge type bridge
       ip -n "$1c" addr add "$3/24" dev bridge
       ip -n "$1c" link set bridge up
-      for i in 1 2 3; do
+      for i in 1 2 3 4; do
         add "$1h$i"
         ip -n "$1c" link add "host$i" type veth peer name eth0 netns "$1h$i"
         ip -n "$1c" link set "host$i" master bridge up

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * The network of a {@link Laboratory}, made of network namespaces: one for its clients, which has
- * the bridge, and one per host, whose {@code eth0} ends there as {@code hostN}.
+ * the bridge, and one per host, whose {@code eth0} ends there as {@code hostN}. The fourth is a
+ * spare machine.
  *
  * @param name what all their names begin with
  */
@@ -31,7 +32,7 @@ record Namespaces(String name) implements Network {
   }
 
   List<String> all() {
-    return List.of(clients(), host(1), host(2), host(3));
+    return List.of(clients(), host(1), host(2), host(3), host(4));
   }
 
   /** The clients' end of a host's cable. */

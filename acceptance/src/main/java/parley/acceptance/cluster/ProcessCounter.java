@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * Counts the processes again and again, on a thread of its own: never more than ten, never two
@@ -21,6 +22,7 @@ public final class ProcessCounter implements AutoCloseable {
 
   private final LocalCluster hosts;
   private final Duration countEvery;
+  private final Predicate<StartedProcess> isCommand;
   private final Thread thread = new Thread(this::count, "census");
   private final AtomicInteger highest = new AtomicInteger();
   private volatile boolean closed;
@@ -29,6 +31,13 @@ public final class ProcessCounter implements AutoCloseable {
 
   /** Begins to count, at the given interval. */
   public ProcessCounter(LocalCluster hosts, Duration countEvery) {
+    this(hosts, countEvery, process -> false);
+  }
+
+  /** Begins to count all but the commands of an operator, which the limit excludes. */
+  public ProcessCounter(
+      LocalCluster hosts, Duration countEvery, Predicate<StartedProcess> isCommand) {
+    this.isCommand = isCommand;
     this.hosts = hosts;
     this.countEvery = countEvery;
     thread.setDaemon(true);
@@ -58,7 +67,10 @@ public final class ProcessCounter implements AutoCloseable {
     List<StartedProcess> seen = hosts.startedProcesses();
     // Those that still run after the look have all run at the same moment.
     List<StartedProcess> counted =
-        seen.stream().filter(process -> process.counts() && process.isRunning()).toList();
+        seen.stream()
+            .filter(isCommand.negate())
+            .filter(process -> process.counts() && process.isRunning())
+            .toList();
     highest.accumulateAndGet(counted.size(), Math::max);
     if (counted.size() > PROCESSES_MAX) {
       keep(counted.size() + " processes: " + counted);

@@ -114,6 +114,32 @@ class GrowIT {
     run(2, signUp + "$(scripts/parley invite $HOST)");
   }
 
+  @Test
+  void signalRestartsTheSingleHostAndAKillIsExplained() throws Exception {
+    for (String signal : List.of("HUP", "TERM")) {
+      CommandRun.Result ended = signalDuringTheCopy(signal);
+      assertThat(ended.status()).isEqualTo(130);
+      assertThat(ended.errors()).contains("The single host stays in use");
+      run(1, "scripts/parley post --create $HOST ben After SIG" + signal);
+    }
+    signalDuringTheCopy("KILL");
+    String advice = "parley grow has not finished";
+    assertThat(run(1, "scripts/parley status $HOST || true")).contains(advice);
+    assertThat(run(1, "scripts/start_zk_and_services.sh $HOST 2>&1")).contains(advice);
+  }
+
+  private CommandRun.Result signalDuringTheCopy(String signal) throws Exception {
+    List<CommandRun> move = grow();
+    PATIENCE.await(
+        "the host has stopped",
+        () -> Files.exists(folder.resolve("data1/growing.backup")) || !move.get(0).isRunning());
+    run(1, "kill -%s $(<grow.pid)".formatted(signal));
+    for (CommandRun follower : move.subList(1, 3)) {
+      assertThat(follower.await(TIMEOUT).status()).isNotZero();
+    }
+    return move.get(0).await(TIMEOUT);
+  }
+
   private void restoreOnOneHost() throws Exception {
     run(
         2,
@@ -131,7 +157,10 @@ class GrowIT {
   /** Starts {@code grow}, and the two commands that it prints. */
   private List<CommandRun> grow() throws Exception {
     CommandRun grow =
-        start(1, "exec scripts/parley grow $HOST --address 127.75.0.1 127.75.0.2 127.75.0.3");
+        start(
+            1,
+            "echo $$ >grow.pid; exec scripts/parley grow $HOST --address 127.75.0.1 127.75.0.2"
+                + " 127.75.0.3");
     PATIENCE.await(
         "grow prints two commands",
         () -> Files.readString(grow.outputFile()).endsWith(".3\n") || !grow.isRunning());

@@ -19,6 +19,7 @@ import parley.client.Channels;
 import parley.client.cli.community.CommunityCommand;
 import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
+import parley.client.cli.grow.ChangeCommand;
 import parley.client.cli.grow.GrowCommand;
 import parley.client.cli.grow.JoinCommand;
 import parley.client.cli.load.LoadCommand;
@@ -98,6 +99,8 @@ final class Parley implements Runnable {
     COMMANDS.put("wait", WaitCommand.class);
     COMMANDS.put("certs", CertsCommand.class);
     COMMANDS.put("grow", GrowCommand.class);
+    COMMANDS.put("replace", ChangeCommand.Replace.class);
+    COMMANDS.put("observer", ChangeCommand.Observer.class);
     COMMANDS.put("join", JoinCommand.class);
     COMMANDS.put("demo", DemoCommand.class);
     COMMANDS.put("load", LoadCommand.class);
@@ -116,6 +119,9 @@ final class Parley implements Runnable {
     // Java remembers for 10 s that a name is unknown. A command that waits asks again sooner.
     Security.setProperty("networkaddress.cache.negative.ttl", "1");
     interruptOnCtrlC(Thread.currentThread());
+    if (args.length > 0 && List.of("grow", "replace", "observer", "join").contains(args[0])) {
+      interruptOnTermination(Thread.currentThread());
+    }
     PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
     int status = run(CheckedOutput.standard(), err, Utf8Input.arguments(args));
     Channels.endAll();
@@ -144,6 +150,23 @@ final class Parley implements Runnable {
           }
           worker.interrupt();
         });
+  }
+
+  /**
+   * Treats SIGHUP and SIGTERM like the first Ctrl-C, so that a command can restart a host that it
+   * has stopped. Ignores further ones, because a lost terminal sends several.
+   */
+  private static void interruptOnTermination(Thread worker) {
+    AtomicBoolean received = new AtomicBoolean();
+    for (String signal : List.of("HUP", "TERM")) {
+      Signals.register(
+          signal,
+          () -> {
+            if (!received.getAndSet(true)) {
+              worker.interrupt();
+            }
+          });
+    }
   }
 
   /**

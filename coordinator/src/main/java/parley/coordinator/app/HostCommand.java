@@ -17,6 +17,7 @@ import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
+import parley.common.config.UnfinishedMove;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
@@ -83,6 +84,7 @@ public final class HostCommand {
       throws ConfigException, StartFailure, IOException {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
+    UnfinishedMove.advice(config).ifPresent(advice -> System.err.println("parley: " + advice));
     SetupHost.requireData(config, arguments.folder());
     ClosedMarker marker = ClosedMarker.of(config, host.id());
     if (arguments.folder().lacksDatabase() && marker.forbidsFounding(config)) {

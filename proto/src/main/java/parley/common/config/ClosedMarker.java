@@ -13,7 +13,12 @@ public record ClosedMarker(Path path) {
 
   /** Returns the marker of a host. Creates nothing. */
   public static ClosedMarker of(ClusterConfig config, int hostId) {
-    return new ClosedMarker(config.folder().resolve("state").resolve("host" + hostId + ".closed"));
+    return of(config.folder(), hostId);
+  }
+
+  /** Returns the marker of a host in a configuration folder, which may still be empty. */
+  public static ClosedMarker of(Path conf, int hostId) {
+    return new ClosedMarker(conf.resolve("state").resolve("host" + hostId + ".closed"));
   }
 
   /**

@@ -37,6 +37,7 @@ public final class ClusterConfig {
           + " of any further host must end with :observer";
 
   private static final String CLIENT_PORT = "clientPort";
+  private static final String ZOO_CFG = "zoo.cfg";
   private static final String SETTINGS = "parley.conf";
   private static final String PUBLIC_SETTINGS = "public.conf";
 
@@ -71,7 +72,16 @@ public final class ClusterConfig {
    * @throws ConfigException if the folder or zoo.cfg is missing, or if a line can't be used
    */
   public static ClusterConfig load(Path confDir) throws ConfigException {
-    return read(confDir, confDir.resolve(SETTINGS));
+    return read(confDir, confDir.resolve(ZOO_CFG), confDir.resolve(SETTINGS));
+  }
+
+  /**
+   * Reads this folder again, with another file in place of zoo.cfg.
+   *
+   * @throws ConfigException as {@link #load} does
+   */
+  public ClusterConfig withHostsOf(Path file) throws ConfigException {
+    return read(folder, file, folder.resolve(SETTINGS));
   }
 
   /**
@@ -85,7 +95,7 @@ public final class ClusterConfig {
     Path published = confDir.resolve(PUBLIC_SETTINGS);
     return !Files.isReadable(confDir.resolve(SETTINGS))
             && Files.exists(published, LinkOption.NOFOLLOW_LINKS)
-        ? read(confDir, published)
+        ? read(confDir, confDir.resolve(ZOO_CFG), published)
         : load(confDir);
   }
 
@@ -100,12 +110,12 @@ public final class ClusterConfig {
     }
   }
 
-  private static ClusterConfig read(Path confDir, Path parleyConf) throws ConfigException {
+  private static ClusterConfig read(Path confDir, Path zooCfg, Path parleyConf)
+      throws ConfigException {
     if (!Files.isDirectory(confDir)) {
       throw new ConfigException(
           confDir + ": no such folder; pass --conf DIR, a folder with a zoo.cfg in it.");
     }
-    Path zooCfg = confDir.resolve("zoo.cfg");
     if (!Files.isRegularFile(zooCfg)) {
       throw new ConfigException(
           zooCfg + ": no such file; pass --conf DIR, a folder with a zoo.cfg in it.");
@@ -318,7 +328,7 @@ public final class ClusterConfig {
 
   /** Returns the path of zoo.cfg. */
   public Path zooCfg() {
-    return folder.resolve("zoo.cfg");
+    return folder.resolve(ZOO_CFG);
   }
 
   private static Map<String, Integer> zooKeeperDefaults() {

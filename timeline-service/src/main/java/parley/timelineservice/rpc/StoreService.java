@@ -56,6 +56,7 @@ final class StoreService extends QueryService implements AutoCloseable {
   private final PictureStore pictures;
   private final Executor readers;
   private final ClusterClock clock;
+  private final Access access;
   private final StatusPublisher publisher;
   private final EncodedRunCache runs;
 
@@ -80,6 +81,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     this.pictures = pictures;
     this.readers = readers;
     this.clock = clock;
+    this.access = access;
     this.publisher =
         new StatusPublisher(
             replica,

@@ -1,21 +1,15 @@
 package parley.client.cli.grow;
 
 import com.google.common.io.Closer;
-import com.google.common.primitives.Ints;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import parley.client.cli.grow.Link.Step;
@@ -25,7 +19,6 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.tls.ClusterKey;
-import parley.common.tls.HostCertificate;
 
 /**
  * Leads the move, in step with two {@link NewMachine}s. One thread uses it, once.
@@ -37,17 +30,16 @@ import parley.common.tls.HostCertificate;
 final class FirstMachine {
   private final GrowFiles files;
   private final Programs programs;
-  private final Duration timeout;
   private final Consumer<String> progress;
-  private final Map<Integer, Link> links = new TreeMap<>();
+  private final Followers followers;
   private boolean isStopped;
   private long stoppedNanos;
 
   FirstMachine(GrowFiles files, Programs programs, Duration timeout, Consumer<String> progress) {
     this.files = files;
     this.programs = programs;
-    this.timeout = timeout;
     this.progress = progress;
+    followers = new Followers(Link.Task.GROW, programs.release(), timeout, progress);
   }
 
   /** Moves to these three addresses, of which the first is this machine's, or resumes that move. */
@@ -69,8 +61,8 @@ final class FirstMachine {
           programs.start(1);
         }
         ClusterConfig plan = ClusterConfig.load(resumes ? files.conf() : files.stage());
-        admit(server, plan, announce, closer);
-        sendAll(Step.RESUME, files.attempt());
+        followers.admit(server, plan.hosts().tailMap(2).values(), announce, closer);
+        followers.sendAll(Step.RESUME, files.attempt());
         if (!resumes) {
           check(plan);
           copyAndCommit();
@@ -118,69 +110,17 @@ final class FirstMachine {
     }
   }
 
-  private void admit(
-      ServerSocket server, ClusterConfig plan, Consumer<JoinCode> announce, Closer closer)
-      throws ConfigException, IOException, UserError {
-    HostCertificate key = ClusterKey.of(plan.folder()).orElseThrow().sign("host1");
-    JoinCode code = JoinCode.create(key.certificate());
-    Map<InetAddress, Host> awaited = new LinkedHashMap<>();
-    for (Host host : plan.hosts().tailMap(2).values()) {
-      awaited.put(InetAddress.getByName(host.address()), host);
-    }
-    announce.accept(code);
-    long deadline = System.nanoTime() + timeout.toNanos();
-    while (!awaited.isEmpty()) {
-      Socket socket = accept(server, deadline);
-      InetAddress from = socket.getInetAddress();
-      Link link;
-      try {
-        if (!awaited.containsKey(from)) {
-          throw new IOException("no machine is expected from this address");
-        }
-        link = closer.register(Link.accept(socket, key.forSockets(), code, timeout));
-      } catch (IOException e) {
-        socket.close();
-        progress.accept("Rejected %s: %s".formatted(from.getHostAddress(), e.getMessage()));
-        continue;
-      }
-      greet(awaited.remove(from), link);
-    }
-  }
-
-  private Socket accept(ServerSocket server, long deadline) throws IOException, UserError {
-    server.setSoTimeout(
-        Math.max(1, Ints.saturatedCast((deadline - System.nanoTime()) / 1_000_000)));
-    try {
-      return server.accept();
-    } catch (SocketTimeoutException e) {
-      throw new UserError(
-          "%d of 2 machines joined within %d s".formatted(links.size(), timeout.toSeconds()), e);
-    }
-  }
-
-  private void greet(Host host, Link link) throws IOException, UserError {
-    links.put(host.id(), link);
-    String release = link.receive(Step.RELEASE);
-    if (!release.equals(programs.release())) {
-      throw new UserError(
-          "%s has release %s, and the first machine has %s; install the same on all"
-              .formatted(host.address(), release, programs.release()));
-    }
-    link.send(Step.HOST, Integer.toString(host.id()));
-    progress.accept(host.address() + " is connected.");
-  }
-
   private void check(ClusterConfig plan) throws ConfigException, IOException, UserError {
-    receiveAll(Step.RESUME);
+    followers.receiveAll(Step.RESUME);
     try (Closer ports = Closer.create()) {
       Ports.listen(plan, 1, Optional.of(ClusterConfig.load(files.conf()).host(1)), ports);
-      for (Link link : links.values()) {
-        files.sendConfiguration(link);
+      for (Link link : followers.links().values()) {
+        files.sendConfiguration(link, files.stage());
       }
-      receiveAll(Step.LISTENING);
+      followers.receiveAll(Step.LISTENING);
       Ports.probe(plan);
-      sendAll(Step.PROBE, "");
-      receiveAll(Step.CHECKED);
+      followers.sendAll(Step.PROBE, "");
+      followers.receiveAll(Step.CHECKED);
     }
   }
 
@@ -192,12 +132,12 @@ final class FirstMachine {
     programs.exportLog();
     Map<Path, Long> exported = files.modificationTimes();
     String attempt = UUID.randomUUID().toString();
-    for (Link link : links.values()) {
+    for (Link link : followers.links().values()) {
       link.send(Step.LOG, attempt);
       link.sendFile(files.log());
     }
     programs.importLog(1);
-    receiveAll(Step.IMPORTED);
+    followers.receiveAll(Step.IMPORTED);
     programs.stop();
     try (Closer fence = Closer.create()) {
       fence.register(programs.fence());
@@ -212,16 +152,16 @@ final class FirstMachine {
 
   private void startAll(ClusterConfig plan) throws IOException, InterruptedException, UserError {
     progress.accept("Starting three hosts…");
-    sendAll(Step.START, "");
+    followers.sendAll(Step.START, "");
     programs.start(1);
-    receiveAll(Step.STARTED);
+    followers.receiveAll(Step.STARTED);
     programs.awaitServing(plan);
     if (isStopped) {
       progress.accept(
           "The outage lasted %d s."
               .formatted(Duration.ofNanos(System.nanoTime() - stoppedNanos).toSeconds()));
     }
-    sendAll(Step.DONE, "");
+    followers.sendAll(Step.DONE, "");
   }
 
   /** Returns to the single host if that is still safe, and explains how to continue. */
@@ -229,7 +169,7 @@ final class FirstMachine {
       throws ConfigException, IOException, InterruptedException, UserError {
     // Clears the flag, because the steps below must also run after Ctrl-C.
     boolean isInterrupted = Thread.interrupted() || failure instanceof InterruptedException;
-    links.values().forEach(link -> link.report(failure));
+    followers.report(failure);
     String advice = "The move is unfinished. Run the same parley grow again to finish it";
     if (!isCommitted()) {
       advice = "The single host stays in use. Run parley grow again to retry";
@@ -246,17 +186,5 @@ final class FirstMachine {
       throw new InterruptedException();
     }
     return new UserError(Link.describe(failure) + ". " + advice, failure);
-  }
-
-  private void sendAll(Step step, String text) throws IOException {
-    for (Link link : links.values()) {
-      link.send(step, text);
-    }
-  }
-
-  private void receiveAll(Step step) throws IOException, UserError {
-    for (Link link : links.values()) {
-      link.receive(step);
-    }
   }
 }

@@ -30,6 +30,7 @@ import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
 import parley.common.config.SetupHost;
+import parley.common.config.UnfinishedMove;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
 
@@ -43,7 +44,7 @@ record GrowFiles(Path conf, Path data) {
   private static final int CONF_FILE_BYTES_MAX = 1 << 20;
 
   Path stage() {
-    return conf.resolve("growing");
+    return UnfinishedMove.stage(conf);
   }
 
   Path log() {
@@ -59,7 +60,8 @@ record GrowFiles(Path conf, Path data) {
                 Set.of(
                     StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
                 mode("rw-------")));
-    String busy = "another parley grow or join is using %s; end it first".formatted(conf);
+    String busy =
+        "another parley grow, replace, observer or join is using %s; end it first".formatted(conf);
     try {
       if (file.tryLock() == null) {
         throw new UserError(busy);
@@ -122,15 +124,13 @@ record GrowFiles(Path conf, Path data) {
 
   /** Stages this machine's configuration with three hosts, and with a key if it has none. */
   void plan(List<String> addresses) throws IOException, ConfigException {
-    for (Path file : list(conf)) {
-      if (Files.size(file) <= CONF_FILE_BYTES_MAX && !file.endsWith("public.conf")) {
-        Files.copy(file, stage().resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
-      }
+    for (Path file : shared(conf)) {
+      Files.copy(file, stage().resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
     }
     if (!Files.exists(ClusterKey.file(stage()))) {
       setAccess(ClusterKey.make(stage()), "rw-------", true);
     }
-    String ports = String.join(":", Ports.ofPeers(ClusterConfig.load(conf)));
+    String ports = String.join(":", Ports.ofPeers(ClusterConfig.load(conf), 1));
     StringBuilder text =
         new StringBuilder(
                 Utf8Input.text(conf.resolve(ZOO_CFG))
@@ -147,8 +147,16 @@ record GrowFiles(Path conf, Path data) {
     Files.writeString(stage().resolve(ZOO_CFG), text);
   }
 
-  void sendConfiguration(Link link) throws IOException {
-    for (Path file : list(stage())) {
+  /** Returns the files of a configuration folder that all hosts share. */
+  private static List<Path> shared(Path folder) throws IOException {
+    return list(folder).stream()
+        .filter(file -> file.toFile().length() <= CONF_FILE_BYTES_MAX)
+        .filter(file -> !file.endsWith("public.conf"))
+        .toList();
+  }
+
+  void sendConfiguration(Link link, Path folder) throws IOException {
+    for (Path file : shared(folder)) {
       link.send(
           Step.FILE,
           "%s/%s/%s"
@@ -156,7 +164,7 @@ record GrowFiles(Path conf, Path data) {
                   file.getFileName(),
                   PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
                   Files.getOwner(file).equals(Files.getOwner(data))));
-      link.sendFile(file);
+      link.sendFile(file.toRealPath());
     }
     link.send(Step.FILE);
   }
@@ -272,7 +280,7 @@ record GrowFiles(Path conf, Path data) {
     return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
   }
 
-  private static void rename(Path from, Path to) throws IOException {
+  static void rename(Path from, Path to) throws IOException {
     sync(from);
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     sync(to.getParent());

@@ -30,6 +30,10 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implement
         .formatted(getClass().getPackage().getImplementationVersion(), EntryCodec.FORMAT);
   }
 
+  RunningHosts running() {
+    return new ClusterQueries(files.data(), timeout);
+  }
+
   LocalHost host(int id) {
     return LocalHost.of(home, files.conf(), files.data(), id);
   }

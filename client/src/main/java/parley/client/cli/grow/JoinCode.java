@@ -14,7 +14,7 @@ import javax.net.ssl.X509TrustManager;
 import parley.client.cli.shared.UserError;
 
 /**
- * Authenticates both ends of a {@link Link}, for one run of {@code parley grow}.
+ * Authenticates both ends of a {@link Link}, for one run of the leading command.
  *
  * @param pin 128 bits of the SHA-256 of the first machine's TLS key, in hex
  * @param secret 128 random bits in hex, which a new machine sends only to that key
@@ -29,7 +29,7 @@ record JoinCode(String pin, String secret) {
   static JoinCode parse(String text) throws UserError {
     if (!text.matches("[0-9a-f]{64}")) {
       throw new UserError(
-          "the code must have 64 hex digits; copy the whole command that parley grow prints");
+          "the code must have 64 hex digits; copy the whole command that the first machine prints");
     }
     return new JoinCode(text.substring(0, 32), text.substring(32));
   }

@@ -1,6 +1,7 @@
 package parley.client.cli.grow;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
 import com.google.common.io.ByteStreams;
 import com.google.common.primitives.Ints;
 import java.io.Closeable;
@@ -23,18 +24,26 @@ import parley.client.cli.shared.UserError;
 import parley.common.terminal.FileProblem;
 
 /**
- * An authenticated TLS connection between the first machine and a new one, for one thread. Its
+ * An authenticated TLS connection between the first machine and another one, for one thread. Its
  * sockets come from channels, so that Ctrl-C ends a wait.
  */
 final class Link implements Closeable {
   static final String PROTOCOL = "TLSv1.3";
   private static final int HANDSHAKE_MS = 20_000;
 
-  /** The messages, in their order. Each has one text. */
+  /** What the first machine leads. */
+  enum Task {
+    GROW,
+    CHANGE_HOSTS
+  }
+
+  /** The messages, in their order. Each has one text, and each task uses some of them. */
   enum Step {
     WELCOME,
     RELEASE,
     HOST,
+    CHANGE,
+    PLAN,
     RESUME,
     FILE,
     LISTENING,
@@ -42,6 +51,8 @@ final class Link implements Closeable {
     CHECKED,
     LOG,
     IMPORTED,
+    SWITCH,
+    SWITCHED,
     START,
     STARTED,
     DONE,
@@ -52,6 +63,7 @@ final class Link implements Closeable {
   private final String peer;
   private final DataInputStream in;
   private final DataOutputStream out;
+  private Task task;
 
   private Link(Socket plain, SSLContext context, boolean isClient) throws IOException {
     peer = plain.getInetAddress().getHostAddress();
@@ -74,28 +86,34 @@ final class Link implements Closeable {
       plain.connect(first, HANDSHAKE_MS);
       Link link = new Link(plain, code.clientContext(), true);
       link.out.writeUTF(code.secret());
-      link.receive(Step.WELCOME);
+      // Release 1.0 names no task, and is refused after the releases are compared.
+      link.task = Enums.getIfPresent(Task.class, link.receive(Step.WELCOME)).or(Task.GROW);
       link.socket.setSoTimeout(Ints.saturatedCast(timeout.toMillis()));
       return link;
     } catch (IOException | UserError e) {
       plain.close();
       throw new UserError(
-          "cannot join %s:%d from %s (%s); check the firewall, and use the command that the running parley grow has printed for this machine"
+          "cannot join %s:%d from %s (%s); check the firewall, and use the command that the first machine has just printed for this one"
               .formatted(first.getHostString(), first.getPort(), own, e.getMessage()),
           e);
     }
   }
 
   /** Authenticates a new machine. If that fails, the caller closes the socket. */
-  static Link accept(Socket plain, SSLContext context, JoinCode code, Duration timeout)
+  static Link accept(Socket plain, SSLContext context, JoinCode code, Task task, Duration timeout)
       throws IOException {
     Link link = new Link(plain, context, false);
     if (!code.hasSecret(link.in.readUTF())) {
       throw new IOException("its code is wrong");
     }
-    link.send(Step.WELCOME);
+    link.task = task;
+    link.send(Step.WELCOME, task.name());
     link.socket.setSoTimeout(Ints.saturatedCast(timeout.toMillis()));
     return link;
+  }
+
+  Task task() {
+    return task;
   }
 
   void send(Step step) throws IOException {
@@ -161,7 +179,7 @@ final class Link implements Closeable {
 
   static String describe(Exception failure) {
     if (failure.getMessage() == null) {
-      return "the move was interrupted";
+      return "the command was interrupted";
     }
     return failure instanceof IOException file ? FileProblem.words(file) : failure.getMessage();
   }

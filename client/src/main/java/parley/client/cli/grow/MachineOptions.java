@@ -8,20 +8,26 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import parley.client.cli.setup.FolderOptions;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.UserError;
+import parley.common.terminal.Printable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The options that {@code grow} and {@code join} share. */
+/** The options that all commands of this package share. */
 final class MachineOptions {
   static final int PORT = 3058;
 
   @Option(
       names = "--address",
       paramLabel = "ADDRESS",
-      description = "This machine's address among the three (default: by its routes).")
+      description = "This machine's address among the hosts (default: found by itself).")
   String address;
 
   @Option(
@@ -31,6 +37,9 @@ final class MachineOptions {
   int port = PORT;
 
   @Mixin private FolderOptions folders;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
 
   @Option(
       names = "--timeout",
@@ -72,11 +81,51 @@ final class MachineOptions {
     }
   }
 
-  static InetAddress resolve(String address) throws UserError {
+  /** Prints the command for each other machine. Only these go to standard output. */
+  void announce(String own, List<String> others, JoinCode code) {
+    if (!others.isEmpty()) {
+      tell("Run each command on the machine at its --address. Keep the code secret:");
+    }
+    String program =
+        folders.home().equals(Path.of("/usr/share/parley")) ? "sudo parley" : "scripts/parley";
+    String option = port == PORT ? "" : " --port " + port;
+    for (String other : others) {
+      spec.commandLine()
+          .getOut()
+          .printf(
+              "echo %s | %s join %s --address %s%s%n", code.text(), program, own, other, option);
+    }
+  }
+
+  void tell(String line) {
+    spec.commandLine().getErr().println(Printable.of(line));
+  }
+
+  static void requireDistinct(List<String> addresses) throws UserError {
+    Set<InetAddress> resolved = new HashSet<>();
+    for (String address : addresses) {
+      if (!resolved.add(resolve(address))) {
+        throw new UserError(
+            "%s occurs twice among %s; give each host its own machine"
+                .formatted(address, addresses));
+      }
+    }
+    if (resolved.stream().map(InetAddress::isLoopbackAddress).distinct().count() > 1) {
+      throw new UserError(
+          "%s mixes loopback and network addresses; use those at which the machines reach each other"
+              .formatted(addresses));
+    }
+  }
+
+  static void requireAddress(String address) throws UserError {
     if (!address.matches("\\w[\\w.-]*")) {
       throw new UserError(
           "'%s' is not a host name or an IPv4 address; write it like 10.0.0.2".formatted(address));
     }
+  }
+
+  static InetAddress resolve(String address) throws UserError {
+    requireAddress(address);
     try {
       return InetAddress.getByName(address);
     } catch (UnknownHostException e) {

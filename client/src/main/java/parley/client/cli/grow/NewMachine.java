@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import parley.client.cli.grow.Link.Step;
 import parley.client.cli.shared.UserError;
+import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -16,8 +17,8 @@ import parley.common.config.HostFolder;
 import parley.common.config.Settings;
 
 /**
- * Follows the {@link FirstMachine}. It keeps its imported data after a failure, because it cannot
- * know whether the move has committed.
+ * Follows the {@link FirstMachine} or the {@link ChangeLeader}. It keeps imported data after a
+ * failure, because it cannot know whether the move has committed.
  */
 record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress) {
 
@@ -42,6 +43,61 @@ record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress)
       link.report(e);
       throw e;
     }
+  }
+
+  /**
+   * Joins a running cluster, from the step after the leader's plan. The host starts without data,
+   * and copies it as a newcomer (R15).
+   */
+  void enter(Link link, HostChange change, String leadersPlan)
+      throws ConfigException, IOException, InterruptedException, UserError {
+    int host = change.id();
+    boolean resumes =
+        isConfigured() && ClusterConfig.load(files.conf()).describeHosts().equals(leadersPlan);
+    try (Closer cleanUp = Closer.create()) {
+      cleanUp.register(files::discard);
+      // Read all first. Otherwise the leader may see a reset instead of the reason for a refusal.
+      files.begin(host);
+      files.receiveConfiguration(link);
+      if (!resumes) {
+        requireUnused();
+      }
+      change.apply(files.stage());
+      check(link, ClusterConfig.load(files.stage()), host, resumes);
+      link.send(Step.SWITCHED);
+      if (Boolean.parseBoolean(link.receive(Step.START))) {
+        markClosed(host);
+      }
+      if (!resumes) {
+        files.installConfiguration(file -> true);
+      }
+    }
+    programs.start(host);
+    link.send(Step.STARTED);
+    progress.accept("Copying the data…");
+    link.receive(Step.DONE);
+  }
+
+  private void check(Link link, ClusterConfig plan, int host, boolean mayRun)
+      throws ConfigException, IOException, UserError {
+    requireCertificate(plan.settings());
+    try (Closer ports = Closer.create()) {
+      Ports.listen(plan, host, mayRun ? Optional.of(plan.host(host)) : Optional.empty(), ports);
+      link.send(Step.LISTENING);
+      link.receive(Step.PROBE);
+      for (int voter : plan.voters()) {
+        Ports.probeRunning(plan, voter);
+      }
+      link.send(Step.CHECKED);
+      link.receive(Step.SWITCH); // The others have probed by now.
+    }
+  }
+
+  /** Keeps this machine from founding an open cluster, even before it has copied anything. */
+  private void markClosed(int host) throws IOException {
+    ClosedMarker marker = ClosedMarker.of(files.conf(), host);
+    marker.create();
+    files.giveToHost(marker.path().getParent());
   }
 
   private String copy(Link link, int host)

@@ -3,6 +3,7 @@ package parley.client.cli.grow;
 import com.google.common.base.Splitter;
 import com.google.common.io.Closer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -34,7 +35,7 @@ final class Ports {
             && InetAddress.getByName(running.get().address())
                 .equals(InetAddress.getByName(host.address()));
     Settings settings = plan.settings();
-    Set<Integer> ports = internal(plan);
+    Set<Integer> ports = internal(plan, id);
     if (running.isEmpty()) {
       ports.addAll(settings.httpsPorts());
       ports.add(settings.hasTls() ? settings.tlsPort() : 0);
@@ -65,37 +66,50 @@ final class Ports {
     }
   }
 
+  /** Connects to all hosts, each of which holds its ports with {@link #listen}. */
   static void probe(ClusterConfig plan) throws UserError {
     for (Host host : plan.hosts().values()) {
-      for (int port : internal(plan)) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-          socket.connect(new InetSocketAddress(host.address(), port), CONNECT_MS);
-        } catch (IOException e) {
+      probe(plan, host, 0);
+    }
+  }
+
+  /** Connects to a host that may be running, and then opens its peers' port only if it leads. */
+  static void probeRunning(ClusterConfig plan, int id) throws UserError {
+    probe(plan, plan.hosts().get(id), Integer.parseInt(ofPeers(plan, id).get(0)));
+  }
+
+  private static void probe(ClusterConfig plan, Host host, int mayBeClosed) throws UserError {
+    Set<Integer> ports = internal(plan, host.id());
+    for (int port : ports) {
+      try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+        socket.connect(new InetSocketAddress(host.address(), port), CONNECT_MS);
+      } catch (IOException e) {
+        if (port != mayBeClosed || !(e instanceof ConnectException)) {
           throw new UserError(
-              "%s cannot be reached (%s); allow ports %s among the three machines"
-                  .formatted(host.at(port), e.getMessage(), internal(plan)),
+              "%s cannot be reached (%s); allow ports %s among all hosts"
+                  .formatted(host.at(port), e.getMessage(), ports),
               e);
         }
       }
     }
   }
 
-  /** Returns host 1's ports for ZooKeeper's peers and elections. */
-  static List<String> ofPeers(ClusterConfig config) {
+  /** Returns a host's ports for ZooKeeper's peers and elections. */
+  static List<String> ofPeers(ClusterConfig config, int id) {
     return Splitter.onPattern("[:;]")
         .trimResults()
-        .splitToList(config.zooKeeperProperties().get("server.1"))
+        .splitToList(config.serverLine(id))
         .subList(1, 3);
   }
 
-  private static Set<Integer> internal(ClusterConfig plan) {
+  private static Set<Integer> internal(ClusterConfig plan, int id) {
     Set<Integer> ports =
         new TreeSet<>(
             List.of(
                 plan.zooKeeperClientPort(),
                 plan.settings().frontendPort(),
                 plan.settings().timelinePort()));
-    ofPeers(plan).forEach(port -> ports.add(Integer.valueOf(port)));
+    ofPeers(plan, id).forEach(port -> ports.add(Integer.valueOf(port)));
     return ports;
   }
 }

@@ -53,7 +53,7 @@ public record DefaultCluster(String variable, String home) {
         .collect(Collectors.joining(","));
   }
 
-  private ClusterConfig config() throws ConfigException {
+  ClusterConfig config() throws ConfigException {
     Path folder = Path.of(home, "zk-conf");
     if (!home.isEmpty() && Files.exists(folder.resolve("zoo.cfg"))) {
       ClusterConfig own = ClusterConfig.loadForClient(folder);

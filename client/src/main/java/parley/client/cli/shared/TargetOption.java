@@ -3,6 +3,7 @@ package parley.client.cli.shared;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import parley.client.Trust;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.OperatorKey;
+import parley.common.config.UnfinishedMove;
 import parley.common.terminal.FileProblem;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -79,6 +81,22 @@ public final class TargetOption {
   /** Finds the keys of these frontends, as far as this process may read them. */
   public List<OperatorKey> keys(Set<String> frontends) throws IOException {
     return operator.keys().stream().filter(key -> frontends.contains(key.frontend())).toList();
+  }
+
+  /**
+   * Returns what to do if a move to three machines has not finished in the configuration in use.
+   */
+  public Optional<String> unfinishedMove() {
+    DefaultCluster usual = DefaultCluster.ofThisProcess();
+    if (server != null || (conf == null && !usual.variable().isEmpty())) {
+      return Optional.empty();
+    }
+    try {
+      return UnfinishedMove.advice(
+          conf == null ? usual.config() : ClusterConfig.loadForClient(conf));
+    } catch (ConfigException e) {
+      return Optional.of(e.getMessage());
+    }
   }
 
   /** See {@link OperatorOption#whyNoKey}. */

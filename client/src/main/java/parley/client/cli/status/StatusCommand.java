@@ -133,13 +133,13 @@ public final class StatusCommand implements Callable<Integer> {
 
   private ClusterStatus askAs(ClusterProbe probe, Function<ServerAddress, String> authorization) {
     ClusterStatus status = probe.status(timeout, authorization);
-    if (!probe.lacksAdministrator(
-        status, Collections.min(List.of(timeout, COMMUNITY_TIMEOUT)), authorization)) {
-      return status;
-    }
     List<String> notices = new ArrayList<>(status.notices());
-    notices.add(
-        "The community has no administrator. On a host, run: parley member NAME --administrator");
+    target.unfinishedMove().ifPresent(notices::add);
+    if (probe.lacksAdministrator(
+        status, Collections.min(List.of(timeout, COMMUNITY_TIMEOUT)), authorization)) {
+      notices.add(
+          "The community has no administrator. On a host, run: parley member NAME --administrator");
+    }
     return new ClusterStatus(
         status.hosts(),
         status.users(),

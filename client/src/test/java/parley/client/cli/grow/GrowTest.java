@@ -218,9 +218,9 @@ class GrowTest {
 
   @Test
   void badAddressesAndCodesAreRefused() {
-    assertThatThrownBy(() -> GrowCommand.requireDistinct(List.of("127.0.0.2", "127.0.0.2")))
+    assertThatThrownBy(() -> MachineOptions.requireDistinct(List.of("127.0.0.2", "127.0.0.2")))
         .hasMessageContaining("twice");
-    assertThatThrownBy(() -> GrowCommand.requireDistinct(List.of("127.0.0.2:22")))
+    assertThatThrownBy(() -> MachineOptions.requireDistinct(List.of("127.0.0.2:22")))
         .hasMessageContaining("not a host name");
     assertThatThrownBy(() -> JoinCode.parse("abc")).hasMessageContaining("64 hex digits");
   }
