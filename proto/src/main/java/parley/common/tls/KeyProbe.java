@@ -24,6 +24,8 @@ import parley.common.config.Host;
  * It works with hosts of any release, and a host cannot claim a key that it does not have.
  */
 public final class KeyProbe {
+  private static final int TIMEOUTS_MAX = 6;
+
   /** How a host's keys relate to a given key. */
   public enum Result {
     /** It accepts this key alone. */
@@ -41,9 +43,11 @@ public final class KeyProbe {
   private KeyProbe() {}
 
   /**
-   * Asks the hosts concurrently, and blocks no longer than the timeout.
+   * Asks the hosts concurrently, and blocks until all have answered or timed out.
    *
    * @param port that of the timeline services
+   * @param timeout how long a host may be silent. The whole call may take a few times as long, so
+   *     that this JVM's first, slow handshake does not count against the host
    * @return a result for each host's id
    */
   public static SortedMap<Integer, Result> ask(
@@ -54,7 +58,7 @@ public final class KeyProbe {
       pending.put(
           host.id(),
           CompletableFuture.supplyAsync(() -> ask(host, port, own, timeout), KeyProbe::startThread)
-              .completeOnTimeout(Result.SILENT, timeout.toMillis(), TimeUnit.MILLISECONDS));
+              .completeOnTimeout(Result.SILENT, TIMEOUTS_MAX * timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
     SortedMap<Integer, Result> results = new TreeMap<>();
     pending.forEach((host, result) -> results.put(host, result.join()));
