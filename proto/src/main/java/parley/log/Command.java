@@ -1404,12 +1404,19 @@ public sealed interface Command {
   }
 
   /**
-   * Sets the key of P-256 by which push services know the cluster. Only the first one takes effect.
+   * Sets the key of P-256 by which push services know the cluster, and erases the one before.
    *
    * @param privateKey as PKCS #8
    * @param publicKey an uncompressed point
+   * @param replaces the public key in force, or the command has no effect
    */
-  record SetPushKey(ByteString privateKey, ByteString publicKey) implements Command {
+  record SetPushKey(ByteString privateKey, ByteString publicKey, ByteString replaces)
+      implements Command {
+    /** Sets the first key. */
+    public SetPushKey(ByteString privateKey, ByteString publicKey) {
+      this(privateKey, publicKey, ByteString.EMPTY);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

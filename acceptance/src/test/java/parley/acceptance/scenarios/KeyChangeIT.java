@@ -99,7 +99,7 @@ class KeyChangeIT {
   }
 
   @Test
-  void aSingleHostChangesItsKey() throws Exception {
+  void aSingleHostChangesItsKeys() throws Exception {
     byte[] oldKey = Files.readAllBytes(ClusterKey.make(hosts.conf()));
     hosts.startSingleHost();
     try (ParleyClient client = ParleyClient.connect(hosts.frontend(1).toString())) {
@@ -109,6 +109,16 @@ class KeyChangeIT {
       assertThat(certs(ann, hosts.conf(), "--switch").orThrow().output())
           .contains("host 1: refuses all earlier keys");
       ParleyClient.await(post(ann));
+
+      String oldPushKey = ParleyClient.await(client.community().pushKey()).orElseThrow();
+      String[] renew = {
+        "push-key", "--renew", "--yes", "--conf", hosts.conf() + "", "--data", hosts.data(1) + ""
+      };
+      CommandRun.Result renewed = hosts.script("parley", renew).await(LIMIT).orThrow();
+      assertThat(renewed.errors()).contains("until it subscribes again");
+      assertThat(ParleyClient.await(client.community().pushKey()).orElseThrow())
+          .isEqualTo(renewed.output().strip())
+          .isNotEqualTo(oldPushKey);
     }
     assertThat(Files.readAllBytes(ClusterKey.file(hosts.conf()))).isNotEqualTo(oldKey);
     assertHasAllPosts(1);

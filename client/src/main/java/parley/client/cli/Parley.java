@@ -19,6 +19,7 @@ import parley.client.Channels;
 import parley.client.cli.community.CommunityCommand;
 import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
+import parley.client.cli.community.PushKeyCommand;
 import parley.client.cli.grow.ChangeCommand;
 import parley.client.cli.grow.GrowCommand;
 import parley.client.cli.grow.JoinCommand;
@@ -98,6 +99,7 @@ final class Parley implements Runnable {
     COMMANDS.put("check", CheckCommand.class);
     COMMANDS.put("wait", WaitCommand.class);
     COMMANDS.put("certs", CertsCommand.class);
+    COMMANDS.put("push-key", PushKeyCommand.class);
     COMMANDS.put("grow", GrowCommand.class);
     COMMANDS.put("replace", ChangeCommand.Replace.class);
     COMMANDS.put("observer", ChangeCommand.Observer.class);

@@ -271,6 +271,15 @@ public interface Community {
   /** Returns the settings and the caller's standing. Anybody may ask. */
   CompletableFuture<Overview> overview();
 
+  /** Returns the public key by which push services know the cluster; empty if push is off. */
+  CompletableFuture<Optional<String>> pushKey();
+
+  /**
+   * Replaces the push key unless it has changed already, and returns the one in force. All devices
+   * must subscribe again. For operators.
+   */
+  CompletableFuture<String> renewPushKey(String replaces);
+
   /**
    * Changes some settings. For administrators. Only an operator can open a closed community,
    * because that publishes what people wrote for members.

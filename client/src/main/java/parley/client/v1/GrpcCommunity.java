@@ -30,6 +30,8 @@ import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveInvitationRequest;
+import parley.proto.v1.RenewPushKeyRequest;
+import parley.proto.v1.RenewPushKeyResponse;
 import parley.proto.v1.SetPasswordRequest;
 import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
@@ -71,6 +73,22 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   private CompletableFuture<Overview> send(SettingsChange change) {
     return client.call(
         ParleyGrpc.getUpdateCommunityMethod(), change.request(), CommunityMessages::overview);
+  }
+
+  @Override
+  public CompletableFuture<Optional<String>> pushKey() {
+    return client.call(
+        ParleyGrpc.getGetCommunityMethod(),
+        GetCommunityRequest.getDefaultInstance(),
+        community -> Optional.of(community.getPushKey()).filter(key -> !key.isEmpty()));
+  }
+
+  @Override
+  public CompletableFuture<String> renewPushKey(String replaces) {
+    return client.call(
+        ParleyGrpc.getRenewPushKeyMethod(),
+        RenewPushKeyRequest.newBuilder().setReplaces(replaces).build(),
+        RenewPushKeyResponse::getPushKey);
   }
 
   @Override

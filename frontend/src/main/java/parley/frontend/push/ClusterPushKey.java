@@ -35,17 +35,28 @@ public final class ClusterPushKey {
     this.key = key;
   }
 
-  /** Returns the command that proposes a new key. */
+  /** Returns the command that proposes the first key. */
   public static Command.SetPushKey draw() {
+    return draw(ByteString.EMPTY);
+  }
+
+  /** Returns the command that proposes a successor of this public key. */
+  public static Command.SetPushKey draw(ByteString replaces) {
     KeyPair pair = P256.draw();
     return new Command.SetPushKey(
         ByteString.copyFrom(pair.getPrivate().getEncoded()),
-        ByteString.copyFrom(P256.point(pair.getPublic())));
+        ByteString.copyFrom(P256.point(pair.getPublic())),
+        replaces);
   }
 
   /** Returns the public part of a key as apps and browsers want it. */
   public static String publicText(Command.SetPushKey key) {
     return base64(key.publicKey().toByteArray());
+  }
+
+  /** Tells whether this is the key of that command. */
+  public boolean isThatOf(Command.SetPushKey other) {
+    return key.publicKey().equals(other.publicKey());
   }
 
   String publicText() {

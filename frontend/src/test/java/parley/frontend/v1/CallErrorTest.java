@@ -543,6 +543,7 @@ class CallErrorTest {
       SetPush            | policy               | user: 'eve' policy: 'some'
       GetPush            | user                 | user: ''
       DeletePush         | user                 | user: ''
+      RenewPushKey       | replaces             | replaces: 'x'
       NOT_FOUND
       GetUser            | name                 | name: 'é'                             | there is no user named 'é'
       UpdateUser         | name                 | name: 'none'                          | there is no user named 'none'
@@ -608,7 +609,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|ListDeeds";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";

@@ -87,6 +87,7 @@ class GateTest {
       401 401 403 412 412 PUT /v1/users/{user}/push
       401 401 403 404 404 GET /v1/users/{user}/push
       401 401 403 200 200 DELETE /v1/users/{user}/push
+      401 401 403 403 400 POST /v1/push-key
       401 401 401 401 401 PUT /v1/users/{name}/password {"oldPassword":"wrong","newPassword":"12345678"}
       401 401 403 200 200 PUT /v1/users/{follower}/followees/{followee}
       401 401 403 200 200 DELETE /v1/users/{follower}/followees/{followee}
@@ -473,7 +474,7 @@ class GateTest {
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes
-          ListReports CloseReport ListDeeds\
+          ListReports CloseReport RenewPushKey ListDeeds\
           """);
 
   /** These answers differ from one call to the next. Tests of their own look at them. */

@@ -58,7 +58,8 @@ public final class KeyProbe {
       pending.put(
           host.id(),
           CompletableFuture.supplyAsync(() -> ask(host, port, own, timeout), KeyProbe::startThread)
-              .completeOnTimeout(Result.SILENT, TIMEOUTS_MAX * timeout.toMillis(), TimeUnit.MILLISECONDS));
+              .completeOnTimeout(
+                  Result.SILENT, TIMEOUTS_MAX * timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
     SortedMap<Integer, Result> results = new TreeMap<>();
     pending.forEach((host, result) -> results.put(host, result.join()));

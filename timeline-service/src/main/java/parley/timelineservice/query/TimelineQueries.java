@@ -208,7 +208,7 @@ public final class TimelineQueries {
       Phones phones = reads.graph().community().phones();
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
         phones
-            .of(name, new TokenDigest(token.getDigest()))
+            .reachable(name, new TokenDigest(token.getDigest()))
             .ifPresent(
                 push ->
                     token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));

@@ -370,7 +370,8 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.SetPushKey set) {
-    return List.of(inForce());
+    long old = community.phones().keyIndex();
+    return join(List.of(inForce()), old == 0 ? List.of() : erased(old));
   }
 
   @Override

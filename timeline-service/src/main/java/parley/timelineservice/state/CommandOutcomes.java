@@ -636,7 +636,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.SetPushKey set) {
-    return community.phones().key().isEmpty() ? Outcome.DONE : Outcome.ALREADY_POSTED;
+    return community.phones().isReplacedBy(set) ? Outcome.DONE : Outcome.ALREADY_POSTED;
   }
 
   /** A record can be replaced even if a lowered limit is already exceeded. */

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,16 @@ public final class Phones {
     return allOf(user).filter(one -> one.command().tokenId().equals(token)).findFirst();
   }
 
+  /**
+   * Returns the subscription of a token, unless it was made for an earlier key. Such a one stays in
+   * force until it is replaced or its token ends, so that a new key need not erase them all at
+   * once.
+   */
+  public synchronized Optional<InForce<Command.SetPush>> reachable(String user, TokenDigest token) {
+    boolean isFirstKey = key().map(present -> present.replaces().isEmpty()).orElse(true);
+    return of(user, token).filter(one -> isFirstKey || one.index() > keyIndex());
+  }
+
   /** Returns whether one of the user's tokens has a subscription. */
   public synchronized boolean has(String user) {
     return subscriptions.containsKey(user);
@@ -40,11 +51,19 @@ public final class Phones {
     return key.map(InForce::command);
   }
 
+  /** Returns the index of the key in force; 0 for none. */
+  synchronized long keyIndex() {
+    return key.map(InForce::index).orElse(0L);
+  }
+
+  synchronized boolean isReplacedBy(Command.SetPushKey set) {
+    return set.replaces().equals(key().map(Command.SetPushKey::publicKey).orElse(ByteString.EMPTY));
+  }
+
   /** Returns the index up to which phones have got all news. No phone was there before the key. */
   public synchronized long pushedIndex() {
     return Math.max(
-        key.map(InForce::index).orElse(0L),
-        mark.map(last -> Math.min(last.command().index(), last.index())).orElse(0L));
+        keyIndex(), mark.map(last -> Math.min(last.command().index(), last.index())).orElse(0L));
   }
 
   /** Returns the index of the mark in force; 0 for none. */

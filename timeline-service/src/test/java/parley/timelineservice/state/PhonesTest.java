@@ -93,6 +93,23 @@ class PhonesTest extends TimelineTest {
   }
 
   @Test
+  void keyIsReplacedOnlyByNameAndLeavesEarlierSubscriptionsUnreachable() {
+    TokenDigest token = new TokenDigest(PHONE);
+    expect(Outcome.DONE, new Command.SetPushKey(link(1), link(2)));
+    expect(Outcome.ALREADY_POSTED, new Command.SetPushKey(link(3), link(4), link(9)));
+    assertThat(phones.reachable("ann", token)).isPresent();
+
+    Command.SetPushKey second = new Command.SetPushKey(link(3), link(4), link(2));
+    expect(Outcome.DONE, second);
+    expect(Outcome.ALREADY_POSTED, new Command.SetPushKey(link(5), link(6), link(2)));
+    assertThat(phones.key()).contains(second);
+    assertThat(phones.reachable("ann", token)).isEmpty();
+
+    expectProven(Outcome.DONE, push(PHONE));
+    assertThat(phones.reachable("ann", token)).isPresent();
+  }
+
+  @Test
   void firstKeyCountsAndTheMarkBeginsThereAndOnlyGrows() {
     Command.SetPushKey first = new Command.SetPushKey(link(1), link(2));
     long key = expect(Outcome.DONE, first).firstIndex();

@@ -111,7 +111,9 @@ public class ReleasedDataTest {
     }
   }
 
+  /** Leaves out the push key in force, which belongs to no user. */
   private static List<Command> unerased(TestReplica replica) {
+    Command pushKey = replica.timeline.graph().community().phones().key().orElseThrow();
     return LongStream.rangeClosed(1, replica.timeline.appliedSlot())
         .mapToObj(slot -> replica.storage.committed(slot, 1).get(0).batch().bytes())
         .flatMap(
@@ -121,6 +123,7 @@ public class ReleasedDataTest {
               return EntryCodec.decode(batch).stream().filter(entry -> !erased.contains(entry));
             })
         .map(Entry::command)
+        .filter(command -> !command.equals(pushKey))
         .toList();
   }
 

@@ -1,17 +1,41 @@
 package parley.timelineservice.store;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.log.Command;
+import parley.log.Command.SetPushKey;
 import parley.timelineservice.testing.TalkLog;
 
 /** A start finds seats, subscriptions, the key and the mark as they were. */
 class StoredTalksTest {
 
   @TempDir Path folder;
+
+  @Test
+  void aReplacedPushKeyLeavesAllFilesAndTheNewOneOutlastsADeletedAccount() {
+    SetPushKey first = new SetPushKey(copyFromUtf8("first secret"), copyFromUtf8("one"));
+    SetPushKey second =
+        new SetPushKey(copyFromUtf8("second secret"), copyFromUtf8("two"), first.publicKey());
+    try (TestReplica replica = new TestReplica(folder)) {
+      replica.raiseFormat();
+      replica.commit(first, new SetPushKey(copyFromUtf8("late secret"), copyFromUtf8("late")));
+      replica.store();
+      replica.commit(second);
+      replica.commitProven(
+          new Command.CreateUser("ann", Command.Profile.EMPTY, "hash", 1),
+          new Command.RemoveUser("ann"));
+      replica.awaitNoFileHas("first secret", "late secret");
+    }
+    try (TestReplica replica = new TestReplica(folder)) {
+      assertThat(replica.reads.graph().community().phones().key()).contains(second);
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -60,6 +60,12 @@ final class Questions {
     confirm("Let everybody join?");
   }
 
+  void beforeNewPushKey() throws IOException, InterruptedException, UserError {
+    tell("With a new key, no device gets notifications until it subscribes again.");
+    tell("Browsers do that when their user next opens Parley. Some apps need a new sign-in.");
+    confirm("Replace the push key?");
+  }
+
   private void warnOfJoiners() {
     tell("Everybody could sign up, and then read all that was written for members.");
     tell("To prevent that, use --joiners approved or --joiners invited.");

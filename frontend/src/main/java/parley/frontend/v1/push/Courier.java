@@ -18,6 +18,7 @@ import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.log.Command;
 import parley.log.CommunitySettings;
 
 /** Takes messages to push services, and acts on their answers. Owned by the loop. */
@@ -32,6 +33,10 @@ final class Courier {
   private final Reachability reachability;
   private final Refusals refusals = new Refusals();
   private Optional<ClusterPushKey> key = Optional.empty();
+
+  /** The key was in force at this index or later, so it fits each valid subscription up to here. */
+  private long keyReadIndex;
+
   private long triedIndex;
   private int inFlight;
 
@@ -79,11 +84,12 @@ final class Courier {
             client.send(
                 request(recipient, ring),
                 answer -> loop.execute(() -> onAnswer(recipient, ring, answer, then)));
-    if (key.isPresent()) {
+    long subscribedIndex = recipient.subscribed().index();
+    if (key.isPresent() && subscribedIndex <= keyReadIndex) {
       go.run();
     } else {
-      // The key is older than every subscription.
-      readCommunity(recipient.subscribed().index(), view -> go.run());
+      readCommunity(
+          Math.max(subscribedIndex, services.timeline().appliedIndex()), view -> go.run());
     }
   }
 
@@ -98,13 +104,23 @@ final class Courier {
   void readCommunity(long asOfIndex, Consumer<CommunityView> then) {
     Consumer<CommunityView> found =
         view -> {
-          key = key.or(() -> view.pushKey().map(ClusterPushKey::new));
+          view.pushKey().ifPresent(present -> remember(present, asOfIndex));
           then.accept(view);
         };
     services
         .replicas()
         .as(Reader.HOST)
         .community(ByteString.EMPTY, asOfIndex, new ReplicaCallback<>(() -> true, found));
+  }
+
+  private void remember(Command.SetPushKey present, long asOfIndex) {
+    if (asOfIndex >= keyReadIndex) {
+      keyReadIndex = asOfIndex;
+      // The same key keeps its signatures.
+      if (key.filter(known -> known.isThatOf(present)).isEmpty()) {
+        key = Optional.of(new ClusterPushKey(present));
+      }
+    }
   }
 
   private PushRequest request(Recipient recipient, Ring ring) {

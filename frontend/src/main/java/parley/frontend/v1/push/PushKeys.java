@@ -1,6 +1,7 @@
 package parley.frontend.v1.push;
 
 import com.google.common.base.Suppliers;
+import com.google.protobuf.ByteString;
 import java.util.function.Supplier;
 import parley.frontend.call.Principal;
 import parley.frontend.push.ClusterPushKey;
@@ -41,6 +42,12 @@ public final class PushKeys {
       call.submitAs(Principal.OPERATOR, proposal.get()).check(Outcome.ALREADY_POSTED);
     }
     return isMissing;
+  }
+
+  /** Replaces the key if it is this one. Returns the key in force afterwards. */
+  String renew(Call call, ByteString replaces) {
+    call.submitAs(Principal.OPERATOR, ClusterPushKey.draw(replaces)).check(Outcome.ALREADY_POSTED);
+    return current(call);
   }
 
   /** Returns the key, once this frontend is up to date. */

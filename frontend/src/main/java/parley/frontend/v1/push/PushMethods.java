@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.frontend.call.AccessToken;
+import parley.frontend.call.Audience;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.push.PushSettings;
@@ -23,9 +24,11 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPushRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Push;
+import parley.proto.v1.RenewPushKeyRequest;
+import parley.proto.v1.RenewPushKeyResponse;
 import parley.proto.v1.SetPushRequest;
 
-/** Answers SetPush, GetPush and DeletePush, each for the token of its call. */
+/** Answers SetPush, GetPush and DeletePush, each for the token of its call, and RenewPushKey. */
 public record PushMethods(PushKeys keys, PushSettings settings) {
   public static final List<Rpc<PushMethods>> CALLS =
       List.of(
@@ -37,7 +40,10 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
                   ParleyGrpc.getDeletePushMethod(),
                   "DELETE /v1/users/{user}/push",
                   PushMethods::delete)
-              .since(EntryCodec.TALK_FORMAT));
+              .since(EntryCodec.TALK_FORMAT),
+          Rpc.of(ParleyGrpc.getRenewPushKeyMethod(), "POST /v1/push-key", PushMethods::renewKey)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.RETENTION_FORMAT));
 
   private static final ApiError OFF =
       new ApiError(
@@ -98,6 +104,18 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
     Principal.SignedIn caller = owner(call, request.getUser());
     check(caller, call.submit(Command.SetPush.end(caller.name(), caller.token(), 0)));
     return DeletePushResponse.getDefaultInstance();
+  }
+
+  private RenewPushKeyResponse renewKey(Call call, RenewPushKeyRequest request) {
+    ByteString replaces = PushRequests.key("replaces", request.getReplaces());
+    if (call.caller() != Principal.OPERATOR) {
+      throw new ApiError(
+          ErrorReason.OPERATORS_ONLY,
+          "only an operator can replace the push key; on a host: parley push-key --renew");
+    } else if (!settings.isOn()) {
+      throw OFF;
+    }
+    return RenewPushKeyResponse.newBuilder().setPushKey(keys.renew(call, replaces)).build();
   }
 
   /** Returns the caller. Fails unless it has a token of this very user. */

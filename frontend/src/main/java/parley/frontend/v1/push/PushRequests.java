@@ -30,7 +30,7 @@ final class PushRequests {
   static Subscription subscription(SetPushRequest request, PushSettings settings, String page) {
     return new Subscription(
         endpoint(request.getEndpoint(), settings),
-        key(request.getP256Dh()),
+        key("p256dh", request.getP256Dh()),
         auth(request.getAuth()),
         request.getStandard(),
         alerts(request),
@@ -79,11 +79,11 @@ final class PushRequests {
     return text;
   }
 
-  private static ByteString key(String text) {
-    ByteString key = bytes("p256dh", text);
+  static ByteString key(String field, String text) {
+    ByteString key = bytes(field, text);
     if (!Subscription.isKey(key)) {
       throw new InvalidInput(
-          "p256dh", "the p256dh must be a public key of P-256, as an uncompressed point");
+          field, "the %s must be a public key of P-256, as an uncompressed point".formatted(field));
     }
     return key;
   }

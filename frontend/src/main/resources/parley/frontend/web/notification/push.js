@@ -51,6 +51,9 @@ function obstacle() {
 /** @type {string | null | undefined} The token for which the subscription is right; null for none, undefined if that is not known. */
 let alignedFor;
 
+/** @type {string | undefined} The cluster's key at that time. A new key ends all subscriptions. */
+let alignedKey;
+
 /** @param {ServiceWorkerRegistration} registration */
 async function unsubscribe(registration) {
   await (await registration.pushManager.getSubscription())?.unsubscribe();
@@ -59,14 +62,11 @@ async function unsubscribe(registration) {
   }
 }
 
-/** @param {ServiceWorkerRegistration} registration */
-async function subscribe({ pushManager }) {
+/** @param {ServiceWorkerRegistration} registration @param {string | undefined} key */
+async function subscribe({ pushManager }, key) {
   const late = new Promise((_, reject) => setTimeout(reject, SUBSCRIBING_MS));
   try {
-    return await Promise.race([
-      pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: pushKey() }),
-      late,
-    ]);
+    return await Promise.race([pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key }), late]);
   } catch (cause) {
     throw new Error(t('Your browser can’t reach its push service. Check its settings, or try again later.'), { cause });
   }
@@ -104,12 +104,16 @@ async function renew(ring) {
     }
     return;
   }
-  await unsubscribe(registration); // it may be another user's, or the push service may have ended it
-  const { endpoint, keys } = (await subscribe(registration)).toJSON();
-  if (used === token()) {
-    const { p256dh, auth } = keys;
-    const body = { endpoint, p256dh, auth, standard: true, alerts, origin: location.origin, ring };
-    await call('PUT', address(), { body });
+  // The cluster's key may have changed since this page has read it.
+  for (let tried, key = pushKey(); key && key !== tried; ) {
+    tried = key;
+    await unsubscribe(registration); // it may be another user's, or the push service may have ended it
+    const { endpoint, keys } = (await subscribe(registration, key)).toJSON();
+    if (used === token()) {
+      const { p256dh, auth } = keys;
+      const body = { endpoint, p256dh, auth, standard: true, alerts, origin: location.origin, ring };
+      key = (await call('PUT', address(), { body })).serverKey;
+    }
   }
 }
 
@@ -117,21 +121,23 @@ async function renew(ring) {
 function align({ ring = false } = {}) {
   return navigator.locks.request('parley.push', async () => {
     const used = token() ?? null;
+    const key = pushKey();
     if (!isWanted()) {
       const registration = await navigator.serviceWorker.getRegistration();
       await (registration && unsubscribe(registration));
-    } else if (pushKey()) {
+    } else if (key) {
       await renew(ring);
     } else {
       return; // the cluster has not answered yet, or sends nothing
     }
     alignedFor = used;
+    alignedKey = key;
   });
 }
 
-/** Aligns once for each token. After a failure, the next answer about the community leads here again. */
+/** Aligns once for each token and key. After a failure, the next answer about the community leads here again. */
 function keepAligned() {
-  if (alignedFor !== (token() ?? null)) {
+  if (alignedFor !== (token() ?? null) || alignedKey !== pushKey()) {
     align().then(
       () => drawSwitch(),
       error => drawSwitch(error.message),

@@ -11,7 +11,9 @@ import static parley.frontend.fake.Simulation.finished;
 import static parley.proto.v1.ParleyGrpc.getDeletePushMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getRenewPushKeyMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getSetStandingMethod;
 
 import com.google.common.util.concurrent.Futures;
 import java.util.Base64;
@@ -62,6 +64,26 @@ class PushMethodsTest {
     assertThat(Base64.getUrlDecoder().decode(key)).hasSize(65);
     assertThat(answers).extracting(Community::getPushKey).containsOnly(key);
     assertThat(store.index()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void onlyAnOperatorRenewsTheKeyAndARepeatedCallChangesNothing() {
+    String old = bob().call(getSetPushMethod(), phone.request("bob")).getServerKey();
+    String request = "replaces: '%s'".formatted(old);
+    cluster.operator(1).call(getSetStandingMethod(), "name: 'bob' standing: ADMINISTRATOR");
+    assertRefused(
+        PERMISSION_DENIED, "operator", () -> bob().call(getRenewPushKeyMethod(), request));
+
+    String key = cluster.operator(1).call(getRenewPushKeyMethod(), request).getPushKey();
+
+    assertThat(key).isNotEqualTo(old);
+    assertThat(cluster.operator(2).call(getRenewPushKeyMethod(), request).getPushKey())
+        .isEqualTo(key);
+    assertThat(cluster.parleyClient(2).call(getGetCommunityMethod(), "").getPushKey())
+        .isEqualTo(key);
+    assertRefused(NOT_FOUND, "no push subscription", () -> bob().call(getGetPushMethod(), BOB));
+    assertRefused(NOT_FOUND, "no push subscription", () -> bob().call(getSetPushMethod(), BOB));
+    assertThat(bob().call(getSetPushMethod(), phone.request("bob")).getServerKey()).isEqualTo(key);
   }
 
   @Test

@@ -12,6 +12,7 @@ import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
 import static parley.proto.v1.ParleyGrpc.getGetClusterMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getRenewPushKeyMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
 import static parley.proto.v1.ParleyGrpc.getSignOutMethod;
@@ -145,6 +146,23 @@ class PushSenderTest {
   /** Waits until the sender has done all that it does for news up to this index. */
   private void awaitMark(long index) {
     runUntil(() -> mark() >= index);
+  }
+
+  @Test
+  void afterANewKeyOnlyDevicesThatHaveSubscribedAgainAreCalled() {
+    Device stale = device("bob", ALL);
+    long before = mention("alice", "bob");
+    stale.awaitId(before);
+    String old = stale.phone().rings().get(0).serverKey();
+
+    String request = "replaces: '%s'".formatted(old);
+    String key = cluster.operator(2).call(getRenewPushKeyMethod(), request).getPushKey();
+    Device fresh = device("bob", ALL);
+    long after = mention("alice", "bob");
+    passUntil(1_000, () -> fresh.ids().contains(after) && mark() >= after);
+
+    assertThat(fresh.phone().attempts()).extracting(Ring::serverKey).containsExactly(key);
+    assertThat(stale.phone().attempts()).extracting(Ring::id).containsExactly(before);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -97,6 +98,10 @@ final class LogCheck {
         erased.set(0, batch.size());
       }
       edited.getOrDefault(slot, Map.of()).keySet().forEach(erased::set);
+      // Releases up to 1.0 did not erase a push key that had no effect.
+      IntStream.range(0, batch.size())
+          .filter(at -> batch.get(at).command() instanceof Command.SetPushKey)
+          .forEach(erased::clear);
       require(
           erased.isEmpty()
               || Arrays.equals(bytes, EntryCodec.withoutTexts(bytes, (at, user) -> erased.get(at))),
