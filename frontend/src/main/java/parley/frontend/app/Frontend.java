@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -157,6 +158,7 @@ public final class Frontend implements AutoCloseable {
    *
    * @param host this host's id
    * @param stores addresses of the timeline services by host id; may be a view that changes
+   * @param voters the hosts that are not observers
    * @param listen the address for gRPC
    * @param listenForHttp the address for HTTP
    * @param ownPictures the folder in which this host's timeline service keeps pictures
@@ -168,6 +170,7 @@ public final class Frontend implements AutoCloseable {
   public Frontend(
       int host,
       Map<Integer, InetSocketAddress> stores,
+      Set<Integer> voters,
       InetSocketAddress listen,
       InetSocketAddress listenForHttp,
       Settings settings,
@@ -181,6 +184,7 @@ public final class Frontend implements AutoCloseable {
         Environment.ofThisMachine(host, stores, listen.getPort(), tls),
         host,
         stores,
+        voters,
         settings,
         ownPictures,
         operatorKey,
@@ -207,6 +211,7 @@ public final class Frontend implements AutoCloseable {
       Environment environment,
       int host,
       Map<Integer, InetSocketAddress> stores,
+      Set<Integer> voters,
       Settings settings,
       PictureFolder ownPictures,
       String operatorKey,
@@ -228,7 +233,7 @@ public final class Frontend implements AutoCloseable {
     int silentMs = settings.primarySilentMs();
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
-    availability = new Availability(stores.size());
+    availability = new Availability(voters);
 
     httpsPorts = tls.ports();
     // This listener is the first, so that clients get a reset before any error, and retry

@@ -155,6 +155,7 @@ public final class FrontendMain {
       return new Frontend(
           host.id(),
           stores,
+          process.config().voters(),
           listen,
           forHttp,
           settings,

@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +24,17 @@ public final class Availability {
   /** Counts ticks rather than time, so that a pause of this process sends nobody away. */
   static final int TICKS_TO_CHANGE = 10;
 
+  private final Set<Integer> voters;
   private final List<Runnable> listeners = new ArrayList<>();
-  private int hosts;
   private boolean available;
   private int contraryTicks;
 
   /**
-   * @param hosts the number of hosts in the cluster, including this one
+   * @param voters the hosts that can elect a primary
    */
-  public Availability(int hosts) {
-    this.hosts = hosts;
-    available = hosts == 1;
+  public Availability(Set<Integer> voters) {
+    this.voters = Set.copyOf(voters);
+    available = voters.size() == 1;
   }
 
   /** Returns false while this host sends its clients away. */
@@ -46,11 +47,6 @@ public final class Availability {
     listeners.add(listener);
   }
 
-  /** Takes the present number of hosts, which changes with the observers. */
-  void setHosts(int hosts) {
-    this.hosts = hosts;
-  }
-
   /** Records that this frontend serves now. */
   public void onServing() {
     become(true, "it serves");
@@ -59,11 +55,12 @@ public final class Availability {
   /**
    * Records one more period in which this frontend does not serve.
    *
-   * @param othersReached the number of other hosts of which some process answers
+   * @param reached this host, and the others of which some process answers
    * @param anotherServes whether another host's frontend says that it serves
    */
-  public void tickWithoutPrimary(int othersReached, boolean anotherServes) {
-    boolean keepsClients = !anotherServes && 2 * (othersReached + 1) > hosts;
+  public void tickWithoutPrimary(Set<Integer> reached, boolean anotherServes) {
+    long votersReached = voters.stream().filter(reached::contains).count();
+    boolean keepsClients = !anotherServes && 2 * votersReached > voters.size();
     if (keepsClients == available) {
       contraryTicks = 0;
     } else if (++contraryTicks >= TICKS_TO_CHANGE) {
@@ -71,8 +68,8 @@ public final class Availability {
           keepsClients,
           anotherServes
               ? "it has no primary, but another host serves"
-              : "it has no primary, and reaches %d of the %d other hosts"
-                  .formatted(othersReached, hosts - 1));
+              : "it has no primary, and reaches %d of the %d voters"
+                  .formatted(votersReached, voters.size()));
     }
   }
 

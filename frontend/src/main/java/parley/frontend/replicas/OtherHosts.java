@@ -8,7 +8,9 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import parley.frontend.loop.FrontendLoop;
 
 /**
@@ -54,13 +56,15 @@ public final class OtherHosts {
       frontends.retryBroken();
       frontends.byHost().keySet().forEach(host -> probes.computeIfAbsent(host, this::probe));
     }
-    long reached =
+    Set<Integer> reached =
         replicas.hosts().stream()
-            .filter(host -> host != replicas.ownHost())
-            .filter(host -> replicas.isAlive(host) || answers.containsKey(host))
-            .count();
-    availability.setHosts(replicas.hosts().size());
-    availability.tickWithoutPrimary((int) reached, answers.containsValue(ServingStatus.SERVING));
+            .filter(
+                host ->
+                    host == replicas.ownHost()
+                        || replicas.isAlive(host)
+                        || answers.containsKey(host))
+            .collect(Collectors.toSet());
+    availability.tickWithoutPrimary(reached, answers.containsValue(ServingStatus.SERVING));
   }
 
   private void stopProbing() {

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +116,7 @@ class FrontendTest {
                   new Frontend(
                       1,
                       Map.of(1, new InetSocketAddress("127.0.0.1", 1)),
+                      Set.of(1),
                       new InetSocketAddress("127.0.0.1", taken.getLocalPort()),
                       new InetSocketAddress("127.0.0.1", 0),
                       Settings.defaults(),

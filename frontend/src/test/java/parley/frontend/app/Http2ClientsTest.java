@@ -69,6 +69,7 @@ class Http2ClientsTest {
         new Frontend(
             1,
             store.addresses(),
+            store.addresses().keySet(),
             ANY_PORT,
             ANY_PORT,
             FakeCluster.settings(Map.of()),

@@ -92,6 +92,7 @@ class PublicCertificateTest {
     return new Frontend(
         1,
         store.addresses(),
+        store.addresses().keySet(),
         ANY_PORT,
         ANY_PORT,
         settings,

@@ -69,6 +69,7 @@ public final class FrontendProcess implements AutoCloseable {
         new Frontend(
             1,
             addresses,
+            addresses.keySet(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             FakeCluster.settings(Map.of()),

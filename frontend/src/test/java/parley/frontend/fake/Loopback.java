@@ -108,6 +108,7 @@ public final class Loopback implements TestNetwork {
     return new Frontend(
         host,
         stores,
+        stores.keySet(),
         ANY_PORT,
         ANY_PORT,
         settings,

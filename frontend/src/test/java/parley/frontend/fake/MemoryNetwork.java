@@ -123,6 +123,7 @@ public final class MemoryNetwork implements TestNetwork {
             environment,
             host,
             stores,
+            stores.keySet(),
             settings,
             new PictureFolder(Path.of("none")),
             FakeCluster.OPERATOR_KEY,

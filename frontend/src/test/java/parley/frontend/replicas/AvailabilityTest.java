@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class AvailabilityTest {
   private final List<Throwable> errors = new ArrayList<>();
   private final FrontendLoop loop = new FrontendLoop(Simulation.platform(), 100, errors::add);
   private final ReplicaChannels stores = network.channels(store.addresses());
-  private final Availability availability = new Availability(3);
+  private final Availability availability = new Availability(Set.of(1, 2, 3));
   private final List<Boolean> changes = new ArrayList<>();
   private final HealthStatusManager secondHealth = new HealthStatusManager();
   private Server secondFrontend;
@@ -109,12 +110,20 @@ class AvailabilityTest {
   }
 
   @Test
+  void observersCountInNoMajority() {
+    for (int i = 0; i < Availability.TICKS_TO_CHANGE; i++) {
+      availability.tickWithoutPrimary(Set.of(1, 4, 5), false);
+    }
+    assertThat(changes).containsExactly(false);
+  }
+
+  @Test
   void onlyASingleHostIsAvailableFromItsStart() {
-    assertThat(new Availability(3).isAvailable()).isFalse();
-    Availability single = new Availability(1);
+    assertThat(new Availability(Set.of(1, 2, 3)).isAvailable()).isFalse();
+    Availability single = new Availability(Set.of(1));
     for (int i = 0; i <= Availability.TICKS_TO_CHANGE; i++) {
       assertThat(single.isAvailable()).isTrue();
-      single.tickWithoutPrimary(0, false);
+      single.tickWithoutPrimary(Set.of(1), false);
     }
   }
 }
