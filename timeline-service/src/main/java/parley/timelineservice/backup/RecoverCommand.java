@@ -3,6 +3,7 @@ package parley.timelineservice.backup;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -68,10 +69,13 @@ final class RecoverCommand implements Callable<Integer> {
     PrintWriter out = given.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     if (ClusterConfig.load(host.conf()).host(host.hostId()).observes()) {
       save(host, true, given, out);
+      if (Files.isDirectory(host.folder().pictures())) {
+        out.printf(
+            "Copy %s to one voter, and restore it with --pictures.%n", host.folder().pictures());
+      }
       out.printf(
-          "Now restore %s on every voter, on one of them with --pictures and a copy of %s. Then"
-              + " move %s away, and start all hosts.%n",
-          file, host.folder().pictures(), host.folder().timeline());
+          "Now restore %s on every voter. Then move %s away, and start all hosts.%n",
+          file, host.folder().timeline());
       return 0;
     }
     if (!given.isStream()) {
