@@ -20,6 +20,7 @@ import parley.acceptance.evaluation.million.generator.Population;
 public final class Million {
   /** In the order in which they run. The last four leave the hosts busy for minutes. */
   private enum Row {
+    BACKUP,
     EXACT,
     PAGES,
     MEMORY,
@@ -90,6 +91,12 @@ public final class Million {
     KeptCommunity kept =
         new KeptCommunity(communities.resolve(Integer.toString(size.people())), build);
     Manifest manifest = kept.generateIfMissing(size);
+    if (chosen.contains(Row.BACKUP)) {
+      figures.attempt(Row.BACKUP.label(), () -> measureBackups(build, kept, figures));
+      if (chosen.size() == 1) {
+        return;
+      }
+    }
     try (MockPushService push = new MockPushService();
         MockMailServer mail = new MockMailServer();
         LocalCluster hosts = LocalCluster.create(build);
@@ -109,10 +116,21 @@ public final class Million {
     }
   }
 
+  private void measureBackups(Path build, KeptCommunity kept, Figures figures)
+      throws IOException, InterruptedException {
+    try (MockMailServer mail = new MockMailServer();
+        LocalCluster hosts = LocalCluster.create(build)) {
+      kept.copyTo(hosts, 1);
+      configure(hosts, mail);
+      new BackupCosts(hosts, figures).measure();
+    }
+  }
+
   private static void measure(Row row, Testbed testbed, Disruptions disruptions)
       throws IOException, InterruptedException {
     testbed.awaitServing();
     switch (row) {
+      case BACKUP -> {} // It has run on a host of its own.
       case EXACT -> new ExactAnswers(testbed).check();
       case PAGES -> new ReadCosts(testbed).pages();
       case MEMORY -> testbed.noteMemory();
