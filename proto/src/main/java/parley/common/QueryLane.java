@@ -2,6 +2,7 @@ package parley.common;
 
 import com.google.protobuf.Message;
 import parley.proto.store.CommunityRequest;
+import parley.proto.store.ExpiredRequest;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.GroupsRequest;
@@ -62,7 +63,7 @@ public enum QueryLane {
     } else if (request instanceof RecordsRequest records) {
       return records.getOwner().isEmpty() ? BULK : ORDINARY;
     }
-    return ORDINARY;
+    return request instanceof ExpiredRequest ? BULK : ORDINARY;
   }
 
   private static QueryLane ofUsers(UsersRequest request) {

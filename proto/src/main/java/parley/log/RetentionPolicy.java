@@ -37,6 +37,18 @@ public record RetentionPolicy(List<Rule> rules, Clock clock) {
     public long ticksUntilAge(long tick, int days) {
       return tick + 1 + days * TICKS_PER_DAY - last.tick();
     }
+
+    /** Returns why nothing is deleted, and what to do; empty unless retention is suspended. */
+    public Optional<String> problem() {
+      String cause =
+          last.restored()
+              ? "a restore: check its rules and the pinned posts"
+              : "a jump of the clock or a long outage: check the clock";
+      return Optional.of(
+              "retention is suspended after %s, then run parley retention --resume"
+                  .formatted(cause))
+          .filter(any -> last.isSuspended());
+    }
   }
 
   /** The rule of a group, or of the community, and the index of its command; 0 if there is none. */
@@ -71,21 +83,5 @@ public record RetentionPolicy(List<Rule> rules, Clock clock) {
         .filter(rule -> rule.group().equals(group))
         .findFirst()
         .orElse(Rule.none(group));
-  }
-
-  /** Returns why nothing is deleted and what to do, for operators; empty unless it is so. */
-  public Optional<String> problem() {
-    String resume = "parley retention --resume";
-    if (clock.last().restored()) {
-      return Optional.of(
-          "retention is suspended after a restore: check its rules and the pins, then run "
-              + resume);
-    }
-    return clock.last().jumped()
-        ? Optional.of(
-            "retention is suspended after a jump of the clock or a long outage: check the clock,"
-                + " then run "
-                + resume)
-        : Optional.empty();
   }
 }

@@ -20,6 +20,7 @@ import parley.client.cli.community.CommunityCommand;
 import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
 import parley.client.cli.community.PushKeyCommand;
+import parley.client.cli.community.RetentionCommand;
 import parley.client.cli.grow.ChangeCommand;
 import parley.client.cli.grow.GrowCommand;
 import parley.client.cli.grow.JoinCommand;
@@ -94,6 +95,7 @@ final class Parley implements Runnable {
     COMMANDS.put("community", CommunityCommand.class);
     COMMANDS.put("member", MemberCommand.class);
     COMMANDS.put("invite", InviteCommand.class);
+    COMMANDS.put("retention", RetentionCommand.class);
     COMMANDS.put("call", CallCommand.class);
     COMMANDS.put("status", StatusCommand.class);
     COMMANDS.put("check", CheckCommand.class);

@@ -318,6 +318,11 @@ public interface Community {
     throw new UnsupportedOperationException("this community has no staff");
   }
 
+  /** Returns the calls that have old posts and messages deleted. */
+  default Retention retention() {
+    throw new UnsupportedOperationException("this community has no retention");
+  }
+
   /** Lists the staff, in order of creation. A page may be empty although more pages follow. */
   default CompletableFuture<Page<Member>> staff(PageRequest page) {
     throw new UnsupportedOperationException("this community has no staff");

@@ -158,6 +158,11 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   }
 
   @Override
+  public Retention retention() {
+    return new GrpcRetention(client);
+  }
+
+  @Override
   public CompletableFuture<Page<Member>> staff(PageRequest page) {
     return members(ListUsersRequest.newBuilder().setStaff(true), page, Member::staff);
   }

@@ -69,6 +69,7 @@ import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
+import parley.frontend.v1.retention.RetentionWorker;
 import parley.frontend.v1.scheduled.PostTimer;
 import parley.frontend.v1.timelines.HomeTimelineMessages;
 import parley.frontend.web.BlockingHandlers;
@@ -330,6 +331,7 @@ public final class Frontend implements AutoCloseable {
             integrations.push(),
             integrations.mail());
     PostTimer.start(new HostSteps(loop, services), new PrimaryRole(loop, timeline, replicas));
+    RetentionWorker.start(new HostSteps(loop, services), new PrimaryRole(loop, timeline, replicas));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());

@@ -180,6 +180,12 @@ public record FrontendServices(
     return lane("", new CommandSender(access, logFormat, Principal.OPERATOR, by, 0, to), listener);
   }
 
+  /** Creates a lane for commands that need no sender's rights, and are no deeds. */
+  public CommandLane backgroundCommands(GroupRef group, OutcomeListener listener) {
+    var origin = new PostReferences.Origin("", group, user -> false);
+    return producer.commands(references.of(origin), new BackgroundSender(group), listener);
+  }
+
   private CommandLane lane(String host, CommandSender sender, OutcomeListener listener) {
     Principal caller = sender.principal();
     var origin =

@@ -65,6 +65,7 @@ import parley.frontend.v1.relations.BlockMethods;
 import parley.frontend.v1.relations.FollowMethods;
 import parley.frontend.v1.relations.LockMethods;
 import parley.frontend.v1.relations.MuteMethods;
+import parley.frontend.v1.retention.RetentionMethods;
 import parley.frontend.v1.scheduled.ScheduleMethods;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.PostSender;
@@ -188,6 +189,7 @@ public final class ParleyService implements AutoCloseable {
                       new InvitationMethods(s.services, s.pages), s.mail.addresses())),
           new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
+          new Feature<>(RetentionMethods.CALLS, s -> new RetentionMethods()),
           new Feature<>(DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
           new Feature<>(ClusterMethods.CALLS, s -> s.cluster));
 

@@ -4,6 +4,7 @@ import { ask, choice, field, form, h, say } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { passwordOffer, withoutPassword } from './invitation/passwords.js';
 import { call } from './net.js';
+import { retentionSection } from './retention/settings.js';
 import { tell } from './session.js';
 import { reservationFields } from './staff/rights.js';
 
@@ -214,6 +215,7 @@ export function settingsPart() {
       staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
       section('description', t('Description'), description()),
       section('rules', t('Rules'), rules()),
+      retentionSection(),
     ),
   };
 }

@@ -24,6 +24,7 @@ import { avatar, called, meet, nameLink, userLink } from './people.js';
 import { audienceMark } from './post/labels.js';
 import { contentOf } from './post/post.js';
 import { auditRow, JOINERS } from './report/audit.js';
+import { loadRuleNotice } from './retention/notice.js';
 import { closeReport } from './report/close.js';
 import { ruleList } from './report/rules.js';
 import { bus, tell } from './session.js';
@@ -36,6 +37,7 @@ function aboutPart() {
       'div',
       { class: 'settings' },
       h('p', { class: 'notice' }, audience(), ' ', JOINERS[joiners]),
+      loadRuleNotice(),
       introduction(),
       h(
         'section',

@@ -6,6 +6,7 @@ import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
 import { messageForm } from './message-form.js';
 import { call, inTurn, path, query } from './net.js';
 import { introduce, nameLabel, nameParts } from './people.js';
+import { loadRuleNotice } from './retention/notice.js';
 import { hear, me, token } from './session.js';
 import { talkView } from './talk.js';
 import { timeOf } from './text.js';
@@ -154,6 +155,7 @@ function listView(go) {
     unsent,
     list,
     more,
+    loadRuleNotice(),
   );
   let isStale = false;
   const changed = () => (element.isConnected ? refresh() : (isStale = true));

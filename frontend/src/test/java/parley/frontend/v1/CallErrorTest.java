@@ -384,6 +384,10 @@ class CallErrorTest {
       UpdateCommunity    | rules                | rules { (texts: 'x' ){31} }           | 31 rules are too many: the limit is 30
       UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
       SetStaff           | name                 | staff: true
+      GetRetention       | group                | group: 'x{65}'
+      PreviewRetention   | days                 | days: 0                               | days is 0; it must be from 1 to 36500
+      SetRetention       | days                 | days: -1                              | days is -1; it must be from 0 to 36500
+      SetRetention       | days                 | days: 36501
       SetStanding        | name                 | standing: MEMBER
       SetStanding        | standing             | name: 'eve'
       SetStanding        | standing             | name: 'eve' standing: WAITING         | the standing must be MEMBER, SUSPENDED or ADMINISTRATOR
@@ -588,6 +592,7 @@ class CallErrorTest {
       GetThread          | index                | index: 99                             | there is no post at index 99
       ListReactedPosts   | user                 | user: 'none' reaction: LIKE           | there is no user named 'none'
       ListNotifications  | user                 | user: 'none'                          | there is no user named 'none'
+      SetRetention       | group                | group: 'none' days: 1                 | there is no group named 'none'
       SetStaff           | name                 | name: 'none' staff: true              | there is no user named 'none'
       SetStanding        | name                 | name: 'none' standing: SUSPENDED      | there is no user named 'none'
       AddInvitations     | for_user             | for_user: 'none'                      | there is no user named 'none'
@@ -609,7 +614,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";

@@ -445,7 +445,8 @@ class GateTest {
   private static final Map<Caller, String> METHODS =
       Map.of(
           Caller.STRANGER,
-          "Login CreateUser SignIn SetPassword RequestPasswordReset GetCluster GetCommunity",
+          "Login CreateUser SignIn SetPassword RequestPasswordReset GetCluster GetCommunity"
+              + " GetRetention",
           Caller.WAITING,
           "SignOut DeleteUser",
           Caller.MEMBER,
@@ -474,7 +475,7 @@ class GateTest {
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes
-          ListReports CloseReport RenewPushKey ListDeeds\
+          ListReports CloseReport RenewPushKey ListDeeds PreviewRetention SetRetention ResumeRetention\
           """);
 
   /** These answers differ from one call to the next. Tests of their own look at them. */

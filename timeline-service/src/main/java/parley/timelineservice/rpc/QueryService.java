@@ -12,6 +12,8 @@ import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.GroupMembersReply;
@@ -30,10 +32,13 @@ import parley.proto.store.ReachReply;
 import parley.proto.store.ReachRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
+import parley.proto.store.RetentionReply;
+import parley.proto.store.RetentionRequest;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 import parley.timelineservice.query.ReachQuery;
+import parley.timelineservice.query.RetentionQuery;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.TimelineReads;
 
@@ -45,11 +50,15 @@ class QueryService extends StoreGrpc.StoreImplBase {
   /** Expensive queries share one reader, so that pages and replication keep the others. */
   private final TurnQueue expensive = new TurnQueue(1);
 
+  private final int host;
+  private final TimelineReads reads;
   private final TimelineQueries queries;
   private final ReachQuery reach;
   private final Executor readers;
 
   QueryService(int host, TimelineReads reads, Executor readers) {
+    this.host = host;
+    this.reads = reads;
     this.queries = new TimelineQueries(host, reads);
     this.reach = new ReachQuery(host, reads);
     this.readers = readers;
@@ -73,6 +82,16 @@ class QueryService extends StoreGrpc.StoreImplBase {
   @Override
   public void reach(ReachRequest request, StreamObserver<ReachReply> responses) {
     answer(request, responses, reach::answer);
+  }
+
+  @Override
+  public void retention(RetentionRequest request, StreamObserver<RetentionReply> responses) {
+    answer(request, responses, asked -> RetentionQuery.answer(host, reads, asked));
+  }
+
+  @Override
+  public void expired(ExpiredRequest request, StreamObserver<ExpiredReply> responses) {
+    answer(request, responses, asked -> RetentionQuery.answer(host, reads, asked));
   }
 
   @Override

@@ -226,6 +226,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     }
     if (now.serving()) {
       replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
+      reads.graph().community().retention().clock().problem().ifPresent(status::addWarnings);
     }
     addLostFiles(status);
     access.unfinishedKeyChange().get().ifPresent(status::addWarnings);

@@ -113,7 +113,7 @@ final class Questions {
     }
   }
 
-  private void confirm(String question) throws IOException, InterruptedException, UserError {
+  void confirm(String question) throws IOException, InterruptedException, UserError {
     if (!saysYes && !List.of("y", "yes").contains(ask(question + " [y/N]"))) {
       throw new UserError("nothing was changed; to go on, answer y or add --yes");
     }
@@ -133,7 +133,7 @@ final class Questions {
     return answer == null ? "" : answer.strip().toLowerCase(Locale.ROOT);
   }
 
-  private void tell(String line) {
+  void tell(String line) {
     err.println(Printable.of(line));
   }
 }

@@ -3,6 +3,7 @@ package parley.frontend.mastodon.endpoints;
 import static parley.frontend.mastodon.entities.Json.object;
 
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFormats;
 import parley.frontend.i18n.Text;
@@ -28,6 +30,9 @@ import parley.log.ProfileDetails;
 import parley.log.RecordKind;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
+import parley.proto.v1.GetRetentionRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Retention;
 
 /**
  * Describes the community and its limits, which apps read before anybody signs in. In a closed
@@ -125,7 +130,7 @@ final class InstanceEndpoints {
         "rules", rules(community));
   }
 
-  /** Answers with the community's description and contact, which strangers may read, too. */
+  /** Answers with the community's description, contact and retention, which strangers may read. */
   static Response extendedDescription(AppRequest request) {
     Community community = request.community();
     String contact = community.getContact();
@@ -133,12 +138,38 @@ final class InstanceEndpoints {
         community.getAbout()
             + (contact.isEmpty()
                 ? ""
-                : "\n\n" + Text.of("Contact: {contact}", contact).in(request.language()));
+                : "\n\n" + Text.of("Contact: {contact}", contact).in(request.language()))
+            + retention(request);
     String html =
         text.isBlank()
             ? ""
             : Html.of(text.strip(), request.http().origin(), name -> Optional.empty());
     return Response.json(object("updated_at", null, "content", html));
+  }
+
+  private static String retention(AppRequest request) {
+    Retention.Rule rule =
+        request
+            .call(ParleyGrpc.getGetRetentionMethod(), GetRetentionRequest.getDefaultInstance())
+            .getCommunity();
+    List<Text> sentences = new ArrayList<>();
+    if (rule.getDays() != 0) {
+      sentences.add(
+          Text.of(
+              "Posts and private messages are deleted automatically, except pinned posts. Maximum"
+                  + " age in days: {days}",
+              rule.getDays()));
+    }
+    if (rule.getPendingDays() != 0) {
+      sentences.add(
+          Text.of(
+              "A new rule starts within a day. It deletes posts and private messages, except pinned"
+                  + " posts. Maximum age in days: {days}",
+              rule.getPendingDays()));
+    }
+    return sentences.stream()
+        .map(sentence -> "\n\n" + sentence.in(request.language()))
+        .collect(Collectors.joining());
   }
 
   /** Lists the languages that apps offer for a post: those of ISO 639-1. */

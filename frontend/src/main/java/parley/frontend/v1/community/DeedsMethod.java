@@ -131,6 +131,16 @@ public record DeedsMethod(Pages pages) {
         case MEMBER -> deed(Action.MAKE_GROUP_MEMBER, "made %s a member".formatted(user));
         case MANAGER -> deed(Action.MAKE_MANAGER, "made %s a manager".formatted(user));
       };
+    } else if (command instanceof Command.SetRetention set) {
+      String text =
+          set.days() == 0
+              ? "turned retention off"
+              : "set retention to %d %s".formatted(set.days(), set.days() == 1 ? "day" : "days");
+      return deed(Action.SET_RETENTION, text).setRetentionDays(set.days());
+    } else if (command instanceof Command.SetRetentionClock set) {
+      return set.isSuspended()
+          ? deed(Action.SUSPEND_RETENTION, "suspended retention")
+          : deed(Action.RESUME_RETENTION, "resumed retention");
     }
     return deed(Action.ANNOUNCE, "posted an announcement");
   }

@@ -4,6 +4,7 @@ import { actionButton, ask, choice, field, form, h, say, sure, wrong } from '../
 import { rich, t } from '../i18n/translate.js';
 import { leaversOf } from '../member/bulk.js';
 import { call, inTurn, path, query, unlessGone } from '../net.js';
+import { retentionSection } from '../retention/settings.js';
 import { me, tell } from '../session.js';
 import { descriptionFields } from './directory.js';
 import { isMember, refreshGroups, removeMember, saveChoices, titleOf } from './memberships.js';
@@ -137,6 +138,7 @@ export function settingsPart(group, { manages }) {
       { class: 'settings' },
       isMember(group) && own,
       manages && h('section', {}, h('h2', {}, t('Settings for all members')), settingsForm(group)),
+      administers() && retentionSection(group.name),
       h(
         'div',
         { class: 'buttons start' },

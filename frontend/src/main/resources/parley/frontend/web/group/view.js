@@ -9,6 +9,7 @@ import { linked } from '../links.js';
 import { call, noteGroup, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
 import { contentOf, whileSeen } from '../post/post.js';
+import { readRetention, ruleSentences } from '../retention/notice.js';
 import { hear, me, token } from '../session.js';
 import { dayOf } from '../text.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
@@ -142,9 +143,10 @@ function tabsOf(group, manages) {
 
 /** @param {{name: string, show?: string, q?: string, place?: object}} parameters */
 export async function groupView({ name: written, show, q = '', place }) {
-  /** @type {[Group, unknown, unknown]} */
-  const [group] = await Promise.all([
+  /** @type {[Group, import('../retention/notice.js').Retention | undefined, unknown, unknown]} */
+  const [group, retention] = await Promise.all([
     call('GET', path`/v1/groups/${written}`, { optional: true }),
+    readRetention(written),
     refreshGroups(),
     communityKnown(),
   ]);
@@ -177,6 +179,8 @@ export async function groupView({ name: written, show, q = '', place }) {
       ),
       joinButton(group),
       group.about && h('div', { class: 'about' }, h('p', { class: 'text', dir: 'auto' }, linked(group.about, []))),
+      current.part !== settingsPart &&
+        ruleSentences(retention).map(text => h('p', { class: 'muted', 'data-retention': true }, text)),
     ),
     tabs.length > 1 && h('nav', { class: 'views', 'aria-label': t('Group') }, links),
     content,

@@ -3,6 +3,7 @@ import { hostLabel, isMailReset, isOperator } from '../community.js';
 import { h } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { userLink } from '../people.js';
+import { ageText } from '../retention/notice.js';
 import { reservationWords } from '../staff/rights.js';
 import { timeOf } from '../text.js';
 import { ruleList } from './rules.js';
@@ -21,6 +22,7 @@ import { ruleList } from './rules.js';
  * @property {{links: number, people?: number, groups?: string[]}} [invitation]
  * @property {Changes} [changes] older hosts send none
  * @property {number[]} [changedRules]
+ * @property {number} [retentionDays]
  * @property {number} [rule]
  * @property {string} [time]
  */
@@ -61,6 +63,12 @@ const SENTENCES = {
   REMOVE_GROUP_MEMBER: ({ by, user }) => rich('{by} removed {user} from a group', { by, user }),
   MAKE_GROUP_MEMBER: ({ by, user }) => rich('{by} made {user} a member of a group', { by, user }),
   MAKE_MANAGER: ({ by, user }) => rich('{by} made {user} a manager of a group', { by, user }),
+  SET_RETENTION: ({ by }, { retentionDays }) =>
+    retentionDays
+      ? rich('{by} set the maximum age of posts to {age}', { by, age: ageText(retentionDays) })
+      : rich('{by} turned automatic deletion off', { by }),
+  SUSPEND_RETENTION: ({ by }) => rich('{by} paused automatic deletion', { by }),
+  RESUME_RETENTION: ({ by }) => rich('{by} resumed automatic deletion', { by }),
   ANNOUNCE: ({ by }) => rich('{by} posted an announcement', { by }),
   INVITE: ({ by, count }) => rich('{count, plural, one {{by} made # link} other {{by} made # links}}', { by, count }),
   CLOSE_REPORT: ({ by, user }, { reportResult }) => {

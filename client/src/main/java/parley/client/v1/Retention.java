@@ -1,0 +1,65 @@
+package parley.client.v1;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Has posts and messages deleted after a number of days. Pinned posts stay. Thread-safe.
+ *
+ * <p>A {@code group} is the name of a group, or empty for the community. All calls but {@link
+ * #rules} are for administrators, and fail with {@link ParleyException.Kind#REFUSED} while a host
+ * runs an earlier release.
+ */
+public interface Retention {
+
+  /** Why nothing is deleted until an administrator resumes retention. */
+  enum Suspension {
+    /** The cluster's time has jumped, or the cluster was down for more than a day. */
+    CLOCK_JUMP,
+
+    /** The cluster was restored, so its rules and pins may be outdated. */
+    RESTORE
+  }
+
+  /**
+   * @param days 0 if the rule is off
+   * @param pendingDays the shorter rule that waits; 0 for none
+   * @param pendingMinutes about how long it still waits
+   */
+  record Rule(int days, int pendingDays, int pendingMinutes) {}
+
+  /**
+   * The rules that apply in a group or in the community. If both are on, the shorter one counts.
+   *
+   * @param group empty for the community
+   */
+  record Rules(Rule community, Optional<Rule> group, Optional<Suspension> suspension) {}
+
+  /**
+   * What a rule would delete if it applied now.
+   *
+   * @param pinnedPosts the posts that are as old, but stay
+   * @param incomplete whether the numbers are only lower bounds
+   * @param now the cluster's time
+   */
+  record Preview(
+      long posts, long messages, long files, long pinnedPosts, boolean incomplete, Instant now) {}
+
+  /** Reads the rules. Anybody may ask for those of the community. */
+  CompletableFuture<Rules> rules(String group);
+
+  /** Counts what is already older than so many days. */
+  CompletableFuture<Preview> preview(String group, int days);
+
+  /**
+   * Sets a rule. Turning it on or shortening it waits a day; setting the present number of days
+   * withdraws that change.
+   *
+   * @param days up to 36,500; 0 turns the rule off
+   */
+  CompletableFuture<Rules> set(String group, int days);
+
+  /** Ends a suspension, if there is one. */
+  CompletableFuture<Rules> resume();
+}

@@ -1,0 +1,184 @@
+package parley.frontend.v1.retention;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import parley.frontend.call.Audience;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.RetentionQuestions;
+import parley.frontend.replicas.RetentionQuestions.Totals;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.log.RetentionPolicy;
+import parley.log.RetentionPolicy.Clock;
+import parley.log.RetentionPolicy.Rule;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.GetRetentionRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.PreviewRetentionRequest;
+import parley.proto.v1.ResumeRetentionRequest;
+import parley.proto.v1.Retention;
+import parley.proto.v1.RetentionPreview;
+import parley.proto.v1.SetRetentionRequest;
+
+/** Answers GetRetention, PreviewRetention, SetRetention and ResumeRetention. */
+public record RetentionMethods() {
+
+  public static final List<Rpc<RetentionMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getGetRetentionMethod(), "GET /v1/retention", RetentionMethods::get)
+              .allowIf(
+                  Audience.ANYBODY, GetRetentionRequest.class, asked -> asked.getGroup().isEmpty()),
+          Rpc.of(
+                  ParleyGrpc.getPreviewRetentionMethod(),
+                  "GET /v1/retention/preview",
+                  RetentionMethods::preview)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.RETENTION_FORMAT),
+          Rpc.of(ParleyGrpc.getSetRetentionMethod(), "PUT /v1/retention", RetentionMethods::set)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.RETENTION_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getResumeRetentionMethod(),
+                  "POST /v1/retention/resume",
+                  RetentionMethods::resume)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.RETENTION_FORMAT));
+
+  /** A preview stops counting after this time. */
+  private static final long PREVIEW_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private Retention get(Call call, GetRetentionRequest request) {
+    return current(call, group(call, request.getGroup()));
+  }
+
+  private RetentionPreview preview(Call call, PreviewRetentionRequest request) {
+    int days = checkDays(request.getDays(), 1);
+    GroupRef group = group(call, request.getGroup());
+    call.sync();
+    RetentionPreview.Builder sum =
+        RetentionPreview.newBuilder().setNow(PostMapping.time(call.services().time().nowMs()));
+    long startNanos = call.services().platform().nanoTime();
+    Totals page = new Totals(0, 0, 0, 0, 0, true);
+    while (page.more() && call.services().platform().nanoTime() - startNanos < PREVIEW_NANOS) {
+      long after = page.throughIndex();
+      page = ask(call, (replica, then) -> replica.totals(group, days, after, then));
+      sum.setPosts(sum.getPosts() + page.posts())
+          .setMessages(sum.getMessages() + page.messages())
+          .setFiles(sum.getFiles() + page.files())
+          .setPinnedPosts(sum.getPinnedPosts() + page.pinned());
+    }
+    return sum.setIncomplete(page.more()).build();
+  }
+
+  private Retention set(Call call, SetRetentionRequest request) {
+    int days = checkDays(request.getDays(), 0);
+    GroupRef group = group(call, request.getGroup());
+    ApiError tooMany =
+        new ApiError(
+            ErrorReason.LIMIT_REACHED,
+            "at most {limit} retention rules can exist: turn off that of another group first",
+            RetentionPolicy.RULES_MAX);
+    RetentionPolicy policy = policy(call, group);
+    while (policy.ruleOf(group).set().days() != days) {
+      Command change = policy.ruleOf(group).changeTo(days, policy.clock());
+      boolean isSet =
+          call.submitTo(new Destination(group, true), "days", change)
+              .asAdministrator()
+              .in(group)
+              .failWith(tooMany, Outcome.TOO_MANY)
+              .check(Outcome.OUT_OF_SEQUENCE);
+      if (isSet) {
+        break;
+      }
+      policy = policy(call, group);
+    }
+    if (days != 0 && policy.clock().index() == 0) {
+      startClock(call);
+    }
+    return current(call, group);
+  }
+
+  /** The worker would start it a little later, and miss a jump until then. Either start will do. */
+  private static void startClock(Call call) {
+    call.<Outcome>await(
+        then ->
+            call.services()
+                .backgroundCommands(GroupRef.NONE, (sent, outcome, index) -> then.accept(outcome))
+                .add(ClockKeeper.start(call.cluster())));
+  }
+
+  private Retention resume(Call call, ResumeRetentionRequest request) {
+    Clock clock = policy(call, GroupRef.NONE).clock();
+    while (clock.last().isSuspended()) {
+      Command resume =
+          new Command.SetRetentionClock(
+              clock.last().tick(), call.cluster(), false, false, clock.index(), 0);
+      if (call.submit(resume).asAdministrator().check(Outcome.OUT_OF_SEQUENCE)) {
+        break;
+      }
+      clock = policy(call, GroupRef.NONE).clock();
+    }
+    return current(call, GroupRef.NONE);
+  }
+
+  private static int checkDays(int days, int min) {
+    if (days < min || days > RetentionPolicy.DAYS_MAX) {
+      throw new InvalidInput(
+          "days",
+          "days is %d; it must be from %d to %d".formatted(days, min, RetentionPolicy.DAYS_MAX));
+    }
+    return days;
+  }
+
+  private static GroupRef group(Call call, String name) {
+    return name.isEmpty() ? GroupRef.NONE : GroupAccess.find(call, name).ref();
+  }
+
+  private static RetentionPolicy policy(Call call, GroupRef group) {
+    call.sync();
+    return call.knows(EntryCodec.RETENTION_FORMAT)
+        ? ask(call, (replica, then) -> replica.policyIn(group, then))
+        : RetentionPolicy.OFF;
+  }
+
+  private static <T> T ask(Call call, BiConsumer<RetentionQuestions, ReplicaCallback<T>> question) {
+    return call.await(
+        then ->
+            question.accept(
+                new RetentionQuestions(call.services().replicas(), call.asOf()),
+                new ReplicaCallback<>(call::isPending, then)));
+  }
+
+  private static Retention current(Call call, GroupRef group) {
+    RetentionPolicy policy = policy(call, group);
+    Clock clock = policy.clock();
+    Retention.Builder retention =
+        Retention.newBuilder().setCommunity(encode(policy.ruleOf(GroupRef.NONE), clock));
+    if (!group.isNone()) {
+      retention.setGroup(encode(policy.ruleOf(group), clock));
+    }
+    if (clock.last().isSuspended()) {
+      retention.setSuspension(
+          clock.last().restored() ? Retention.Suspension.RESTORE : Retention.Suspension.CLOCK_JUMP);
+    }
+    return retention.build();
+  }
+
+  private static Retention.Rule.Builder encode(Rule rule, Clock clock) {
+    long ticks = rule.ticksToWait(clock);
+    return Retention.Rule.newBuilder()
+        .setDays(rule.daysAt(clock))
+        .setPendingDays(ticks == 0 ? 0 : rule.set().days())
+        .setPendingMinutes((int) RetentionPolicy.TICK.multipliedBy(ticks).toMinutes());
+  }
+}

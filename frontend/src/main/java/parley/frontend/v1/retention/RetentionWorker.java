@@ -1,0 +1,197 @@
+package parley.frontend.v1.retention;
+
+import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.background.HostSteps;
+import parley.frontend.background.PrimaryRole;
+import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.RetentionQuestions;
+import parley.frontend.replicas.RetentionQuestions.Deletions;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.log.RetentionPolicy;
+import parley.log.RetentionPolicy.Clock;
+
+/**
+ * Keeps the retention clock and deletes what has expired, on the primary's frontend. After each
+ * tick the rules take turns, with one page a second. The log has the progress, and the state
+ * machine checks each deletion, so terms may overlap. Owned by the loop.
+ */
+public final class RetentionWorker implements PrimaryRole.Work {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RetentionWorker.class);
+  private static final long POLL_MS = 30_000;
+  private static final long PAGE_MS = 1_000;
+
+  private final HostSteps host;
+  private final Executor thread;
+  private Term term = new Term();
+  private boolean isBusy;
+
+  private RetentionWorker(HostSteps host) {
+    this.host = host;
+    thread = host.services().platform().newBlockingPool("retention", 1, 1);
+  }
+
+  /** Starts a worker. Call it before the loop starts, or on the loop. */
+  public static void start(HostSteps host, PrimaryRole role) {
+    role.run(EntryCodec.RETENTION_FORMAT, new RetentionWorker(host));
+  }
+
+  @Override
+  public void beginTerm() {
+    term = new Term();
+  }
+
+  @Override
+  public void tick() {
+    if (!isBusy && term.isDue()) {
+      isBusy = true;
+      Term running = term;
+      thread.execute(
+          () -> {
+            running.step();
+            host.loop().execute(() -> isBusy = false);
+          });
+    }
+  }
+
+  private long monotonicMs() {
+    return TimeUnit.NANOSECONDS.toMillis(host.loop().nanoTime());
+  }
+
+  /** The loop and the blocking thread use it in turns. */
+  private final class Term {
+    private final ClockKeeper keeper = new ClockKeeper();
+
+    /** The rules that may have more to delete, as in {@link Command.MarkExpired}. */
+    private final Set<Long> turns = new LinkedHashSet<>();
+
+    private long pollDueMs = Long.MIN_VALUE;
+    private long pageDueMs = Long.MIN_VALUE;
+    private long plannedAtIndex;
+
+    boolean isDue() {
+      return monotonicMs() >= (turns.isEmpty() ? pollDueMs : Math.min(pollDueMs, pageDueMs));
+    }
+
+    void step() {
+      try {
+        if (monotonicMs() >= pollDueMs) {
+          pollDueMs = monotonicMs() + POLL_MS;
+          poll();
+        } else {
+          pageDueMs = monotonicMs() + PAGE_MS;
+          deletePage();
+        }
+      } catch (StatusRuntimeException e) {
+        LOG.warn("Retention can't use the log, and will retry: {}", e.getMessage());
+      } catch (RuntimeException e) {
+        LOG.error("Retention has failed, and will be retried", e);
+      }
+    }
+
+    private void poll() {
+      RetentionPolicy policy = ask(RetentionQuestions::policy);
+      Clock clock = policy.clock();
+      if (policy.rules().isEmpty()) {
+        return;
+      }
+      Optional<Command.SetRetentionClock> next =
+          keeper.next(clock, host.cluster(), host.nowMs(), monotonicMs());
+      if (next.isPresent()) {
+        set(clock, next.get());
+        host.sync();
+        pollDueMs = monotonicMs();
+        return;
+      }
+      pollDueMs = Math.min(pollDueMs, keeper.tickDueMs());
+      if (clock.last().isSuspended()) {
+        turns.clear();
+      } else if (clock.index() != plannedAtIndex) {
+        plannedAtIndex = clock.index();
+        policy.rules().stream()
+            .filter(rule -> rule.daysAt(clock) != 0)
+            .forEach(rule -> turns.add(rule.index()));
+        turns.add(Command.MarkExpired.UNPINNED);
+      }
+    }
+
+    private void set(Clock clock, Command.SetRetentionClock next) {
+      if (next.isSuspended() && !clock.last().isSuspended()) {
+        if (host.submitAs(Deed.host(host.services().thisHost().id()), next) == Outcome.DONE) {
+          new Clock(0, next).problem().ifPresent(LOG::warn);
+        }
+      } else {
+        submit(next);
+      }
+    }
+
+    /** A rule whose page fails gets its next turn after the next tick. */
+    private void deletePage() {
+      long rule = turns.iterator().next();
+      turns.remove(rule);
+      host.sync();
+      Deletions page = ask((replica, then) -> replica.deletions(rule, then));
+      if (submitAll(page.entries()).contains(Outcome.OUT_OF_SEQUENCE)) {
+        return;
+      }
+      // Reading a short page without deletions again is cheaper than an entry at each tick.
+      boolean needsMark =
+          rule == Command.MarkExpired.UNPINNED
+              ? page.throughIndex() != 0
+              : page.more() || !page.entries().isEmpty();
+      if (needsMark
+          && submit(new Command.MarkExpired(rule, page.throughIndex())) == Outcome.DONE
+          && page.more()) {
+        turns.add(rule);
+      }
+    }
+  }
+
+  private <T> T ask(BiConsumer<RetentionQuestions, ReplicaCallback<T>> question) {
+    return host.await(
+        result ->
+            question.accept(
+                new RetentionQuestions(
+                    host.services().replicas(), host.services().timeline().appliedIndex()),
+                new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+  }
+
+  private Outcome submit(Command command) {
+    return submitAll(List.of(new Entry(0, 0, command))).get(0);
+  }
+
+  private List<Outcome> submitAll(List<Entry> entries) {
+    if (entries.isEmpty()) {
+      return List.of();
+    }
+    List<Outcome> outcomes = new ArrayList<>();
+    return host.await(
+        result -> {
+          OutcomeListener collect =
+              (command, outcome, index) -> {
+                outcomes.add(outcome);
+                if (outcomes.size() == entries.size()) {
+                  result.complete(outcomes);
+                }
+              };
+          for (Entry entry : entries) {
+            host.services().backgroundCommands(entry.group(), collect).add(entry.command());
+          }
+        });
+  }
+}

@@ -1,0 +1,216 @@
+package parley.timelineservice.query;
+
+import com.google.common.collect.Lists;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import parley.concurrent.Cancellation;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Picture;
+import parley.log.PostingKind;
+import parley.log.RetentionPolicy;
+import parley.log.RetentionPolicy.Rule;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
+import parley.proto.store.RetentionReply;
+import parley.proto.store.RetentionRequest;
+import parley.timelineservice.state.Retention;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TimelineReads.IndexedEntry;
+
+/**
+ * Answers one request for retention rules, or for a page of what has expired. It applies no read
+ * rule, because clients see only rules and totals. Throws a {@link QueryException} if the request's
+ * index is not applied.
+ */
+public final class RetentionQuery {
+
+  static final int DELETIONS_MAX = 100;
+
+  /** A page of the community reads whole slots, and one of a group reads each post by itself. */
+  private static final int COMMANDS_MAX = 10_000;
+
+  private static final int GROUP_POSTS_MAX = 500;
+  private static final int RUN_BYTES = 64 << 10;
+
+  private final TimelineReads reads;
+  private final Retention retention;
+  private final ExpiredReply.Builder page = ExpiredReply.newBuilder();
+
+  private RetentionQuery(int host, TimelineReads reads, long appliedIndex) {
+    if (appliedIndex > reads.appliedIndex()) {
+      throw QueryException.notApplied(host, appliedIndex, reads.appliedIndex());
+    }
+    this.reads = reads;
+    retention = reads.graph().community().retention();
+  }
+
+  public static RetentionReply answer(int host, TimelineReads reads, RetentionRequest request) {
+    return new RetentionQuery(host, reads, request.getAppliedIndex()).rules(request);
+  }
+
+  public static ExpiredReply answer(int host, TimelineReads reads, ExpiredRequest request) {
+    RetentionQuery query = new RetentionQuery(host, reads, request.getAppliedIndex());
+    if (request.hasPreview()) {
+      query.count(request.getPreview());
+    } else if (request.getRule() == Command.MarkExpired.UNPINNED) {
+      query.findUnpinned();
+    } else {
+      query.find(query.retention.ruleAt(request.getRule()));
+    }
+    return query.page.build();
+  }
+
+  private RetentionReply rules(RetentionRequest request) {
+    RetentionPolicy policy =
+        request.getAllGroups()
+            ? retention.policy()
+            : retention.policyIn(GroupRef.of(request.getGroup()));
+    RetentionReply.Builder reply = RetentionReply.newBuilder();
+    for (Rule rule : policy.rules()) {
+      reply.addEntriesBuilder().setIndex(rule.index()).setEntry(message(rule.group(), rule.set()));
+    }
+    return reply
+        .addEntries(
+            parley.proto.store.IndexedEntry.newBuilder()
+                .setIndex(policy.clock().index())
+                .setEntry(message(GroupRef.NONE, policy.clock().last())))
+        .build();
+  }
+
+  private void count(ExpiredRequest.Preview preview) {
+    GroupRef group = GroupRef.of(preview.getGroup());
+    scan(
+        group,
+        Math.max(preview.getAfterIndex(), retention.examinedIndex(retention.ruleOf(group))),
+        new AgeSearch(reads, preview.getNowMs()).lastOlderThan(preview.getDays()),
+        found -> {
+          Command command = found.entry().command();
+          if (isPinned(found)) {
+            page.setPinned(page.getPinned() + 1);
+            return true;
+          }
+          page.setFiles(page.getFiles() + Picture.shownBy(command).size());
+          if (command instanceof Command.Post) {
+            page.setPosts(page.getPosts() + 1);
+          } else {
+            page.setMessages(page.getMessages() + 1);
+          }
+          return true;
+        });
+  }
+
+  private void find(Rule rule) {
+    scan(
+        rule.group(),
+        retention.examinedIndex(rule),
+        lastExpired(rule),
+        found -> {
+          maybeDelete(found, rule);
+          return page.getDeletionsCount() < DELETIONS_MAX;
+        });
+  }
+
+  /** A post that no rule has passed over needs nothing: a later page will find it. */
+  private void findUnpinned() {
+    List<Retention.Unpinned> ends = retention.unpinned(DELETIONS_MAX);
+    TreeSet<Long> posts = new TreeSet<>();
+    for (Retention.Unpinned end : ends) {
+      if (end.index() <= reads.appliedIndex()) {
+        posts.add(end.post());
+        page.setThroughIndex(end.index());
+      }
+    }
+    page.setMore(ends.size() == DELETIONS_MAX);
+    for (IndexedEntry found : reads.commands(posts)) {
+      Stream.of(GroupRef.NONE, found.entry().group())
+          .map(retention::ruleOf)
+          .filter(rule -> found.index() <= retention.examinedIndex(rule))
+          .findFirst()
+          .ifPresent(rule -> maybeDelete(found, rule));
+    }
+  }
+
+  private long lastExpired(Rule rule) {
+    int days = rule.daysAt(retention.clock());
+    return days == 0 ? 0 : new AgeSearch(reads, 0).lastOlderThan(days);
+  }
+
+  /** Offers the next posts and messages in a range, until the visitor returns false. */
+  private void scan(
+      GroupRef group, long afterIndex, long upToIndex, Predicate<IndexedEntry> visitor) {
+    if (afterIndex < upToIndex) {
+      long through =
+          group.isNone()
+              ? scanLog(afterIndex, Math.min(upToIndex, afterIndex + COMMANDS_MAX), visitor)
+              : scanGroup(group, afterIndex, upToIndex, visitor);
+      page.setThroughIndex(through).setMore(through < upToIndex);
+    }
+  }
+
+  private long scanLog(long afterIndex, long upToIndex, Predicate<IndexedEntry> visitor) {
+    long index = afterIndex;
+    while (index < upToIndex) {
+      Cancellation.check();
+      for (Entry entry : EntryCodec.decode(reads.run(index + 1, RUN_BYTES).entries())) {
+        index++;
+        boolean hasText =
+            entry.command() instanceof Command.Post
+                || entry.command() instanceof Command.TalkMessage message && !message.removed();
+        if (hasText && !visitor.test(new IndexedEntry(index, entry)) || index == upToIndex) {
+          return index;
+        }
+      }
+    }
+    return index;
+  }
+
+  private long scanGroup(
+      GroupRef group, long afterIndex, long upToIndex, Predicate<IndexedEntry> visitor) {
+    long[] key = {PostingKind.GROUP.key(group.id())};
+    List<Long> posts =
+        reads
+            .lists(new TimelineReads.Lists(key, afterIndex, upToIndex, GROUP_POSTS_MAX, true))
+            .get(0);
+    for (List<Long> some : Lists.partition(posts, LookupQuery.READ_AT_ONCE)) {
+      for (IndexedEntry found : reads.commands(new TreeSet<>(some))) {
+        if (!visitor.test(found)) {
+          return found.index();
+        }
+      }
+    }
+    return posts.size() < GROUP_POSTS_MAX ? upToIndex : posts.get(posts.size() - 1);
+  }
+
+  private void maybeDelete(IndexedEntry found, Rule rule) {
+    long index = found.index();
+    Command command = found.entry().command();
+    if (command instanceof Command.TalkMessage message) {
+      page.addDeletions(
+          message(
+              GroupRef.NONE,
+              new Command.RemoveMessage(
+                  message.author(), index, message.talkAt(index), message.others(), rule.index())));
+    } else if (command instanceof Command.Post post && !isPinned(found)) {
+      long parent = Command.RemovePost.of(post, index, false, reads.format()).parent();
+      page.addDeletions(
+          message(
+              found.entry().group().at(index),
+              new Command.RemovePost(post.author(), index, false, parent, rule.index())));
+    }
+  }
+
+  private boolean isPinned(IndexedEntry found) {
+    Entry entry = found.entry();
+    return reads.graph().community().isPinned(found.index(), entry.command().user(), entry.group());
+  }
+
+  private static parley.proto.store.Entry message(GroupRef group, Command command) {
+    return EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, command));
+  }
+}
