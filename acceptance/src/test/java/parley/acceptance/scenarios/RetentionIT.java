@@ -47,7 +47,7 @@ class RetentionIT implements Operated {
 
   private void signUp(Phone office) throws Exception {
     operate("PATCH", "/v1/community", "{'readers': 'MEMBERS'}");
-    office.load("/signup").fill("[name=name]", "office");
+    office.load("/signup").fill("[name=displayName]", "Sekretariat").fill("[name=name]", "office");
     office.fill("[name=password]", "violet kettle 83 moon").submit().has("[data-welcome]");
     operate("PUT", "/v1/users/office/standing", "{'standing': 'ADMINISTRATOR'}");
     office.call("POST", "/v1/groups", "{'user': 'office', 'group': 'board'}");

@@ -3,9 +3,9 @@ package parley.client.v1;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import parley.proto.v1.GetRetentionPreviewRequest;
 import parley.proto.v1.GetRetentionRequest;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.PreviewRetentionRequest;
 import parley.proto.v1.ResumeRetentionRequest;
 import parley.proto.v1.SetRetentionRequest;
 
@@ -23,8 +23,8 @@ record GrpcRetention(GrpcParleyClient client) implements Retention {
   @Override
   public CompletableFuture<Preview> preview(String group, int days) {
     return client.call(
-        ParleyGrpc.getPreviewRetentionMethod(),
-        PreviewRetentionRequest.newBuilder().setGroup(group).setDays(days).build(),
+        ParleyGrpc.getGetRetentionPreviewMethod(),
+        GetRetentionPreviewRequest.newBuilder().setGroup(group).setDays(days).build(),
         totals ->
             new Preview(
                 totals.getPosts(),

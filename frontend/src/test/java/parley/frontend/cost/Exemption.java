@@ -18,6 +18,8 @@ enum Exemption {
   ADDRESS_BOOK(Bound.EXPENSIVE_LANE),
   /** Each call deletes up to 500 of the group's posts. */
   GROUP_DELETION(Bound.EXPENSIVE_LANE),
+  /** The totals need a search by time, and each expired entry, for at most three seconds. */
+  RETENTION_PREVIEW(Bound.EXPENSIVE_LANE),
   /** The response itself grows, up to 4,096 later messages. */
   WHOLE_CONVERSATION(Bound.SMALL_QUERIES),
   /** No posting list has the posts with pictures, or with two tags. At most 100 pages are tried. */

@@ -385,7 +385,9 @@ class CallErrorTest {
       UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
       SetStaff           | name                 | staff: true
       GetRetention       | group                | group: 'x{65}'
-      PreviewRetention   | days                 | days: 0                               | days is 0; it must be from 1 to 36500
+      GetRetentionPreview | group                | days: 1 group: 'x{65}'
+      SetRetention       | group                | days: 1 group: 'x{65}'
+      GetRetentionPreview | days                 | days: 0                               | days is 0; it must be from 1 to 36500
       SetRetention       | days                 | days: -1                              | days is -1; it must be from 0 to 36500
       SetRetention       | days                 | days: 36501
       SetStanding        | name                 | standing: MEMBER
@@ -614,7 +616,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";

@@ -208,6 +208,10 @@ class GateTest {
       200 200 200 200 200 GET /v1/community ?invitation=x
       401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
       401 401 403 403 200 GET /v1/community/deeds
+      200 200 200 200 200 GET /v1/retention
+      401 401 403 403 200 GET /v1/retention/preview ?days=30
+      401 401 403 403 200 PUT /v1/retention {"days":30}
+      401 401 403 403 200 POST /v1/retention/resume {}
       401 401 403 403 200 PUT /v1/users/{name}/standing {"standing":"MEMBER"}
       401 401 403 403 200 PUT /v1/users/{name}/staff {"staff":false}
       401 401 403 403 200 POST /v1/invitations
@@ -475,7 +479,7 @@ class GateTest {
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes
-          ListReports CloseReport RenewPushKey ListDeeds PreviewRetention SetRetention ResumeRetention\
+          ListReports CloseReport RenewPushKey ListDeeds GetRetentionPreview SetRetention ResumeRetention\
           """);
 
   /** These answers differ from one call to the next. Tests of their own look at them. */

@@ -22,15 +22,15 @@ import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.RetentionPolicy.Rule;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.GetRetentionPreviewRequest;
 import parley.proto.v1.GetRetentionRequest;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.PreviewRetentionRequest;
 import parley.proto.v1.ResumeRetentionRequest;
 import parley.proto.v1.Retention;
 import parley.proto.v1.RetentionPreview;
 import parley.proto.v1.SetRetentionRequest;
 
-/** Answers GetRetention, PreviewRetention, SetRetention and ResumeRetention. */
+/** Answers GetRetention, GetRetentionPreview, SetRetention and ResumeRetention. */
 public record RetentionMethods() {
 
   public static final List<Rpc<RetentionMethods>> CALLS =
@@ -39,7 +39,7 @@ public record RetentionMethods() {
               .allowIf(
                   Audience.ANYBODY, GetRetentionRequest.class, asked -> asked.getGroup().isEmpty()),
           Rpc.of(
-                  ParleyGrpc.getPreviewRetentionMethod(),
+                  ParleyGrpc.getGetRetentionPreviewMethod(),
                   "GET /v1/retention/preview",
                   RetentionMethods::preview)
               .allow(Audience.ADMINISTRATORS)
@@ -61,7 +61,7 @@ public record RetentionMethods() {
     return current(call, group(call, request.getGroup()));
   }
 
-  private RetentionPreview preview(Call call, PreviewRetentionRequest request) {
+  private RetentionPreview preview(Call call, GetRetentionPreviewRequest request) {
     int days = checkDays(request.getDays(), 1);
     GroupRef group = group(call, request.getGroup());
     call.sync();

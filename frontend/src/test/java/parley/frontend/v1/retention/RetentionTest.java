@@ -6,12 +6,12 @@ import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getGetRetentionMethod;
+import static parley.proto.v1.ParleyGrpc.getGetRetentionPreviewMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListReportsMethod;
 import static parley.proto.v1.ParleyGrpc.getListTalksMethod;
 import static parley.proto.v1.ParleyGrpc.getPinPostMethod;
-import static parley.proto.v1.ParleyGrpc.getPreviewRetentionMethod;
 import static parley.proto.v1.ParleyGrpc.getResumeRetentionMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getSetRetentionMethod;
@@ -127,7 +127,7 @@ class RetentionTest {
     long message =
         ann.call(
                 getSendMessageMethod(),
-                "author: 'ann' people: 'bob' text: 'hi' pictures { id: %d }"
+                "author: 'ann' people: 'bob' request_id: 'r' text: 'hi' pictures { id: %d }"
                     .formatted(store.addPicture("ann", "")))
             .getIndex();
     jump(29);
@@ -136,7 +136,8 @@ class RetentionTest {
     advance(Duration.ofSeconds(1));
     assertThat(rules().getCommunity().getDays()).as("off by default").isZero();
 
-    assertThat(admin.call(getPreviewRetentionMethod(), "days: 30").toBuilder().clearNow().build())
+    assertThat(
+            admin.call(getGetRetentionPreviewMethod(), "days: 30").toBuilder().clearNow().build())
         .isEqualTo(
             RetentionPreview.newBuilder()
                 .setPosts(2)
@@ -197,7 +198,7 @@ class RetentionTest {
     long inGroup = post(group);
     jump(20);
     connect();
-    assertThat(admin.call(getPreviewRetentionMethod(), "days: 10 group: 'class5b'").getPosts())
+    assertThat(admin.call(getGetRetentionPreviewMethod(), "days: 10 group: 'class5b'").getPosts())
         .isOne();
     set("days: 30");
     set("days: 10 group: 'class5b'");
