@@ -19,11 +19,14 @@ import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.ParleyGrpc;
 
-/** Asks other hosts what their zoo.cfg says. Each call blocks for up to five seconds. */
+/** Asks other hosts what their zoo.cfg says. Each call blocks, at most for seconds. */
 public record HostLists(RpcThreads threads, Access access) {
   private static final Logger log = LoggerFactory.getLogger(HostLists.class);
   private static final int REPLY_BYTES_MAX = 1 << 20;
   private static final long ANSWER_SECONDS = 5;
+
+  /** The first call loads the whole public API, and the frontend waits for its absent hosts. */
+  private static final long FRONTEND_SECONDS = 20;
 
   /** What a call to a timeline service has shown. */
   public sealed interface Reply {
@@ -61,7 +64,7 @@ public record HostLists(RpcThreads threads, Access access) {
     try (PeerChannel peer = new PeerChannel(threads, frontend, REPLY_BYTES_MAX, plaintext)) {
       return Optional.of(
           ParleyGrpc.newBlockingStub(peer.channel())
-              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+              .withDeadlineAfter(FRONTEND_SECONDS, TimeUnit.SECONDS)
               .getCluster(GetClusterRequest.getDefaultInstance())
               .getHostsList()
               .stream()
