@@ -1,9 +1,8 @@
 package parley.acceptance.scenarios;
 
-import parley.acceptance.cluster.ProgressWait;
-import java.time.Duration;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProcessCounter;
+import parley.acceptance.cluster.ProgressWait;
 
 /**
  * Follows design/maintenance.md while users post, and prints the longest pause of each step. Needs

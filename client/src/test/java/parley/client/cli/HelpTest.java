@@ -28,7 +28,9 @@ class HelpTest {
   /** Leaves out the commands that prepare the files of a host. */
   static Stream<String> connectingCommands() {
     return Stream.of(commands())
-        .filter(name -> !List.of("certs", "setup", "grow", "replace", "observer", "join").contains(name));
+        .filter(
+            name ->
+                !List.of("certs", "setup", "grow", "replace", "observer", "join").contains(name));
   }
 
   @ParameterizedTest

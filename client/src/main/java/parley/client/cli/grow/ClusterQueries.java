@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.client.ClusterProbe;
+import parley.client.ClusterStatus;
 import parley.client.ServerAddress;
 import parley.client.Trust;
 import parley.client.cli.shared.UserError;
@@ -37,6 +38,10 @@ record ClusterQueries(Path data, Duration timeout) implements RunningHosts {
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final Duration FOLLOW = Duration.ofSeconds(60);
   private static final int POLL_MS = 500;
+
+  /** A frontend waits only half a second for a replica, which a busy one may miss. */
+  private static final int ATTEMPTS = 4;
+
   private static final Pattern LIVENESS_PORT = Pattern.compile("port (\\d{1,5})");
 
   /** The request that the coordinator's {@code LivenessServer} answers with the hosts in use. */
@@ -51,11 +56,11 @@ record ClusterQueries(Path data, Duration timeout) implements RunningHosts {
             .toList();
     Map<Integer, String> roles = new TreeMap<>();
     try (ClusterProbe probe = new ClusterProbe(frontends, Trust.ANYBODY)) {
-      probe
-          .status(ANSWER)
-          .hosts()
-          .forEach(
-              host -> host.replica().ifPresent(replica -> roles.put(host.id(), replica.role())));
+      for (int attempt = 0; attempt < ATTEMPTS && roles.size() < hosts.size(); attempt++) {
+        for (ClusterStatus.Host host : probe.status(ANSWER).hosts()) {
+          host.replica().ifPresent(replica -> roles.put(host.id(), replica.role()));
+        }
+      }
     }
     return roles;
   }
