@@ -61,7 +61,8 @@ class RetentionIT implements Operated {
     office.checkDialog("retention-preview");
     assertThat(retention().output()).contains("community: off").doesNotContain("365");
 
-    office.confirm().has("[data-action=withdraw-retention]").check("retention-pending");
+    office.tap(section + " .primary").confirm();
+    office.has("[data-action=withdraw-retention]").check("retention-pending");
     assertThat(retention().output()).contains("community: off; changes to 365 days");
     office.load("/community").shows("[data-retention]", "365 Tage").check("retention-notice");
 

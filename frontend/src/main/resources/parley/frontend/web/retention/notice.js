@@ -17,6 +17,9 @@ import { formatNumber, until } from '../text.js';
 export const readRetention = group =>
   call('GET', `/v1/retention${query({ group })}`, { optional: true }).catch(() => undefined);
 
+/** @param {string} [suspension] */
+export const isSuspended = (suspension = 'SUSPENSION_UNSPECIFIED') => suspension !== 'SUSPENSION_UNSPECIFIED';
+
 /** @param {number} days */
 export const ageText = days => formatNumber(days, { style: 'unit', unit: 'day', unitDisplay: 'long' });
 
@@ -35,13 +38,13 @@ export function ruleSentences({ community = {}, group, suspension } = {}) {
   const rules = [community, group ?? {}];
   const shortest = Math.min(...rules.map(rule => rule.days || Infinity));
   const sentences = shortest < Infinity ? [sentence(shortest)] : [];
-  for (const { pendingDays = Infinity, pendingMinutes = 0 } of rules) {
-    if (pendingDays < shortest) {
+  for (const { pendingDays = 0, pendingMinutes = 0 } of rules) {
+    if (pendingDays && pendingDays < shortest) {
       const time = until(Date.now() + pendingMinutes * 60_000);
       sentences.push(`${t('New rule, expected to start: {time}.', { time })} ${sentence(pendingDays)}`);
     }
   }
-  return suspension && sentences.length
+  return isSuspended(suspension) && sentences.length
     ? [...sentences, t('Deleting is paused until an administrator resumes it.')]
     : sentences;
 }

@@ -5,7 +5,7 @@ import { t } from '../i18n/translate.js';
 import { call, query } from '../net.js';
 import { tell } from '../session.js';
 import { exactly, formatNumber } from '../text.js';
-import { ageText, readRetention, ruleSentences } from './notice.js';
+import { ageText, isSuspended, readRetention, ruleSentences } from './notice.js';
 
 /** @typedef {import('./notice.js').Retention} Retention */
 
@@ -123,7 +123,7 @@ export function retentionSection(group) {
       element.replaceChildren(
         h('h2', {}, t('Automatic deletion')),
         ...(sentences.length ? sentences : [t('Nothing is deleted automatically.')]).map(text => h('p', {}, text)),
-        retention.suspension ? suspensionNotice(retention, redraw) : '',
+        isSuspended(retention.suspension) ? suspensionNotice(retention, redraw) : '',
         ruleForm(retention, group, redraw),
       );
     }
