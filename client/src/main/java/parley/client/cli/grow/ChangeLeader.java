@@ -117,11 +117,14 @@ final class ChangeLeader {
     return roles.keySet();
   }
 
-  private void check(ClusterConfig plan) throws IOException, UserError {
+  private void check(ClusterConfig plan) throws ConfigException, IOException, UserError {
     followers.sendAll(Step.CHANGE, change.text());
     followers.sendAll(Step.PLAN, plan.describeHosts());
     if (change.hasNewMachine()) {
-      self.files().sendConfiguration(followers.links().get(change.id()), self.files().conf());
+      Link link = followers.links().get(change.id());
+      String present = ClusterConfig.load(self.files().conf()).serverLine(change.id());
+      link.send(Step.RESUME, Boolean.toString(present.equals(change.line())));
+      self.files().sendConfiguration(link, self.files().conf());
     }
     followers.receiveAll(Step.LISTENING);
     self.probe(plan);

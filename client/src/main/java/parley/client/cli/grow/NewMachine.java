@@ -52,8 +52,12 @@ record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress)
   void enter(Link link, HostChange change, String leadersPlan)
       throws ConfigException, IOException, InterruptedException, UserError {
     int host = change.id();
+    // A machine that was replaced earlier has the planned zoo.cfg too, but outdated data and keys.
+    boolean isHostAlready = Boolean.parseBoolean(link.receive(Step.RESUME));
     boolean resumes =
-        isConfigured() && ClusterConfig.load(files.conf()).describeHosts().equals(leadersPlan);
+        isHostAlready
+            && isConfigured()
+            && ClusterConfig.load(files.conf()).describeHosts().equals(leadersPlan);
     try (Closer cleanUp = Closer.create()) {
       cleanUp.register(files::discard);
       // Read all first. Otherwise the leader may see a reset instead of the reason for a refusal.

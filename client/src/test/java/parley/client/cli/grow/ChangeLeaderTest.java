@@ -201,6 +201,15 @@ class ChangeLeaderTest {
   }
 
   @Test
+  void machineThatWasReplacedEarlierIsRefusedUntilItIsErased() throws Exception {
+    Files.writeString(next.zooCfg(), THREE.replace(NET + "2:", NET + "9:"));
+    assertRefused("already describes a cluster");
+    Files.delete(next.zooCfg());
+    replace();
+    assertReplaced();
+  }
+
+  @Test
   void closedPortOfAHostIsNamed() throws Exception {
     ports.close();
     assertRefused(NET + "1:2181 cannot be reached");
