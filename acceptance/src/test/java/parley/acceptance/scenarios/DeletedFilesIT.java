@@ -108,8 +108,8 @@ class DeletedFilesIT {
   private void putBack(int host) throws Exception {
     hosts.stop(host).orThrow();
     shell(
-        "mkdir -p %2$s && mv %1$s/* %2$s"
-            .formatted(folder(host).rescued(), folder(host).timeline()));
+        "mkdir -p %2$s && chown --reference=%3$s %2$s && mv %1$s/* %2$s"
+            .formatted(folder(host).rescued(), folder(host).timeline(), folder(host).path()));
   }
 
   private void post(String text) throws Exception {

@@ -65,10 +65,10 @@ record RescuedCopy(HostFolder host) {
     Files.deleteIfExists(path());
   }
 
-  /** Returns the operator's steps to continue with a complete copy. */
+  /** Returns the steps to continue with a complete copy. Root may take them. */
   String wayBack() {
-    return "stop the host, run \"mkdir -p %2$s && mv %1$s/* %2$s\", and start it"
-        .formatted(path(), host.timeline());
+    return "stop the host, run \"mkdir -p %2$s && chown --reference=%3$s %2$s && mv %1$s/* %2$s\", and start it"
+        .formatted(path(), host.timeline(), host.path());
   }
 
   /**

@@ -82,6 +82,7 @@ class FileWatchTest {
     storage.close();
     assertThatThrownBy(() -> new RescuedCopy(host).admit(() -> false))
         .isInstanceOf(StartFailure.class)
+        .hasMessageContaining("chown --reference=%s %s", host.path(), host.timeline())
         .hasMessageContaining("mv %s/* %s", host.rescued(), host.timeline());
 
     Files.createDirectories(host.timeline());
