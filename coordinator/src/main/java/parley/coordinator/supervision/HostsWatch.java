@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -48,7 +49,8 @@ final class HostsWatch {
   /** Judges a content once two looks in a row have found it, because an editor may be writing. */
   void look() {
     String before = seen;
-    seen = read();
+    // An invalid parley.conf also fails the load, so its repair must cause another attempt.
+    seen = read(config.zooCfg()) + read(config.parleyConf());
     if (!seen.equals(before) || seen.equals(judged)) {
       return;
     }
@@ -65,9 +67,9 @@ final class HostsWatch {
   }
 
   /** Returns the file's bytes, or why they cannot be read. */
-  private String read() {
+  private static String read(Path file) {
     try {
-      return Files.readString(config.zooCfg(), StandardCharsets.ISO_8859_1);
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       return e.toString();
     }

@@ -73,6 +73,17 @@ class HostsWatchTest {
   }
 
   @Test
+  void followsOnceInvalidSettingsAreRepaired() throws Exception {
+    String moved = THREE.replace("2.2:", "2.9:");
+    Files.writeString(config.parleyConf(), "web.port=none");
+    settle(moved);
+    assertThat(config.host(2).address()).isEqualTo("192.0.2.2");
+    Files.writeString(config.parleyConf(), "");
+    settle(moved);
+    assertThat(config.host(2).address()).isEqualTo("192.0.2.9");
+  }
+
+  @Test
   void ignoresAFileThatIsStillBeingWritten() throws Exception {
     String whole = THREE + " server.4=192.0.2.4:2888:3888:observer";
     settle(whole);

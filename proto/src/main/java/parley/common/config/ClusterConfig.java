@@ -331,6 +331,11 @@ public final class ClusterConfig {
     return folder.resolve(ZOO_CFG);
   }
 
+  /** Returns the path of parley.conf, which need not exist. */
+  public Path parleyConf() {
+    return folder.resolve(SETTINGS);
+  }
+
   private static Map<String, Integer> zooKeeperDefaults() {
     Map<String, Integer> defaults = new LinkedHashMap<>();
     defaults.put(CLIENT_PORT, 2181);
