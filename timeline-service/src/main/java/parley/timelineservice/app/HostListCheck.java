@@ -1,6 +1,10 @@
 package parley.timelineservice.app;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -78,8 +82,19 @@ record HostListCheck(ClusterConfig config, Host self, HostLists others) {
                     ClusterConfig.VOTERS_ARE_FIXED));
   }
 
+  /** One zoo.cfg may have a host's name, and another its address. May block on the name service. */
+  static boolean isSameMachine(String own, String named) {
+    try {
+      return own.equalsIgnoreCase(named)
+          || !Collections.disjoint(
+              List.of(InetAddress.getAllByName(own)), List.of(InetAddress.getAllByName(named)));
+    } catch (UnknownHostException notKnownHere) {
+      return false;
+    }
+  }
+
   private Optional<String> compareAddress(Host other, String named) {
-    return self.address().equalsIgnoreCase(named)
+    return named != null && isSameMachine(self.address(), named)
         ? Optional.empty()
         : Optional.of(
             "the other hosts refuse this machine (%s), because zoo.cfg at host %d %s. If it was replaced or removed, stop Parley here, and erase its data and keys. Otherwise correct that file"
