@@ -63,13 +63,28 @@ final class AgeSearch {
 
   /** Returns the index up to which all entries are so many days old; 0 if none is. */
   long lastOlderThan(int days) {
-    long cutoffMs = nowMs - TimeUnit.DAYS.toMillis(days);
     if (start.index() == 0) {
-      return byStamps(cutoffMs, reads.appliedIndex());
+      return byStamps(cutoffMs(days), reads.appliedIndex());
     }
-    return clock.ticksUntilAge(start.last().tick(), days) <= 0
+    return hasTicked(days)
         ? byTicks(days)
-        : byStamps(cutoffMs, Math.min(start.index(), reads.appliedIndex()));
+        : byStamps(cutoffMs(days), Math.min(start.index(), reads.appliedIndex()));
+  }
+
+  /**
+   * Returns whether a command up to {@link #lastOlderThan} is younger after all, and so are all
+   * after it. The search only samples the log, so whoever reads each command must ask.
+   */
+  boolean isYoungerThan(int days, Command command) {
+    return !hasTicked(days) && command.timeMs() > cutoffMs(days) && command.timeMs() <= nowMs;
+  }
+
+  private boolean hasTicked(int days) {
+    return clock.ticksUntilAge(start.last().tick(), days) <= 0;
+  }
+
+  private long cutoffMs(int days) {
+    return nowMs - TimeUnit.DAYS.toMillis(days);
   }
 
   private long byTicks(int days) {

@@ -42,6 +42,9 @@ public final class RetentionQuery {
   private final Retention retention;
   private final ExpiredReply.Builder page = ExpiredReply.newBuilder();
 
+  /** The post or message that has ended the page by being too young; 0 for none. */
+  private long youngIndex;
+
   private RetentionQuery(int host, TimelineReads reads, long appliedIndex) {
     if (appliedIndex > reads.appliedIndex()) {
       throw QueryException.notApplied(host, appliedIndex, reads.appliedIndex());
@@ -88,7 +91,8 @@ public final class RetentionQuery {
     scan(
         group,
         Math.max(preview.getAfterIndex(), retention.examinedIndex(retention.ruleOf(group))),
-        new AgeSearch(reads, preview.getNowMs()).lastOlderThan(preview.getDays()),
+        new AgeSearch(reads, preview.getNowMs()),
+        preview.getDays(),
         found -> {
           Command command = found.entry().command();
           if (isPinned(found)) {
@@ -106,10 +110,15 @@ public final class RetentionQuery {
   }
 
   private void find(Rule rule) {
+    int days = rule.daysAt(retention.clock());
+    if (days == 0) {
+      return;
+    }
     scan(
         rule.group(),
         retention.examinedIndex(rule),
-        lastExpired(rule),
+        new AgeSearch(reads, 0),
+        days,
         found -> {
           maybeDelete(found, rule);
           return page.getDeletionsCount() < DELETIONS_MAX;
@@ -136,21 +145,24 @@ public final class RetentionQuery {
     }
   }
 
-  private long lastExpired(Rule rule) {
-    int days = rule.daysAt(retention.clock());
-    return days == 0 ? 0 : new AgeSearch(reads, 0).lastOlderThan(days);
-  }
-
-  /** Offers the next posts and messages in a range, until the visitor returns false. */
+  /** Offers the next posts and messages of an age, until the visitor returns false. */
   private void scan(
-      GroupRef group, long afterIndex, long upToIndex, Predicate<IndexedEntry> visitor) {
-    if (afterIndex < upToIndex) {
-      long through =
-          group.isNone()
-              ? scanLog(afterIndex, Math.min(upToIndex, afterIndex + COMMANDS_MAX), visitor)
-              : scanGroup(group, afterIndex, upToIndex, visitor);
-      page.setThroughIndex(through).setMore(through < upToIndex);
+      GroupRef group, long afterIndex, AgeSearch ages, int days, Predicate<IndexedEntry> visitor) {
+    long upToIndex = ages.lastOlderThan(days);
+    if (afterIndex >= upToIndex) {
+      return;
     }
+    Predicate<IndexedEntry> whileOld =
+        found -> {
+          youngIndex = ages.isYoungerThan(days, found.entry().command()) ? found.index() : 0;
+          return youngIndex == 0 && visitor.test(found);
+        };
+    long through =
+        group.isNone()
+            ? scanLog(afterIndex, Math.min(upToIndex, afterIndex + COMMANDS_MAX), whileOld)
+            : scanGroup(group, afterIndex, upToIndex, whileOld);
+    page.setThroughIndex(youngIndex == 0 ? through : youngIndex - 1)
+        .setMore(youngIndex == 0 && through < upToIndex);
   }
 
   private long scanLog(long afterIndex, long upToIndex, Predicate<IndexedEntry> visitor) {

@@ -2,11 +2,18 @@ package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.RetentionPolicy;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
 
 /** Before the retention clock starts, only the cluster's timestamps date the log. */
 class AgeSearchTest {
@@ -62,6 +69,31 @@ class AgeSearchTest {
     post(5, 6_000);
     assertThat(upToDay(99)).isZero();
     assertThat(upToDay(150)).isBetween(1L, right);
+  }
+
+  @Test
+  void aRuleStopsAtAYoungPostThatTheSamplesMiss() {
+    long old = post(1, 2);
+    post(199, 500);
+    post(5, 3_000);
+    timeline.apply(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FORMAT))));
+    timeline.commit(true, new Deed(Deed.host(1), 0), new Command.SetRetention(30, 0, 0, 0));
+    long rule = timeline.state().appliedIndex();
+    long nowMs = DAY_0_MS + TODAY * DAY_MS;
+    timeline.commit(new Command.SetRetentionClock(0, 1, false, false, 0, nowMs));
+    timeline.commit(
+        new Command.SetRetentionClock(
+            RetentionPolicy.TICKS_PER_DAY + 1, 1, false, false, rule + 1, nowMs + DAY_MS));
+
+    ExpiredReply page =
+        RetentionQuery.answer(
+            1, timeline.reads(), ExpiredRequest.newBuilder().setRule(rule).build());
+
+    assertThat(page.getDeletionsList())
+        .extracting(entry -> entry.getRemovePost().getIndex())
+        .containsExactly(old - 1, old);
+    assertThat(page.getThroughIndex()).isEqualTo(old);
+    assertThat(page.getMore()).isFalse();
   }
 
   @Test
