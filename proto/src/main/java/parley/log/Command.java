@@ -1417,6 +1417,16 @@ public sealed interface Command {
       this(privateKey, publicKey, ByteString.EMPTY);
     }
 
+    /** Tells whether this replaces no key. */
+    public boolean isFirst() {
+      return replaces.isEmpty();
+    }
+
+    /** Tells whether this replaces that key. */
+    public boolean succeeds(SetPushKey other) {
+      return replaces.equals(other.publicKey);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -1,6 +1,5 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public final class Phones {
    * once.
    */
   public synchronized Optional<InForce<Command.SetPush>> reachable(String user, TokenDigest token) {
-    boolean isFirstKey = key().map(present -> present.replaces().isEmpty()).orElse(true);
+    boolean isFirstKey = key().map(Command.SetPushKey::isFirst).orElse(true);
     return of(user, token).filter(one -> isFirstKey || one.index() > keyIndex());
   }
 
@@ -57,7 +56,7 @@ public final class Phones {
   }
 
   synchronized boolean isReplacedBy(Command.SetPushKey set) {
-    return set.replaces().equals(key().map(Command.SetPushKey::publicKey).orElse(ByteString.EMPTY));
+    return key().map(set::succeeds).orElseGet(set::isFirst);
   }
 
   /** Returns the index up to which phones have got all news. No phone was there before the key. */
