@@ -48,6 +48,10 @@ record Probes(
 
   private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
 
+  /** A point on P-256, from RFC 8291. */
+  private static final String PUBLIC_KEY =
+      "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+
   private static final NewPoll POLL =
       NewPoll.newBuilder().addOptions("a").addOptions("b").setDurationSeconds(3_600).build();
 
@@ -218,7 +222,8 @@ record Probes(
       return Optional.of(Timestamp.newBuilder().setSeconds(86_400).build());
     }
     return switch (field.getJavaType()) {
-      case INT -> Optional.ofNullable(Map.of("choices", 0, "number", 1).get(field.getName()));
+      case INT ->
+          Optional.ofNullable(Map.of("choices", 0, "number", 1, "days", 1).get(field.getName()));
       case STRING -> text(field, name);
       case LONG -> Optional.of(isIndex(field) ? index : 1L);
       case BOOLEAN -> Optional.of(true);
@@ -263,6 +268,8 @@ record Probes(
       return Optional.of("a.pdf");
     } else if (field.getName().equals("address")) {
       return Optional.of("a@example.org");
+    } else if (field.getFullName().equals("parley.v1.RenewPushKeyRequest.replaces")) {
+      return Optional.of(PUBLIC_KEY);
     } else if (field.getName().equals("code")) {
       return Optional.of("12345678");
     } else if (matches(field.getName(), "groups?|owner")) {
