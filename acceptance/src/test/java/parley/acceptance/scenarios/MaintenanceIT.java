@@ -65,7 +65,7 @@ class MaintenanceIT {
     users.during(
         "the old machine returns",
         () -> {
-          machines.run(old, "ip link set eth0 up; scripts/start_zk_and_services.sh $HOST || true");
+          machines.run(old, "ip link set eth0 up; ! scripts/start_zk_and_services.sh $HOST");
           awaitRefusal(old, "names %s as host %d".formatted(machines.address(SPARE), old));
           machines.powerOff(old);
         });
@@ -106,7 +106,7 @@ class MaintenanceIT {
         """
         scripts/stop_zk_and_services.sh $HOST
         sed -i.right s/:observer// $CONF/zoo.cfg
-        scripts/start_zk_and_services.sh $HOST || true
+        ! scripts/start_zk_and_services.sh $HOST
         """);
     awaitProblem(old, "the number of voters changes only by backup and restore");
     machines.run(
