@@ -159,8 +159,9 @@ class GrowIT {
     CommandRun grow =
         start(
             1,
-            "echo $$ >grow.pid; exec scripts/parley grow $HOST --address 127.75.0.1 127.75.0.2"
-                + " 127.75.0.3");
+            // Under nohup, the command would inherit that SIGHUP is ignored.
+            "echo $$ >grow.pid; exec env --default-signal=HUP scripts/parley grow $HOST"
+                + " --address 127.75.0.1 127.75.0.2 127.75.0.3");
     PATIENCE.await(
         "grow prints two commands",
         () -> Files.readString(grow.outputFile()).endsWith(".3\n") || !grow.isRunning());
