@@ -272,13 +272,17 @@ public interface Community {
   CompletableFuture<Overview> overview();
 
   /** Returns the public key by which push services know the cluster; empty if push is off. */
-  CompletableFuture<Optional<String>> pushKey();
+  default CompletableFuture<Optional<String>> pushKey() {
+    throw new UnsupportedOperationException("this community has no push key");
+  }
 
   /**
    * Replaces the push key unless it has changed already, and returns the one in force. All devices
    * must subscribe again. For operators.
    */
-  CompletableFuture<String> renewPushKey(String replaces);
+  default CompletableFuture<String> renewPushKey(String replaces) {
+    throw new UnsupportedOperationException("this community has no push key");
+  }
 
   /**
    * Changes some settings. For administrators. Only an operator can open a closed community,
