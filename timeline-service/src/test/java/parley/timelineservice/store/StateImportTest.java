@@ -61,6 +61,26 @@ class StateImportTest {
   }
 
   @Test
+  void sourceReusesItsSpaceBeforeAndAfterACopy() throws IOException {
+    try (TestReplica from = withUsers()) {
+      assertThat(growthByTransactions(from)).isLessThan(200_000);
+      copy(from.storage.newExport());
+      assertThat(growthByTransactions(from)).isLessThan(200_000);
+    }
+  }
+
+  /** An open snapshot would keep at least 4 KB of each transaction. */
+  private long growthByTransactions(TestReplica replica) throws IOException {
+    Path database = new DatabaseFile(source).path();
+    long before = Files.size(database);
+    for (int transaction = 0; transaction < 100; transaction++) {
+      replica.commit(post("ann", "text"));
+      replica.store();
+    }
+    return Files.size(database) - before;
+  }
+
+  @Test
   void everyColumnHasATypeThatACopyCanHold() throws SQLException {
     new TestReplica(source).close();
     List<String> types = new ArrayList<>();

@@ -155,6 +155,7 @@ public final class ReplicaDatabase implements AutoCloseable {
     reader.setAutoCommit(false);
     Sql.update(reader, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
     Sql.update(reader, "SET LAZY_QUERY_EXECUTION TRUE");
+    reader.commit(); // That statement has opened a snapshot, during which H2 reuses no space.
     return reader;
   }
 
