@@ -37,7 +37,7 @@ public interface Retention {
   record Rules(Rule community, Optional<Rule> group, Optional<Suspension> suspension) {}
 
   /**
-   * What a rule would delete if it applied now.
+   * The totals that a rule would delete if it applied now.
    *
    * @param pinnedPosts the posts that are as old, but stay
    * @param incomplete whether the numbers are only lower bounds
