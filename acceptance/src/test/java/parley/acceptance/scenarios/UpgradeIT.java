@@ -437,7 +437,8 @@ class UpgradeIT {
     stopWithTheNewScript(host);
     Path file = hosts.conf().resolve("parley.conf");
     String push = release.equals(old) ? "" : "push.local=" + pushService.origin() + "\n";
-    Files.writeString(file, commonSettings + settings + push);
+    String compiler = release.equals(RealHosts.home()) ? "jvm.compiler=c1\n" : "";
+    Files.writeString(file, commonSettings + settings + push + compiler);
     hosts.install(host, release);
     if (release.equals(RealHosts.home())) {
       startAndCount(host);

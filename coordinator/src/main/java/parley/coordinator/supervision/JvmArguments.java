@@ -2,12 +2,13 @@ package parley.coordinator.supervision;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 
-/** Chooses the main class and the memory of each process. */
+/** Chooses the main class, the compiler and the memory of each process. */
 final class JvmArguments {
   /** Even a full collection of such a small heap is hardly noticed. */
   private static final int SMALL_MB = 320;
@@ -22,6 +23,8 @@ final class JvmArguments {
     "-XX:+UseG1GC",
     // Bounds a pause even if everything survives. G1 would grow the young generation to gigabytes.
     "-Xmn128m",
+    // Under load, G1 would grow the heap to collect less often, in vain with a fixed young size.
+    "-XX:GCTimeRatio=3",
     // Most survivors are state, which would be copied up to 15 times.
     "-XX:MaxTenuringThreshold=1",
     // Marking visits the whole state, which may take 60 % of the heap. Neither that alone nor
@@ -48,6 +51,16 @@ final class JvmArguments {
       case TIMELINE_SERVICE -> "parley.timelineservice.app.TimelineServiceMain";
       case FRONTEND -> "parley.frontend.app.FrontendMain";
     };
+  }
+
+  /**
+   * Returns the flags that turn the optimizing compiler on. A coordinator has too little work to
+   * gain from it.
+   */
+  static List<String> compilerFlags(ProcessKind kind, boolean usesC2, Path home) {
+    return usesC2 && kind != ProcessKind.COORDINATOR
+        ? List.of("@" + home.resolve("scripts/jvm/c2.options"))
+        : List.of();
   }
 
   /** Returns the flags for a process's memory, and for the collector that suits it. */

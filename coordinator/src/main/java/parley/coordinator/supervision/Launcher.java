@@ -103,6 +103,7 @@ final class Launcher {
     List<String> command = new ArrayList<>();
     command.add(installation.java().toString());
     command.addAll(installation.jvmFlags(files.classes()));
+    command.addAll(JvmArguments.compilerFlags(kind, settings.usesC2(), installation.home()));
     command.addAll(JvmArguments.memoryFlags(kind, settings));
     command.add("-XX:ErrorFile=" + files.crash());
     command.add(installation.homeArgument());

@@ -2,9 +2,15 @@ package parley.coordinator.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import parley.common.config.ProcessKind;
+import parley.common.config.Settings;
 
-/** A process's heap follows the machine, unless an operator sets it. */
+/**
+ * A process's heap follows the machine, and its compiler its kind, unless an operator sets them.
+ */
 class JvmArgumentsTest {
   @Test
   void onlyALargeTimelineServiceIsTunedForLargeState() {
@@ -21,6 +27,18 @@ class JvmArgumentsTest {
         .contains("-XX:C1MaxInlineSize=60", "-Xms4096m");
     assertThat(JvmArguments.timelineMemory(4_096, 2_048))
         .noneMatch(flag -> flag.startsWith("-Xms"));
+  }
+
+  @Test
+  void onlyFrontendsAndTimelineServicesUseTheOptimizingCompiler() {
+    Path home = Path.of("/parley");
+    assertThat(Settings.defaults().usesC2()).isTrue();
+    for (ProcessKind kind : List.of(ProcessKind.FRONTEND, ProcessKind.TIMELINE_SERVICE)) {
+      assertThat(JvmArguments.compilerFlags(kind, true, home))
+          .containsExactly("@/parley/scripts/jvm/c2.options");
+      assertThat(JvmArguments.compilerFlags(kind, false, home)).isEmpty();
+    }
+    assertThat(JvmArguments.compilerFlags(ProcessKind.COORDINATOR, true, home)).isEmpty();
   }
 
   @Test

@@ -73,6 +73,7 @@ import java.util.stream.Stream;
  *     machine's memory
  * @param frontendConnectionsMax frontend.connections.max: the most client connections at one
  *     frontend; 0 for as many as its heap and its open files allow
+ * @param usesC2 jvm.compiler=c2: whether frontend and timeline service use the optimizing compiler
  * @param picturesDiskFreeMb pictures.disk.free.mb: free space that pictures leave on a host's disk;
  *     0 for a tenth of the disk, and at least 10 GB
  * @param heartbeatMs heartbeat.ms: pause between two heartbeats of a primary
@@ -128,6 +129,7 @@ public record Settings(
     int timelineMemoryMb,
     int frontendMemoryMb,
     int frontendConnectionsMax,
+    boolean usesC2,
     int picturesDiskFreeMb,
     int heartbeatMs,
     int primarySilentMs,
@@ -232,6 +234,7 @@ public record Settings(
             keys.number("timeline.memory.mb", 0, 0, 1 << 20),
             keys.number("frontend.memory.mb", 0, 0, 1 << 20),
             keys.number("frontend.connections.max", 0, 0, 10_000_000),
+            keys.word("jvm.compiler", "c2", "c1").equals("c2"),
             keys.number("pictures.disk.free.mb", 0, 0, Integer.MAX_VALUE),
             keys.number("heartbeat.ms", 200, 20, 10_000),
             keys.number("primary.silent.ms", 1_000, 100, 60_000),
