@@ -122,6 +122,9 @@ final class EntryLimits {
   }
 
   private static void check(ByteString more) {
+    if (more.isEmpty()) {
+      return; // Most posts are plain text.
+    }
     try {
       More whole = More.decodeWhole(more);
       checkSize("a post", whole.mentions().size(), "mentions", TextLinks.EACH_MAX);

@@ -139,13 +139,18 @@ public final class TextLinks {
   public static List<Link> in(String text, Function<String, Optional<String>> users) {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < text.length(); i++) {
-      Optional<Link> link = at(i, text, users);
+      Optional<Link> link = mayBegin(text.charAt(i)) ? at(i, text, users) : Optional.empty();
       if (link.isPresent()) {
         links.add(link.get());
         i = link.get().end() - 1;
       }
     }
     return links;
+  }
+
+  /** Is small enough to be inlined, so that most characters cost no call. */
+  private static boolean mayBegin(char c) {
+    return c == 'h' || c == 'H' || c == '@' || c == '#' || c > '\uFF00';
   }
 
   private static Optional<Link> at(
@@ -157,7 +162,8 @@ public final class TextLinks {
               : match(NAME, start, text).flatMap(name -> name(text, name, users));
       case '#', '\uFF03' -> match(TAG, start, text).map(tag -> new Link(start, tag.group(), ""));
       case 'h', 'H' ->
-          text.regionMatches(true, start, "http", 0, 4)
+          text.startsWith("://", start + "http".length())
+                  || text.startsWith("://", start + "https".length())
               ? match(ADDRESS, start, text).map(begun -> new Link(start, address(begun, text), ""))
               : Optional.empty();
       default -> Optional.empty();
@@ -239,15 +245,16 @@ public final class TextLinks {
    * #NAMES_MAX}. A name can have a host behind it: see {@link #local}.
    */
   public static List<String> names(String text) {
-    Set<String> names = new LinkedHashSet<>();
-    if (text.indexOf('@') >= 0 || text.indexOf('\uFF20') >= 0) {
-      in(
-          text,
-          name -> {
-            names.add(name);
-            return Optional.empty();
-          });
+    if (text.indexOf('@') < 0 && text.indexOf('\uFF20') < 0) {
+      return List.of();
     }
+    Set<String> names = new LinkedHashSet<>();
+    in(
+        text,
+        name -> {
+          names.add(name);
+          return Optional.empty();
+        });
     return names.stream().limit(NAMES_MAX).toList();
   }
 
@@ -288,12 +295,13 @@ public final class TextLinks {
     if (text.indexOf('#') < 0 && text.indexOf('\uFF03') < 0) {
       return List.of();
     }
-    return in(text, NOBODY).stream()
-        .filter(Link::isTag)
-        .map(link -> tag(link.text().substring(1)))
-        .distinct()
-        .limit(EACH_MAX)
-        .toList();
+    Set<String> tags = new LinkedHashSet<>();
+    for (Link link : in(text, NOBODY)) {
+      if (link.isTag() && tags.size() < EACH_MAX) {
+        tags.add(tag(link.text().substring(1)));
+      }
+    }
+    return List.copyOf(tags);
   }
 
   /**
@@ -355,6 +363,6 @@ public final class TextLinks {
   }
 
   private static int count(String address, char bracket) {
-    return (int) address.chars().filter(c -> c == bracket).count();
+    return address.length() - address.replace(String.valueOf(bracket), "").length();
   }
 }

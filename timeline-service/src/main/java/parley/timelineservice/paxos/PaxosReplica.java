@@ -626,9 +626,11 @@ public final class PaxosReplica {
     acceptor.accept(primary.epoch(), slot, batch, acceptor.committedSlot());
     Accept accept = new Accept(primary.epoch(), slot, batch, acceptor.committedSlot());
     primary.told(acceptor.committedSlot());
-    config.otherVoters().stream()
-        .filter(primary::keepsUp)
-        .forEach(host -> effects.send(host, accept));
+    for (int host : config.otherVoters()) {
+      if (primary.keepsUp(host)) {
+        effects.send(host, accept);
+      }
+    }
     return slot;
   }
 

@@ -35,7 +35,11 @@ record Quorum(int replicas) {
     if (values.size() < size()) {
       return 0;
     }
-    long[] sorted = values.stream().mapToLong(Long::longValue).toArray();
+    long[] sorted = new long[values.size()];
+    int count = 0;
+    for (long value : values) {
+      sorted[count++] = value;
+    }
     Arrays.sort(sorted);
     return sorted[sorted.length - size()];
   }

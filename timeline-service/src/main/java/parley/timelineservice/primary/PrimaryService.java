@@ -149,8 +149,7 @@ public final class PrimaryService {
       raise = Optional.empty();
       return next;
     }
-    boolean full = proposals.waitingBytes() >= batchBytesMax / 8;
-    return proposals.waiting() == 0 || !full && core.underWay() > 0
+    return core.underWay() > 0 && proposals.waitingBytes() < batchBytesMax / 8
         ? Optional.empty()
         : proposals.nextBatch();
   }

@@ -311,7 +311,11 @@ final class ProposalQueue {
 
   /** Returns how many bytes of commands wait for a batch. */
   long waitingBytes() {
-    return turns.stream().mapToLong(streamQueue -> streamQueue.bytes).sum();
+    long bytes = 0;
+    for (StreamQueue streamQueue : turns) {
+      bytes += streamQueue.bytes;
+    }
+    return bytes;
   }
 
   /** Returns how many commands wait for a batch. */

@@ -297,7 +297,10 @@ public final class PeerCheck {
    * This replica counts if it votes. Only then may others see what it holds.
    */
   public boolean agreed() {
-    long agreeing = voters.stream().filter(voter -> voter == host || agreesWith(voter)).count();
+    int agreeing = 0;
+    for (int voter : voters) {
+      agreeing += voter == host || agreesWith(voter) ? 1 : 0;
+    }
     return agreeing > voters.size() / 2 && ownerCheck.get() == null;
   }
 

@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.concurrent.TurnScheduler;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Effect;
 import parley.timelineservice.paxos.Envelope;
@@ -212,6 +213,9 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
 
   @Override
   public int commonFormat() {
+    if (logFormat == EntryCodec.FORMAT) {
+      return logFormat; // The loop asks several times for each slot.
+    }
     return peerCheck.commonFormat(logFormat == 0 && driver.timeline().appliedIndex() == 0);
   }
 
@@ -285,16 +289,18 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     status = now;
     noteLeader(before, now);
     metrics.reached(now.serving(), now.appliedSlot(), driver.timeline().posts(), System.nanoTime());
-    boolean changed =
+    boolean hasNewPrimary =
         before.epoch() != now.epoch()
             || before.primaryHost() != now.primaryHost()
-            || before.serving() != now.serving()
-            || before.logFormat() != now.logFormat()
-            || before.appliedIndex() != now.appliedIndex();
-    if (changed) {
+            || before.serving() != now.serving();
+    if (hasNewPrimary
+        || before.logFormat() != now.logFormat()
+        || before.appliedIndex() != now.appliedIndex()) {
       statusListeners.forEach(Runnable::run);
     }
-    logRole(now);
+    if (hasNewPrimary || !before.role().equals(now.role()) || loggedRole.isEmpty()) {
+      logRole(now);
+    }
   }
 
   private void noteLeader(ReplicaStatus before, ReplicaStatus now) {

@@ -45,22 +45,31 @@ public final class Html {
    * others in a browser.
    */
   private static String anchor(TextLinks.Link link, String origin) {
-    String text = escape(link.text());
     if (link.isName()) {
-      return "<a href=\"%s/@%s\" class=\"u-url mention\" translate=\"no\">%s</a>"
-          .formatted(escape(origin), escape(link.user()), text);
+      return anchor(origin + "/@" + link.user(), "class=\"u-url mention\"", link.text());
     }
     if (link.isTag()) {
-      return "<a href=\"%s/tags/%s\" class=\"mention hashtag\" rel=\"tag\" translate=\"no\">%s</a>"
-          .formatted(escape(origin), text.substring(1), text);
+      return anchor(
+          origin + "/tags/" + link.text().substring(1),
+          "class=\"mention hashtag\" rel=\"tag\"",
+          link.text());
     }
     return link(link.text(), link.text());
   }
 
+  private static String anchor(String url, String attributes, String label) {
+    return "<a href=\""
+        + escape(url)
+        + "\" "
+        + attributes
+        + " translate=\"no\">"
+        + escape(label)
+        + "</a>";
+  }
+
   /** Makes a link that apps open in a browser. */
   static String link(String url, String label) {
-    return "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\" translate=\"no\">%s</a>"
-        .formatted(escape(url), escape(label));
+    return anchor(url, "rel=\"nofollow noopener noreferrer\" target=\"_blank\"", label);
   }
 
   /** Escapes a text for HTML, also for the value of an attribute in quotes. */
