@@ -106,7 +106,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(FollowMethods.CALLS, s -> new FollowMethods(s.pages)),
           new Feature<>(MuteMethods.CALLS, s -> new MuteMethods(s.pages)),
           new Feature<>(FilterMethods.CALLS, s -> new FilterMethods(s.loop.random())),
-          new Feature<>(PreferenceMethods.CALLS, s -> new PreferenceMethods()),
+          new Feature<>(PreferenceMethods.CALLS, s -> new PreferenceMethods(s.personal)),
           new Feature<>(RelationshipMethods.CALLS, s -> new RelationshipMethods()),
           new Feature<>(ThreadMuteMethods.CALLS, s -> new ThreadMuteMethods(s.talks)),
           new Feature<>(BlockMethods.CALLS, s -> new BlockMethods(s.pages)),

@@ -18,7 +18,7 @@ import parley.proto.v1.UpdatePreferencesRequest;
 /**
  * Reads and changes the defaults for a user's new posts, and the language of push notifications.
  */
-public record PreferenceMethods() {
+public record PreferenceMethods(PersonalRulesCache personal) {
   public static final List<Rpc<PreferenceMethods>> CALLS =
       List.of(
           Rpc.of(
@@ -33,11 +33,13 @@ public record PreferenceMethods() {
   public static final OwnRecords.Type<Preferences> PREFERENCES =
       new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");
 
+  /** Each post of an app asks for these, so they come from the cache. */
   private Preferences get(Call call, GetPreferencesRequest request) {
-    return PREFERENCES
-        .open(call, call.user("user", request.getUser()))
-        .get(0)
-        .orElse(Preferences.getDefaultInstance());
+    NamedUser user = call.user("user", request.getUser());
+    call.sync();
+    call.requireActingAs(user);
+    return call.<PersonalRules>await(then -> personal.read(user.name(), call::isPending, then))
+        .defaults();
   }
 
   private Preferences update(Call call, UpdatePreferencesRequest request) {

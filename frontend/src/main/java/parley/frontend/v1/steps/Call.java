@@ -174,6 +174,13 @@ public final class Call implements PendingCall {
     return await(then -> barrier.whenAdmitted(this, user, then));
   }
 
+  /** Fails like {@link #actAs}, but asks no replica about the owner of a known token. */
+  public void requireActingAs(NamedUser user) {
+    if (services.access().provenId(caller(), user.name()).isEmpty()) {
+      actAs(user);
+    }
+  }
+
   /** Fails without a token of this very user. The error names the action, such as "vote". */
   public void requireOwnToken(NamedUser user, String action) {
     if (!caller().proves(user.name())) {

@@ -39,7 +39,7 @@ public final class OwnRecords<T extends Message> {
     /** Waits until this frontend is up to date. Fails unless the caller may act as the owner. */
     public OwnRecords<T> open(Call call, NamedUser owner) {
       call.sync();
-      call.actAs(owner);
+      call.requireActingAs(owner);
       return new OwnRecords<>(call, owner, this);
     }
 
