@@ -2,7 +2,6 @@ package parley.frontend.web;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
-import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -43,8 +42,8 @@ final class ProtoJson {
 
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
-  private static final Cache<Message, SerializedString> POSTS_AND_USERS =
-      Memo.create((message, json) -> 4 * json.charLength());
+  private static final Memo<Message, SerializedString> POSTS_AND_USERS =
+      new Memo<>((message, json) -> 4 * json.charLength());
 
   private ProtoJson() {}
 
@@ -96,7 +95,7 @@ final class ProtoJson {
     }
   }
 
-  /** Posts and users recur on many pages. Neither contains the other, so loading does not nest. */
+  /** Posts and users recur on many pages. */
   private static void writeNested(Message message, JsonGenerator json) throws IOException {
     if (message instanceof Post || message instanceof User) {
       json.writeRawValue(

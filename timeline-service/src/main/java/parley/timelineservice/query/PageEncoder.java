@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
-import parley.log.Command;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.store.Profile;
@@ -18,9 +16,9 @@ import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
 
 /**
- * Encodes the posts and profiles of pages, and keeps the results. It reuses one only after
- * comparing all that it was made of with the current values, so nothing needs invalidation. Any
- * thread may call it.
+ * Encodes the posts and profiles of pages. It keeps the profiles, which cost a read of the log, and
+ * reuses one only after comparing all that it was made of with the current values. So nothing needs
+ * invalidation. Any thread may call it.
  */
 final class PageEncoder {
   private static final int HEAP_SHARE = 30;
@@ -30,27 +28,14 @@ final class PageEncoder {
   /**
    * @param viewerReactions as in {@code store.proto}
    */
-  record Counts(int replies, int likes, int boosts, int viewerReactions) {
-    boolean isSame(Counts other) {
-      return replies == other.replies
-          && likes == other.likes
-          && boosts == other.boosts
-          && viewerReactions == other.viewerReactions;
-    }
-  }
+  record Counts(int replies, int likes, int boosts, int viewerReactions) {}
 
   /**
    * @param authors the ids of the author, and of the user who boosts
    * @param addressed the answered and mentioned users. They have no ids here, because a declined
    *     user's name may pass to another one
    */
-  record EncodedPost(
-      Command.Post source,
-      Counts counts,
-      int[] authors,
-      List<String> addressed,
-      boolean hasPoll,
-      ByteString bytes) {}
+  record EncodedPost(int[] authors, List<String> addressed, boolean hasPoll, ByteString bytes) {}
 
   private record EncodedProfile(
       Account account,
@@ -64,27 +49,18 @@ final class PageEncoder {
       ByteString bytes) {}
 
   private final TimelineReads reads;
-  private final Cache<Long, EncodedPost> posts = newCache(EncodedPost::bytes);
-  private final Cache<Integer, EncodedProfile> profiles = newCache(EncodedProfile::bytes);
+  private final Cache<Integer, EncodedProfile> profiles =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
+          .weigher((Integer id, EncodedProfile profile) -> ENTRY_BYTES + 3 * profile.bytes.size())
+          .build();
 
   PageEncoder(TimelineReads reads) {
     this.reads = reads;
   }
 
-  private static <K, V> Cache<K, V> newCache(Function<V, ByteString> bytes) {
-    return Caffeine.newBuilder()
-        .executor(Runnable::run)
-        .maximumWeight(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
-        .weigher((K key, V value) -> ENTRY_BYTES + 3 * bytes.apply(value).size())
-        .build();
-  }
-
   EncodedPost post(TimelineReads.IndexedPost found, Counts counts) {
-    EncodedPost known = posts.getIfPresent(found.index());
-    // Posts are immutable, and storage returns the same object while it is cached and current.
-    if (known != null && known.source == found.post() && known.counts.isSame(counts)) {
-      return known;
-    }
     More more = More.decode(found.post().more());
     List<String> addressed = new ArrayList<>(more.mentions());
     if (more.isReply()) {
@@ -104,10 +80,7 @@ final class PageEncoder {
             .setViewerReactions(counts.viewerReactions)
             .build()
             .toByteString();
-    EncodedPost encoded =
-        new EncodedPost(found.post(), counts, authors, addressed, more.poll().isPresent(), bytes);
-    posts.put(found.index(), encoded);
-    return encoded;
+    return new EncodedPost(authors, addressed, more.poll().isPresent(), bytes);
   }
 
   /**

@@ -3,6 +3,7 @@ package parley.timelineservice.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.LongFunction;
+import parley.common.Doorkeeper;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
@@ -21,13 +22,27 @@ final class CommandReader {
   /**
    * A post that was neither removed nor edited when the timeline had so many removals and edits.
    */
-  record CachedPost(Entry entry, long changes) {}
+  private record CachedPost(Entry entry, long changes) {}
+
+  /**
+   * Decoded posts by index, which all readers of a timeline share. It needs no invalidation: after
+   * any removal or edit, each post is checked again when it is read. Edited posts bypass it.
+   */
+  static final class PostCache {
+    private final Doorkeeper doorkeeper = new Doorkeeper();
+    private final Cache<Long, CachedPost> byIndex =
+        Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(Math.min(CACHE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
+            .weigher((Long index, CachedPost post) -> bytes((Command.Post) post.entry.command()))
+            .build();
+  }
 
   private static final int HEAP_SHARE = 20;
   private static final long CACHE_BYTES_MAX = 64L << 20;
   private static final int ENTRY_BYTES = 350;
 
-  private final Cache<Long, CachedPost> posts;
+  private final PostCache posts;
   private final LongFunction<EffectiveSlot> slots;
   private final long changes;
   private final EditedPosts edited;
@@ -38,11 +53,10 @@ final class CommandReader {
   private EffectiveSlot slot;
 
   /**
-   * @param posts from {@link #newCache}; all readers of a timeline share it
    * @param slots reads a slot, or a piece of it, that holds an index
    */
   CommandReader(
-      Cache<Long, CachedPost> posts,
+      PostCache posts,
       LongFunction<EffectiveSlot> slots,
       EditedPosts edited,
       SocialGraph graph,
@@ -55,30 +69,18 @@ final class CommandReader {
     lasting = new LastingCommands(graph, removals);
   }
 
-  /**
-   * Creates a cache of decoded posts by index. It needs no invalidation: after any removal or edit,
-   * each post is checked again when it is read. Edited posts bypass it.
-   */
-  static Cache<Long, CachedPost> newCache() {
-    return Caffeine.newBuilder()
-        .executor(Runnable::run)
-        .maximumWeight(Math.min(CACHE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
-        .weigher((Long index, CachedPost post) -> bytes((Command.Post) post.entry.command()))
-        .build();
-  }
-
   private static int bytes(Command.Post post) {
     return ENTRY_BYTES + post.contentBytes();
   }
 
   /** Returns the entry at an applied index, or null if it was removed. */
   Entry entryAt(long index) {
-    CachedPost cached = posts.getIfPresent(index);
+    CachedPost cached = posts.byIndex.getIfPresent(index);
     if (cached != null && cached.changes == changes) {
       return cached.entry;
     }
     if (cached != null && !edited.has(index) && lasting.has(index, cached.entry)) {
-      posts.put(index, new CachedPost(cached.entry, changes));
+      posts.byIndex.put(index, new CachedPost(cached.entry, changes));
       return cached.entry;
     }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
@@ -91,8 +93,9 @@ final class CommandReader {
     }
     if (entry.command() instanceof Command.Post
         && !entry.isAdministration()
-        && !edited.has(index)) {
-      posts.put(index, new CachedPost(entry, changes));
+        && !edited.has(index)
+        && posts.doorkeeper.admits(Long.hashCode(index))) {
+      posts.byIndex.put(index, new CachedPost(entry, changes));
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
     return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;

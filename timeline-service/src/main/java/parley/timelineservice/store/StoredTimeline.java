@@ -1,6 +1,5 @@
 package parley.timelineservice.store;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ public final class StoredTimeline implements TimelineReads {
   private final EditedPosts edited;
   private final SocialGraph graph;
   private final Removals removals;
-  private final Cache<Long, CommandReader.CachedPost> posts = CommandReader.newCache();
+  private final CommandReader.PostCache posts = new CommandReader.PostCache();
 
   private final PendingChanges changes;
   private final ReplyLists replies;

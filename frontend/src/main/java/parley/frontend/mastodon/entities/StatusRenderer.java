@@ -1,6 +1,5 @@
 package parley.frontend.mastodon.entities;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.MessageLite;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +31,7 @@ public final class StatusRenderer {
    * @param named the ids of the users whom a post answers and mentions; 0 for a hidden one
    */
   private record Key(String origin, MessageLite source, List<Long> named) {
-    // The generated methods use method handles, which are slow without the JVM's second compiler.
+    // The generated methods use method handles, which are slow until C2 has compiled them.
     @Override
     public boolean equals(Object other) {
       return other instanceof Key key
@@ -48,8 +47,8 @@ public final class StatusRenderer {
   }
 
   /** Objects without their closing brace. */
-  private final Cache<Key, byte[]> fragments =
-      Memo.create((key, json) -> json.length + 2 * key.source.getSerializedSize());
+  private final Memo<Key, byte[]> fragments =
+      new Memo<>((key, json) -> json.length + 2 * key.source.getSerializedSize());
 
   /** Returns the same array as {@link Entities#statuses}, in UTF-8. */
   public byte[] render(Entities entities, List<Post> posts) {

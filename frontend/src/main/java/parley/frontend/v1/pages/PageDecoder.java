@@ -1,6 +1,5 @@
 package parley.frontend.v1.pages;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import java.util.List;
@@ -15,8 +14,8 @@ import parley.proto.v1.User;
  */
 final class PageDecoder {
 
-  private final Cache<ByteString, Post> posts = Memo.create((bytes, post) -> 3 * bytes.size());
-  private final Cache<ByteString, User> users = Memo.create((bytes, user) -> 3 * bytes.size());
+  private final Memo<ByteString, Post> posts = new Memo<>((bytes, post) -> 3 * bytes.size());
+  private final Memo<ByteString, User> users = new Memo<>((bytes, user) -> 3 * bytes.size());
 
   /** Returns the posts, oldest first. Each is converted when it is accessed. */
   List<Post> posts(FoundPosts found) {

@@ -24,7 +24,7 @@ import parley.log.RecordKind;
  */
 public final class PersonalRulesCache implements NoticeListener {
   private final FrontendServices services;
-  private final Cache<String, PersonalRules> cached = Memo.create((user, rules) -> rules.bytes());
+  private final Cache<String, PersonalRules> cached = Memo.newCache((user, rules) -> rules.bytes());
   private final Map<String, Load> loads = new HashMap<>();
 
   /** Create it before the listeners that read from it, so that it learns of each change first. */

@@ -329,10 +329,10 @@ final class PostingFile implements PostingPart {
       return PostingFilter.mayHold(filters[recent], CHECKSUM, key);
     }
 
-    private void read(int number, long key) {
+    private void read(int number, long key, long upToIndex) {
       PostingBlock block = cache.get(firstBlockId + number, load).seek(key, end.firstIndex());
       count = 0;
-      while (block.key == key && block.nextIndex()) {
+      while (block.key == key && block.nextIndex() && block.index <= upToIndex) {
         if (count == indexes.length) {
           indexes = Arrays.copyOf(indexes, 4 * count);
         }
@@ -349,7 +349,7 @@ final class PostingFile implements PostingPart {
       int number = Math.max(0, blockOf(key, up ? behindIndex + 1 : upToIndex));
       boolean goesOn = true;
       while (goesOn) {
-        read(number, key);
+        read(number, key, upToIndex);
         into.offer(indexes, count, behindIndex, upToIndex);
         // A long list continues in the next block, or began in the one before.
         int edge = up ? number + 1 : number;
