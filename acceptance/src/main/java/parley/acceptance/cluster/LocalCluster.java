@@ -201,6 +201,17 @@ public final class LocalCluster implements AutoCloseable {
     installed.put(host, release);
   }
 
+  /**
+   * Gives hosts that are started from now on the heaps and compilers of an installation, in place
+   * of the small ones of {@code zk-conf/local}.
+   */
+  public void useInstallationDefaults() throws IOException {
+    Path file = conf().resolve("parley.conf");
+    Files.writeString(
+        file,
+        Files.readString(file).replaceAll("(?m)^(\\w+\\.memory\\.mb|jvm\\.compiler)=.*\\R", ""));
+  }
+
   /** Gives further options for Java to hosts that are started from now on, as operators do. */
   public void setJavaOptions(String options) {
     javaOptions = List.of("env", "PARLEY_JAVA_OPTIONS=" + options);

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +59,18 @@ record Proc(long pid) {
     return stat.isEmpty()
         ? List.of()
         : List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
+  }
+
+  /** Returns the processor time of each JIT compiler thread, by its id. */
+  Map<String, Duration> compilerTimes() {
+    Map<String, Duration> times = new HashMap<>();
+    for (String id : Objects.requireNonNullElse(file("task").toFile().list(), new String[0])) {
+      String nanos = read("task/" + id + "/schedstat").split(" ", 2)[0];
+      if (read("task/" + id + "/comm").matches("(?s)C[12] Compiler.*") && !nanos.isEmpty()) {
+        times.put(id, Duration.ofNanos(Long.parseLong(nanos)));
+      }
+    }
+    return times;
   }
 
   /** A number in {@code status}; 0 where there is none, as when the process is just ending. */

@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -50,6 +51,15 @@ public final class Table {
     Arrays.sort(sorted);
     int middle = sorted.length / 2;
     return sorted.length == 0 ? Double.NaN : (sorted[middle] + sorted[(sorted.length - 1) / 2]) / 2;
+  }
+
+  /** Formats the median, and in parentheses the smallest and the largest figure. */
+  public static String medianAndRange(Collection<Double> figures) {
+    double median = median(figures);
+    return Double.isNaN(median)
+        ? show(median)
+        : "%s (%s to %s)"
+            .formatted(show(median), show(Collections.min(figures)), show(worst(figures)));
   }
 
   /** The largest figure; not a number if there is none. */

@@ -222,7 +222,7 @@ final class BarePipeline {
               Integer.toString(processes.size()),
               isFrontend ? "-" : logs.get(logs.size() - 1).toString());
       behind.forEach(node -> command.add(node.toString()));
-      // As Parley's processes. The second compiler would keep both processors busy for minutes.
+      // As Parley's processes with the settings of zk-conf/local.
       command.addAll(1, List.of("-XX:TieredStopAtLevel=1", "-Xmn24m"));
       // Linux shares processors among sessions, and each of Parley's processes has one of its own.
       command.add(0, "setsid");

@@ -34,6 +34,8 @@ import picocli.CommandLine.Spec;
       "  kills      the same while a process is killed",
       "  writes     writes per second, against etcd",
       "  ordinary   writes, delivery and a burst, in turn with the baseline",
+      "  cold       a start and a killed primary, in turn with the baseline",
+      "  warming    the rate in the first five minutes after a start",
       "  growth     what hosts hold, by number of posts",
       "  reading    pages per second, against PostgreSQL, and at an observer",
       "  pages      the main rows of reading, at one size",
@@ -106,8 +108,8 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary, million and the faults clients-*"
-              + " also measure.")
+          "Another built Parley, which reading, pages, ordinary, cold, million and the faults"
+              + " clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -152,6 +154,10 @@ final class EvaluationMain implements Callable<Integer> {
         "ordinary",
         (hosts, report) ->
             OrdinaryLoads.run(hosts, baseline == null ? home : baseline, report, seconds));
+    experiments.put(
+        "cold",
+        (hosts, report) -> ColdStart.compare(hosts, baseline == null ? home : baseline, report));
+    experiments.put("warming", ColdStart::warming);
     experiments.put("growth", (hosts, report) -> Writes.growth(hosts, report, largest));
     experiments.put("reading", this::reading);
     experiments.put(
@@ -199,7 +205,8 @@ final class EvaluationMain implements Callable<Integer> {
         continue;
       }
       try (LocalCluster hosts = LocalCluster.create(home)) {
-        if (!List.of("pages", "ordinary").contains(name)) { // They start their own builds.
+        if (!List.of("pages", "ordinary", "cold", "warming")
+            .contains(name)) { // They start their own builds.
           hosts.start();
           hosts.awaitServing();
           Fanout.warmUp(hosts::frontend);

@@ -1,73 +1,72 @@
 package parley.acceptance.evaluation;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
+import parley.acceptance.cluster.WarmUp;
+import parley.acceptance.evaluation.reading.Idleness;
 import parley.acceptance.load.PauseMeter;
 
 /**
- * Compares the write paths of two builds. They and etcd take short turns, because a shared
- * machine's speed drifts by more than they differ. Neither keeps a search index, which would catch
- * up during the other's turn. For one thread.
+ * Compares the write paths of two builds, warm and with an installation's defaults. They and etcd
+ * take short turns, because a shared machine's speed drifts by more than they differ. The search
+ * indexes catch up before each row, and pause during a heavy one. For one thread.
  */
 final class OrdinaryLoads {
   private static final int TURNS = 9;
-  private static final int BURSTS = 3;
+  private static final int BURSTS = 5;
   private static final int RATE = 1_000;
+
+  private static final Measurement NONE = turn -> Double.NaN;
 
   private interface Measurement {
     double take(int turn) throws IOException, InterruptedException;
   }
 
-  private final Table table = new Table("median of the turns", "baseline", "this build", "etcd");
+  private final Table table =
+      new Table(
+          "median of the turns (range)", "baseline", "this build", "etcd", "÷ baseline", "÷ etcd");
+  private final LocalCluster others;
+  private final LocalCluster hosts;
+  private final Report report;
   private final double turnSeconds;
+  private int deliveries;
 
-  private OrdinaryLoads(double seconds) {
+  private OrdinaryLoads(LocalCluster others, LocalCluster hosts, Report report, double seconds) {
+    this.others = others;
+    this.hosts = hosts;
+    this.report = report;
     turnSeconds = seconds / TURNS;
   }
 
   /** Starts these hosts, and as many of the baseline. */
   static void run(LocalCluster hosts, Path baseline, Report report, double seconds)
       throws IOException, InterruptedException {
-    OrdinaryLoads loads = new OrdinaryLoads(seconds);
     try (LocalCluster others = LocalCluster.create(baseline)) {
       start(others);
       start(hosts);
-      loads.row(
-          "delivery at 1,000 posts/s, ms",
-          TURNS,
-          loads.delivery(others),
-          loads.delivery(hosts),
-          turn -> Double.NaN);
-      loads.writes(others, hosts);
+      OrdinaryLoads loads = new OrdinaryLoads(others, hosts, report, seconds);
+      loads.measure();
+      report.add("ordinary", loads.table);
     }
-    report.add("ordinary", loads.table);
   }
 
   private static void start(LocalCluster hosts) throws IOException, InterruptedException {
-    for (int host = 1; host <= LocalCluster.COUNT; host++) {
-      Files.createFile(
-          Files.createDirectories(hosts.data(host).resolve("host" + host)).resolve("search"));
-    }
+    hosts.useInstallationDefaults();
     hosts.start();
     hosts.awaitServing();
-    Fanout.warmUp(hosts::frontend);
+    new Idleness(hosts).await();
   }
 
-  private Measurement delivery(LocalCluster hosts) {
-    return turn -> Deliveries.latency("turn" + turn, RATE, hosts::frontend, 3 * turnSeconds).get(1);
-  }
-
-  private void writes(LocalCluster others, LocalCluster hosts)
-      throws IOException, InterruptedException {
+  private void measure() throws IOException, InterruptedException {
     try (Etcd etcd = Etcd.start(hosts);
         Posting before = new Posting(others, "writes");
         Posting now = new Posting(hosts, "writes")) {
+      row("delivery at 1,000 posts/s, ms", TURNS, delivery(others), delivery(hosts), NONE);
       for (int clients : Writes.CLIENTS) {
         int users = clients + LocalCluster.COUNT;
         List<Writers.Client> puts =
@@ -81,8 +80,14 @@ final class OrdinaryLoads {
             rate(now.writers(users), clients),
             rate(puts, clients));
       }
-      row("a burst, posts/s", BURSTS, burst(before), burst(now), turn -> Double.NaN);
+      row("a burst, posts/s", BURSTS, burst(before), burst(now), NONE);
     }
+  }
+
+  private Measurement delivery(LocalCluster cluster) {
+    return turn ->
+        Deliveries.latency("turn" + deliveries++ + ".", RATE, cluster::frontend, 3 * turnSeconds)
+            .get(1);
   }
 
   /** Shifts the clients by one host each turn, so that it does not matter which host leads. */
@@ -100,6 +105,12 @@ final class OrdinaryLoads {
 
   private void row(String label, int turns, Measurement baseline, Measurement own, Measurement etcd)
       throws IOException, InterruptedException {
+    WarmUp.run(others, () -> takeAtEachHost(baseline));
+    WarmUp.run(hosts, () -> takeAtEachHost(own));
+    takeAtEachHost(etcd);
+    new Idleness(others).await();
+    new Idleness(hosts).await();
+    report.say("%s", label);
     List<Double> before = new ArrayList<>();
     List<Double> now = new ArrayList<>();
     List<Double> puts = new ArrayList<>();
@@ -108,6 +119,18 @@ final class OrdinaryLoads {
       now.add(own.take(turn));
       puts.add(etcd.take(turn));
     }
-    table.row(label, Table.median(before), Table.median(now), Table.median(puts));
+    table.row(
+        label,
+        Table.medianAndRange(before),
+        Table.medianAndRange(now),
+        Table.medianAndRange(puts),
+        Table.median(now) / Table.median(before),
+        Table.median(now) / Table.median(puts));
+  }
+
+  private static void takeAtEachHost(Measurement load) throws IOException, InterruptedException {
+    for (int turn = 0; turn < LocalCluster.COUNT; turn++) {
+      load.take(turn);
+    }
   }
 }

@@ -96,6 +96,7 @@ public final class ClientFailover {
       throws IOException, InterruptedException {
     boolean good = false;
     try (Deployment deployment = new Deployment(hosts, setup, libraries)) {
+      hosts.useInstallationDefaults();
       deployment.start();
       Map<Cell, List<Trial>> trials = new LinkedHashMap<>();
       for (Cell cell : cells) {

@@ -5,12 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import parley.acceptance.cluster.HostProbe;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
-import parley.acceptance.cluster.ServiceProcess;
 import parley.common.config.ProcessKind;
 
 /**
@@ -20,8 +17,6 @@ import parley.common.config.ProcessKind;
 final class LoadedCluster {
   static final int OBSERVER = LocalCluster.COUNT + 1;
 
-  // Idle hosts use less. Merging an index takes a whole processor.
-  private static final double IDLE_MS_PER_SECOND = 500;
   private static final ProgressWait PATIENCE =
       new ProgressWait(Duration.ofMinutes(5)).lookingEvery(Duration.ofMillis(100));
 
@@ -33,22 +28,14 @@ final class LoadedCluster {
     this.copies = copies;
   }
 
-  /**
-   * Founds the cluster anew in a build's log format, stops it, and announces an observer.
-   *
-   * @param indexes false to build no search index before a {@link #burst}
-   */
-  void configure(Path build, boolean indexes) throws IOException, InterruptedException {
+  /** Founds the cluster anew in a build's log format, stops it, and announces an observer. */
+  void configure(Path build) throws IOException, InterruptedException {
     hosts.stop();
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       hosts.loseDisk(host);
       hosts.install(host, build);
-      if (!indexes) {
-        // A host retries each second while a file is in the folder's place.
-        Files.createDirectories(searchFolder(host).getParent());
-        Files.createFile(searchFolder(host));
-      }
     }
+    useSettingsOf(build);
     // The format rises only while all announced hosts run.
     hosts.start();
     Path log = hosts.log(ProcessKind.TIMELINE_SERVICE, hosts.awaitPrimary());
@@ -69,7 +56,7 @@ final class LoadedCluster {
       producer.register(OBSERVER);
       data.grow(posts, producer);
     }
-    awaitIdle();
+    new Idleness(hosts).await();
     hosts.stop();
     save();
   }
@@ -80,15 +67,6 @@ final class LoadedCluster {
       producer.register(OBSERVER);
       data.burst(posts, producer);
     }
-    for (int host = 1; host <= LocalCluster.COUNT; host++) {
-      if (Files.isRegularFile(searchFolder(host))) {
-        Files.delete(searchFolder(host));
-      }
-    }
-  }
-
-  private Path searchFolder(int host) {
-    return hosts.data(host).resolve("host" + host + "/search");
   }
 
   private void save() throws IOException, InterruptedException {
@@ -103,14 +81,19 @@ final class LoadedCluster {
   }
 
   /**
-   * Starts the stopped voters with a build and its own settings. It raises the shares, because all
-   * readers have one address.
+   * Uses an installation's defaults, but raises the shares, because all readers have one address.
    */
-  void start(Path build) throws IOException, InterruptedException {
+  private void useSettingsOf(Path build) throws IOException {
     Files.writeString(
         hosts.conf().resolve("parley.conf"),
         Files.readString(build.resolve("zk-conf/local/parley.conf"))
             + "share.calls=100000\nshares.per.address=10000\n");
+    hosts.useInstallationDefaults();
+  }
+
+  /** Starts the stopped voters with a build. */
+  void start(Path build) throws IOException, InterruptedException {
+    useSettingsOf(build);
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       Workspace.delete(hosts.data(host));
       copies.run("cp -a", copy(host), hosts.data(host));
@@ -135,30 +118,5 @@ final class LoadedCluster {
                       .filter(replica -> replica.appliedIndex() >= index)
                       .isPresent());
     }
-  }
-
-  /** Waits until no host catches up, merges its index or makes a class archive. */
-  void awaitIdle() {
-    hosts.awaitLevel();
-    PATIENCE.await(
-        "the hosts are idle",
-        () ->
-            onlyServicesRun()
-                // The search indexers of one machine may all pause in the same second.
-                && msPerSecond(1, process -> true) < IDLE_MS_PER_SECOND
-                && msPerSecond(2, process -> true) < IDLE_MS_PER_SECOND
-                && onlyServicesRun());
-  }
-
-  private boolean onlyServicesRun() {
-    return hosts.startedProcesses().size() == hosts.processes().size();
-  }
-
-  /** Measures the processor time of some processes for a while. */
-  double msPerSecond(int seconds, Predicate<ServiceProcess> which) throws InterruptedException {
-    ProcessorTime before = ProcessorTime.of(hosts);
-    TimeUnit.SECONDS.sleep(seconds);
-    ProcessorTime after = ProcessorTime.of(hosts);
-    return after.msSince(before, which) / after.secondsSince(before);
   }
 }

@@ -1,6 +1,8 @@
 package parley.acceptance.evaluation.reading;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,18 +12,19 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ServiceProcess;
 import parley.acceptance.cluster.Table;
+import parley.acceptance.cluster.WarmUp;
 import parley.common.config.ProcessKind;
 
 /**
@@ -35,12 +38,9 @@ public final class Reading {
   private static final int GROWTH = 10;
   private static final int CONNECTIONS = 16;
   private static final int MANY_CONNECTIONS = 128;
-  private static final int WARM_UP_SECONDS_MAX = 25;
+  private static final int TURNS = 3;
   private static final int BURST_POSTS_MAX = 100_000;
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
-
-  /** In lengths of a measurement. */
-  private static final int COMPILER_WARM_UPS = 15;
 
   private static final Predicate<ServiceProcess> VOTERS =
       process -> process.host() != LoadedCluster.OBSERVER;
@@ -69,7 +69,6 @@ public final class Reading {
   /** The tables for three voters beside PostgreSQL, and for an observer at the smaller size. */
   public record Result(Table pages, Table observer) {}
 
-  /** Home pages come first, because the mixes add posts without likes and replies. */
   private enum Workload {
     HOME("home, Mastodon's API", "mastodon", "home"),
     PAGE_HOME("home, the page's API", "page", "home"),
@@ -96,6 +95,8 @@ public final class Reading {
       return after.msSince(before, which) / pages.count();
     }
   }
+
+  private record PeerSample(Pages pages, double msPerPage) {}
 
   private final Table pageTable =
       new Table(
@@ -152,8 +153,7 @@ public final class Reading {
   }
 
   /**
-   * Measures only the larger size, without failover, observer and second compiler. Hosts build no
-   * search index before the last workload, because that takes minutes.
+   * Measures only the larger size, without failover and observer.
    *
    * @throws IOException if a tool or a host fails
    */
@@ -172,56 +172,103 @@ public final class Reading {
 
   private Table measureBriefly() throws IOException, InterruptedException {
     Path postgres = findPostgres();
-    cluster.configure(plan.baseline.orElse(plan.home), false);
-    measureBuilds(plan.posts, EnumSet.complementOf(EnumSet.of(Workload.PAGE_MIX, Workload.KILL)));
-    measurePostgres(postgres, List.of("merge"));
+    cluster.configure(plan.baseline.orElse(plan.home));
+    measureBuilds(plan.posts, postgres, true);
     return pageTable;
   }
 
   private Result measure() throws IOException, InterruptedException {
     Path postgres = findPostgres();
-    cluster.configure(plan.baseline.orElse(plan.home), true);
-    for (int posts : List.of(plan.posts / GROWTH, plan.posts)) {
-      measureBuilds(posts, EnumSet.allOf(Workload.class));
-      measurePostgres(postgres, Postgres.QUERIES);
-      if (posts < plan.posts) {
-        measureObserver();
-      } else {
-        measureWithSecondCompiler();
-      }
-    }
+    cluster.configure(plan.baseline.orElse(plan.home));
+    measureBuilds(plan.posts / GROWTH, postgres, false);
+    measureObserver();
+    measureBuilds(plan.posts, postgres, false);
     return new Result(pageTable, observerTable);
   }
 
-  private void measureBuilds(int posts, Set<Workload> workloads)
+  private void measureBuilds(int posts, Path programs, boolean isBrief)
       throws IOException, InterruptedException {
     progress.say(
         "share.calls and shares.per.address are raised, since all readers have one address");
     cluster.grow(plan.baseline.orElse(plan.home), data, posts);
     progress.say("loaded %,d people and %,d posts", plan.people, posts);
-    if (plan.baseline.isPresent()) {
-      measureBuild("baseline", plan.baseline.get(), workloads);
+    try (Postgres postgres = new Postgres(programs, data)) {
+      postgres.start();
+      if (plan.baseline.isPresent()) {
+        measureBuild("baseline", plan.baseline.get(), postgres, isBrief);
+      }
+      measureBuild("Parley", plan.home, postgres, isBrief);
     }
-    measureBuild("Parley", plan.home, workloads);
   }
 
-  private void measureBuild(String server, Path build, Set<Workload> workloads)
+  /** Pages come first, because the mixes add posts without likes and replies. */
+  private void measureBuild(String server, Path build, Postgres postgres, boolean isBrief)
       throws IOException, InterruptedException {
     cluster.start(build);
+    new Idleness(hosts).await();
     int host = hosts.awaitPrimary() % LocalCluster.COUNT + 1;
-    warmUp(host);
-    for (Workload workload : workloads) {
-      if (workload == Workload.CATCH_UP) {
-        hosts.awaitServing();
-        cluster.burst(data, Math.min(BURST_POSTS_MAX, data.posts()));
-      }
-      if (workload != Workload.KILL) {
-        read(host, workload, CONNECTIONS, (plan.seconds + 1) / 2);
-      }
-      measureWorkload(server, host, workload);
+    measureInTurns(
+        server,
+        host,
+        List.of(Workload.HOME, Workload.PAGE_HOME, Workload.OLDER, Workload.PROFILE),
+        postgres,
+        isBrief ? List.of() : Postgres.QUERIES);
+    measureInTurns(
+        server,
+        host,
+        isBrief ? List.of(Workload.MIX) : List.of(Workload.MIX, Workload.PAGE_MIX),
+        postgres,
+        List.of("merge"));
+    if (!isBrief) {
+      row(server, Workload.KILL, read(host, Workload.KILL, CONNECTIONS, plan.seconds));
+      hosts.awaitServing();
     }
+    cluster.burst(data, Math.min(BURST_POSTS_MAX, data.posts()));
+    row(server, Workload.CATCH_UP, read(host, Workload.CATCH_UP, CONNECTIONS, plan.seconds));
     measureSearch(server, host);
     hosts.stop();
+  }
+
+  /** Reports each row's median turn, because a shared machine's speed drifts. */
+  private void measureInTurns(
+      String server, int host, List<Workload> workloads, Postgres postgres, List<String> queries)
+      throws IOException, InterruptedException {
+    for (Workload workload : workloads) {
+      warmUp(host, workload);
+    }
+    for (String query : queries) {
+      postgres.read(query, CONNECTIONS, 1);
+    }
+    ListMultimap<Workload, Sample> own = LinkedListMultimap.create();
+    ListMultimap<String, PeerSample> peer = LinkedListMultimap.create();
+    for (int turn = 0; turn < TURNS; turn++) {
+      for (Workload workload : workloads) {
+        own.put(workload, read(host, workload, CONNECTIONS, plan.seconds));
+      }
+      for (String query : queries) {
+        double before = postgres.processorMs();
+        Pages pages = postgres.read(query, CONNECTIONS, plan.seconds);
+        peer.put(query, new PeerSample(pages, (postgres.processorMs() - before) / pages.count()));
+      }
+    }
+    for (Workload workload : workloads) {
+      row(server, workload, median(own.get(workload), Sample::pages));
+    }
+    for (String query : queries) {
+      PeerSample sample = median(peer.get(query), PeerSample::pages);
+      row("PostgreSQL", "home, " + query, sample.pages, sample.msPerPage, Double.NaN, Double.NaN);
+    }
+  }
+
+  private <T> T median(List<T> samples, Function<T, Pages> pages) {
+    List<T> sorted =
+        samples.stream()
+            .sorted(Comparator.comparingDouble(sample -> pages.apply(sample).perSecond()))
+            .toList();
+    progress.say(
+        "turns: %s a second",
+        sorted.stream().map(sample -> Math.round(pages.apply(sample).perSecond())).toList());
+    return sorted.get(sorted.size() / 2);
   }
 
   /** Searches once, beside the readers, for a word that no post has. */
@@ -270,33 +317,12 @@ public final class Reading {
         .build();
   }
 
-  private void measureWorkload(String server, int host, Workload workload)
-      throws IOException, InterruptedException {
-    Sample sample = read(host, workload, CONNECTIONS, plan.seconds);
-    row(
-        server,
-        workload.label,
-        sample.pages,
-        sample.msPerPage(process -> true),
-        sample.msPerPage(process -> process.processKind() == ProcessKind.FRONTEND),
-        sample.msPerPage(process -> process.processKind() == ProcessKind.TIMELINE_SERVICE));
-  }
-
-  /** Must come last, because the option stays. */
-  private void measureWithSecondCompiler() throws IOException, InterruptedException {
-    hosts.setJavaOptions("-XX:TieredStopAtLevel=4");
-    cluster.start(plan.home);
-    int host = hosts.awaitPrimary() % LocalCluster.COUNT + 1;
-    read(host, Workload.HOME, CONNECTIONS, COMPILER_WARM_UPS * plan.seconds);
-    measureWorkload("Parley, second compiler", host, Workload.HOME);
-    hosts.stop();
-  }
-
   private void measureObserver() throws IOException, InterruptedException {
     cluster.start(plan.home);
     cluster.startObserver();
-    warmUp(LoadedCluster.OBSERVER);
-    double idle = cluster.msPerSecond(plan.seconds, VOTERS);
+    warmUp(LoadedCluster.OBSERVER, Workload.HOME);
+    new Idleness(hosts).await();
+    double idle = new Idleness(hosts).msPerSecond(plan.seconds, VOTERS);
     for (int connections : List.of(CONNECTIONS, MANY_CONNECTIONS)) {
       Sample sample = read(LoadedCluster.OBSERVER, Workload.HOME, connections, plan.seconds);
       double rate = sample.pages.perSecond();
@@ -317,27 +343,8 @@ public final class Reading {
     hosts.stop();
   }
 
-  /** Reads a number of pages, because caches fill and the JVM compiles by calls, not by time. */
-  private void warmUp(int host) throws IOException, InterruptedException {
-    int pages = 0;
-    for (int second = 0; second < WARM_UP_SECONDS_MAX && pages < 2 * plan.people; second++) {
-      pages += read(host, Workload.HOME, CONNECTIONS, 1).pages.count();
-    }
-    cluster.awaitIdle();
-  }
-
-  private void measurePostgres(Path programs, List<String> queries)
-      throws IOException, InterruptedException {
-    try (Postgres postgres = new Postgres(programs, data)) {
-      postgres.start();
-      for (String query : queries) {
-        postgres.read(query, CONNECTIONS, 1);
-        double before = postgres.processorMs();
-        Pages pages = postgres.read(query, CONNECTIONS, plan.seconds);
-        double ms = (postgres.processorMs() - before) / pages.count();
-        row("PostgreSQL", "home, " + query, pages, ms, Double.NaN, Double.NaN);
-      }
-    }
+  private void warmUp(int host, Workload workload) throws IOException, InterruptedException {
+    WarmUp.run(hosts, () -> read(host, workload, CONNECTIONS, WarmUp.ROUND_SECONDS));
   }
 
   private Sample read(int host, Workload workload, int connections, int seconds)
@@ -376,6 +383,16 @@ public final class Reading {
           "%,d pages failed, the first with %s", pages.errors().size(), pages.errors().get(0));
     }
     return new Sample(pages, before, after);
+  }
+
+  private void row(String server, Workload workload, Sample sample) {
+    row(
+        server,
+        workload.label,
+        sample.pages,
+        sample.msPerPage(process -> true),
+        sample.msPerPage(process -> process.processKind() == ProcessKind.FRONTEND),
+        sample.msPerPage(process -> process.processKind() == ProcessKind.TIMELINE_SERVICE));
   }
 
   private void row(

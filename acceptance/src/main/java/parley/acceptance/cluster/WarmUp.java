@@ -1,0 +1,54 @@
+package parley.acceptance.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Repeats a load until the hosts' JIT compilers have nearly finished with it. For one thread. */
+public final class WarmUp {
+  /** The length of a load's round. */
+  public static final int ROUND_SECONDS = 3;
+
+  /** All compilers together use this share of one processor at most when they have finished. */
+  private static final double FINISHED_SHARE = 0.06;
+
+  private static final int ROUNDS_MAX = 100;
+
+  /** A load that takes about {@link #ROUND_SECONDS}. */
+  @FunctionalInterface
+  public interface Round {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private WarmUp() {}
+
+  /**
+   * Runs at least one round.
+   *
+   * @throws IOException also if the compilers are still busy after five minutes
+   */
+  public static void run(LocalCluster hosts, Round load) throws IOException, InterruptedException {
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      Map<String, Duration> before = compilerTimes(hosts);
+      long startNanos = System.nanoTime();
+      load.run();
+      // By thread, because a JVM starts and ends compiler threads as it needs them.
+      long compilingNanos =
+          compilerTimes(hosts).entrySet().stream()
+              .map(now -> now.getValue().minus(before.getOrDefault(now.getKey(), Duration.ZERO)))
+              .mapToLong(Duration::toNanos)
+              .sum();
+      if (compilingNanos < FINISHED_SHARE * (System.nanoTime() - startNanos)) {
+        return;
+      }
+    }
+    throw new IOException("the compilers are still busy after %d rounds".formatted(ROUNDS_MAX));
+  }
+
+  private static Map<String, Duration> compilerTimes(LocalCluster hosts) {
+    Map<String, Duration> times = new HashMap<>();
+    hosts.processes().forEach(process -> times.putAll(new Proc(process.pid()).compilerTimes()));
+    return times;
+  }
+}
