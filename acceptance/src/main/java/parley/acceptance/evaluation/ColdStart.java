@@ -30,6 +30,8 @@ final class ColdStart {
   private static final int WARMING_SECONDS = 300;
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofSeconds(60));
 
+  private record Failover(double pauseMs, double recoverySeconds) {}
+
   private ColdStart() {}
 
   /** Compares two builds, which take turns to start, to take posts, and to lose their primary. */
@@ -77,26 +79,34 @@ final class ColdStart {
       List<Writers.Client> writers = posting.writers(LocalCluster.COUNT);
       PauseMeter first = Writers.steady(writers, POSTS_PER_SECOND, SECONDS_BEFORE_KILL);
       figures.put("a post before the kill, median ms", first.delayMs(0.5));
-
-      ServiceProcess primary = hosts.running(ProcessKind.TIMELINE_SERVICE, hosts.awaitPrimary());
-      FutureTask<PauseMeter> load =
-          new FutureTask<>(() -> Writers.steady(writers, POSTS_PER_SECOND, SECONDS_AFTER_KILL));
-      new Thread(load, "writers").start();
-      hosts.kill(primary);
-      long killNanos = System.nanoTime();
-      PATIENCE.await("the primary has ended", () -> primary.resources().isEmpty());
-      hosts.awaitServing();
-      figures.put("the killed primary serves again, s", secondsSince(killNanos));
-      figures.put("the longest wait for a post meanwhile, ms", load.get().delayMs(1));
-    } catch (ExecutionException e) {
-      throw new IOException("posting failed after the kill: " + e.getCause(), e);
+      Failover failover = killPrimary(hosts, writers);
+      figures.put("the killed primary serves again, s", failover.recoverySeconds);
+      figures.put("the longest wait for a post meanwhile, ms", failover.pauseMs);
     }
     figures.put("nine processes, resident MiB", residentMib(hosts));
     hosts.stop();
   }
 
+  private static Failover killPrimary(LocalCluster hosts, List<Writers.Client> writers)
+      throws IOException, InterruptedException {
+    ServiceProcess primary = hosts.running(ProcessKind.TIMELINE_SERVICE, hosts.awaitPrimary());
+    FutureTask<PauseMeter> load =
+        new FutureTask<>(() -> Writers.steady(writers, POSTS_PER_SECOND, SECONDS_AFTER_KILL));
+    new Thread(load, "writers").start();
+    hosts.kill(primary);
+    long killNanos = System.nanoTime();
+    PATIENCE.await("the primary has ended", () -> primary.resources().isEmpty());
+    hosts.awaitServing();
+    double recoverySeconds = secondsSince(killNanos);
+    try {
+      return new Failover(load.get().delayMs(1), recoverySeconds);
+    } catch (ExecutionException e) {
+      throw new IOException("posting failed after the kill: " + e.getCause(), e);
+    }
+  }
+
   /**
-   * Follows the rate of three writers for five minutes.
+   * Follows the rate of three writers for five minutes, and then kills the warm primary.
    *
    * @throws IOException also if a process was restarted, for example because it counted as hung
    */
@@ -116,6 +126,11 @@ final class ColdStart {
         table.row(
             end, posts, window.count() / window.seconds(), window.delayMs(1), residentMib(hosts));
       }
+      if (!started.equals(Set.copyOf(hosts.processes()))) {
+        throw new IOException(
+            "a process was restarted: %s became %s".formatted(started, hosts.processes()));
+      }
+      report.say("after killing the warm primary: %s", killPrimary(hosts, writers));
     }
     report.add(
         "warming",
@@ -123,10 +138,6 @@ final class ColdStart {
         new Plot("Three writers after all hosts have started", "seconds", "posts per second")
             .linearX()
             .line("Parley", table.column(0), table.column(2)));
-    if (!started.equals(Set.copyOf(hosts.processes()))) {
-      throw new IOException(
-          "a process was restarted: %s became %s".formatted(started, hosts.processes()));
-    }
   }
 
   private static double residentMib(LocalCluster hosts) {

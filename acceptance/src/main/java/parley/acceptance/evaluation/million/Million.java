@@ -18,6 +18,8 @@ import parley.acceptance.evaluation.million.generator.Population;
  * that fails or times out says so, and the others still run. For one thread.
  */
 public final class Million {
+  private static final String C1 = "jvm.compiler=c1";
+
   /** In the order in which they run. The last four leave the hosts busy for minutes. */
   private enum Row {
     BACKUP,
@@ -150,9 +152,13 @@ public final class Million {
    * shares, because all clients have one address.
    */
   private void configure(LocalCluster hosts, MockMailServer mail) throws IOException {
+    Path file = hosts.conf().resolve("parley.conf");
+    // The cells are too short for C2. Only a build that knows the setting has this line.
+    String compiler = Files.readString(file).contains(C1) ? C1 : "";
     Files.write(
-        hosts.conf().resolve("parley.conf"),
+        file,
         List.of(
+            compiler,
             "timeline.memory.mb=" + Math.max(320, 256 + 3_840L * population.people() / 1_000_000),
             "frontend.memory.mb="
                 + Math.max(320, 80 * (StreamCosts.streams(population) / 1_000 + 1)),

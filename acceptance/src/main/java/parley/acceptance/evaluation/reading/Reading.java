@@ -239,6 +239,8 @@ public final class Reading {
     for (String query : queries) {
       postgres.read(query, CONNECTIONS, 1);
     }
+    // The search indexes would otherwise add the posts of the warm-up during the turns.
+    new Idleness(hosts).await();
     ListMultimap<Workload, Sample> own = LinkedListMultimap.create();
     ListMultimap<String, PeerSample> peer = LinkedListMultimap.create();
     for (int turn = 0; turn < TURNS; turn++) {
@@ -256,7 +258,13 @@ public final class Reading {
     }
     for (String query : queries) {
       PeerSample sample = median(peer.get(query), PeerSample::pages);
-      row("PostgreSQL", "home, " + query, sample.pages, sample.msPerPage, Double.NaN, Double.NaN);
+      row(
+          "PostgreSQL",
+          "home, %s, in turn with %s".formatted(query, workloads.get(0).requests),
+          sample.pages,
+          sample.msPerPage,
+          Double.NaN,
+          Double.NaN);
     }
   }
 
