@@ -25,7 +25,7 @@ public final class LetterAvatar {
   /** The letters with which names begin, from the top of the file to its end. */
   private static final String LETTERS = "-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_";
 
-  /** The colours of {@code tone-0} to {@code tone-11} in {@code style.css}. */
+  /** The colours of {@code tone-0} to {@code tone-11} in {@code profile.css}. */
   private static final int[] TONES = {
     0xa13d3d, 0xa3501f, 0x856000, 0x5d7016, 0x2f7a3c, 0x13766a, 0x1b7191, 0x3465a8, 0x5657b0,
     0x7a4ba6, 0x9a3f86, 0xa53a5e

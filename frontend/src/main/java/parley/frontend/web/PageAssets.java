@@ -27,6 +27,9 @@ import parley.frontend.i18n.Language;
 final class PageAssets {
   static final String PAGE = "index.html";
 
+  /** The one style sheet, which pages without scripts use too. */
+  static final String STYLES = "style.css";
+
   /** Lists the files for {@code offline/save.js}. */
   private static final String LIST = "files.json";
 
@@ -38,6 +41,9 @@ final class PageAssets {
   /** The second group marks a dynamic import. */
   private static final Pattern IMPORT =
       Pattern.compile("'(?<=from '|import[ (]')(\\.[\\w./-]+\\.js)'(\\))?");
+
+  private static final Pattern STYLE_IMPORT =
+      Pattern.compile("(?m)^@import \"([\\w/-]+\\.css)\";$");
 
   private final Map<String, Asset> assets = new TreeMap<>();
   private final Set<String> onDemand = new HashSet<>();
@@ -74,7 +80,7 @@ final class PageAssets {
     if (assets.containsKey(path)) {
       return;
     }
-    String text = path.endsWith(".svg") ? read.apply(path) : compact(read.apply(path));
+    String text = minified(path, read);
     List<String> imports = new ArrayList<>();
     assets.put(path, new Asset(text.getBytes(StandardCharsets.UTF_8), imports));
     for (Matcher found = IMPORT.matcher(text); found.find(); ) {
@@ -86,6 +92,17 @@ final class PageAssets {
       }
       add(imported, read);
     }
+  }
+
+  /** Also inlines the imports of a style sheet, which would delay the first paint. */
+  private static String minified(String path, UnaryOperator<String> read) {
+    String source = read.apply(path);
+    if (path.endsWith(".css")) {
+      return STYLE_IMPORT
+          .matcher(compact(source))
+          .replaceAll(found -> Matcher.quoteReplacement(compact(read.apply(found.group(1)))));
+    }
+    return path.endsWith(".svg") ? source : compact(source);
   }
 
   /**

@@ -199,7 +199,7 @@ final class StaticFiles {
   private byte[] plain(Version version) {
     String path = version.path;
     String name = unversioned(path);
-    if (!name.equals(path)) {
+    if (!name.equals(path) || path.equals(PageAssets.STYLES)) {
       return ASSETS.get().find(name).or(() -> catalogue(name)).orElse(null);
     }
     if (ASSETS.get().loadsOnDemand(path)) {

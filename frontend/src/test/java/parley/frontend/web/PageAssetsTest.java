@@ -17,9 +17,17 @@ class PageAssetsTest {
         .contains("style.css", "app.js", "group/view.js", "offline/save.js");
   }
 
+  @Test
+  void joinsTheStylesInTheOrderOfTheirImports() {
+    assertThat(ASSETS.find(PageAssets.STYLES).orElseThrow())
+        .asString(StandardCharsets.UTF_8)
+        .containsSubsequence(":root {", ".post {", ".poll-option {")
+        .doesNotContain("@import");
+  }
+
   @ParameterizedTest
   @ValueSource(
-      strings = {"index.html", "style.css", "group/view.js", "startup/boot.js", "i18n/ar.json"})
+      strings = {"index.html", "post/post.css", "group/view.js", "startup/boot.js", "i18n/ar.json"})
   void anyChangeIsAnotherVersion(String changed) {
     PageAssets other =
         new PageAssets(path -> StaticFiles.text(path) + (path.equals(changed) ? ";" : ""));
