@@ -242,6 +242,14 @@ final class Phone implements AutoCloseable {
     return this;
   }
 
+  /** Checks a view at a desktop's width, and again at the phone's. */
+  Phone checkBothWidths(String view) throws IOException {
+    reader.useDesktop();
+    checkDocument(view + "-desktop");
+    reader.usePhone();
+    return checkDocument(view);
+  }
+
   /** Waits for a dialog, checks it, and closes it. */
   Phone checkDialog(String view) throws IOException {
     has("dialog").check(view);

@@ -187,6 +187,13 @@ final class Reader implements AutoCloseable {
         Map.of("width", 360, "height", 740, "deviceScaleFactor", 1, "mobile", false));
   }
 
+  /** Gives this tab the screen of a laptop. */
+  void useDesktop() {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", 1366, "height", 768, "deviceScaleFactor", 1, "mobile", false));
+  }
+
   /** Sets this tab's {@code Accept-Language} and {@code navigator.language}. */
   void useLanguage(String tag) {
     driver.executeCdpCommand(

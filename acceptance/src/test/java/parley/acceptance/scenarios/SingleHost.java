@@ -1,0 +1,90 @@
+package parley.acceptance.scenarios;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
+import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.openqa.selenium.json.Json;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.RealHosts;
+
+/** One host with an open community, for the browser tests of a class that inject no faults. */
+@ExtendWith(SoftAssertionsExtension.class)
+abstract class SingleHost implements Operated {
+  static final String PASSWORD = "violet kettle 83 moon";
+
+  private static LocalCluster cluster;
+
+  @InjectSoftAssertions private SoftAssertions findings;
+  private final List<Phone> phones = new ArrayList<>();
+
+  @BeforeAll
+  static void startHost() throws Exception {
+    cluster = LocalCluster.create(RealHosts.home());
+    cluster.startSingleHost();
+  }
+
+  @AfterEach
+  void closePhones() {
+    phones.forEach(Phone::close);
+  }
+
+  @AfterAll
+  static void stopHost() {
+    try {
+      Reader.endBrowsers();
+    } finally {
+      cluster.close();
+    }
+  }
+
+  @Override
+  public final LocalCluster hosts() {
+    return cluster;
+  }
+
+  /** Creates users without a password, for whom {@link #operate} can act. */
+  final void createUsers(String... names) throws Exception {
+    for (String name : names) {
+      operate("POST", "/v1/users", "{'name': '%s'}".formatted(name));
+    }
+  }
+
+  /**
+   * Posts as a user, and returns the post's index.
+   *
+   * @param fields of a {@code CreatePostRequest} in JSON, with single quotes and without braces
+   */
+  final String post(String author, String fields) throws Exception {
+    String body = "{'requestId': '%s', %s}".formatted(UUID.randomUUID(), fields);
+    Map<String, Object> post =
+        new Json().toType(operate("POST", "/v1/users/" + author + "/posts", body), Json.MAP_TYPE);
+    return (String) post.get("index");
+  }
+
+  /** Opens an English page that is not signed in. It closes after the test. */
+  final Phone visitor(String username) throws IOException {
+    Phone phone = new Phone(cluster.web(1), username, "en", findings);
+    phones.add(phone);
+    return phone;
+  }
+
+  /** Creates a user with a password, and signs in. */
+  final Phone member(String username) throws Exception {
+    operate("POST", "/v1/users", "{'name': '%s', 'password': '%s'}".formatted(username, PASSWORD));
+    return visitor(username)
+        .load("/login")
+        .fill("[name=name]", username)
+        .fill("[name=password]", PASSWORD)
+        .submit()
+        .has("body.signed-in");
+  }
+}
