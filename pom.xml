@@ -53,6 +53,7 @@
     <acme4j.version>4.0.0</acme4j.version>
     <httpclient.version>5.6.5</httpclient.version>
     <nimbusOidc.version>11.39</nimbusOidc.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <angusMail.version>2.0.5</angusMail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
@@ -309,6 +310,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${nimbusOidc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.angus</groupId>
