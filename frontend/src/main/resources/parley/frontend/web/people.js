@@ -278,43 +278,22 @@ export function followButton(user) {
   return button;
 }
 
-/** Creates a button to mute a person, who does not learn of it. Returns null without a sign-in, and for the reader. */
-export function muteButton(user) {
-  if (!me() || user.name === me()) {
-    return null;
+/** Mutes or unmutes a person, who does not learn of it. Reports the outcome, and resolves with whether it worked. */
+export async function mutePerson(name, isMuted = true) {
+  try {
+    await call(isMuted ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted/${name}`);
+  } catch (error) {
+    say(error.message);
+    return false;
   }
-  let muted = Boolean(user.mutedByViewer);
-  const label = () => (muted ? t('Unmute') : t('Mute'));
-  const button = h(
-    'button',
-    {
-      class: 'link',
-      'data-mute': user.name,
-      title: user.muteEndTime && t('Muted until {time}', { time: exactly(user.muteEndTime) }),
-      onclick: async () => {
-        button.disabled = true;
-        try {
-          await call(muted ? 'DELETE' : 'PUT', path`/v1/users/${me()}/muted/${user.name}`);
-          muted = !muted;
-          button.textContent = label();
-          button.removeAttribute('title');
-          tell('home');
-          const values = { user: nameLabel(user.name) };
-          say(
-            muted
-              ? rich('You won’t see posts by {user} any more. They won’t know.', values)
-              : rich('You unmuted {user}', values),
-          );
-        } catch (error) {
-          say(error.message);
-        } finally {
-          button.disabled = false;
-        }
-      },
-    },
-    label(),
+  const values = { user: nameLabel(name) };
+  say(
+    isMuted
+      ? rich('You won’t see posts by {user} any more. They won’t know.', values)
+      : rich('You unmuted {user}', values),
   );
-  return button;
+  tell('home');
+  return true;
 }
 
 /** @param {string} name @param {boolean} isBlocked */
@@ -337,26 +316,47 @@ function askToBlock(name, block) {
   return ask(rich('Block {user}?', { user: nameLabel(name) }), [effect], t('verb|Block'), block);
 }
 
-/** Creates a button to block or unblock a person, and calls `done` after that. Returns null like {@link muteButton}. */
-export function blockButton(user, done = () => {}) {
-  const { name } = user;
-  const label = () => (user.blockedByViewer ? t('Unblock') : t('verb|Block'));
-  async function toggle() {
-    const blocks = !user.blockedByViewer;
-    if (!blocks) {
+/** Blocks a person after a confirmation, or unblocks them. Reports and resolves like {@link mutePerson}. */
+export async function blockPerson(name, isBlocked = true) {
+  try {
+    if (!isBlocked) {
       await setBlocked(name, false);
     } else if (!(await askToBlock(name, () => setBlocked(name, true)))) {
-      return;
+      return false;
     }
-    user.blockedByViewer = blocks;
-    button.textContent = label();
-    const values = { user: nameLabel(name) };
-    say(blocks ? rich('You blocked {user}', values) : rich('You unblocked {user}', values));
-    done();
+  } catch (error) {
+    say(error.message);
+    return false;
   }
-  const onclick = () => toggle().catch(error => say(error.message));
-  const button = h('button', { class: 'link', 'data-block': name, onclick }, label());
-  return me() && name !== me() ? button : null;
+  const values = { user: nameLabel(name) };
+  say(isBlocked ? rich('You blocked {user}', values) : rich('You unblocked {user}', values));
+  return true;
+}
+
+/** Creates a button that ends a mute or a block with `change`, and can then restore it. */
+function undoButton(name, change, [undo, redo], attributes, isSet = true) {
+  async function onclick() {
+    if (await change(name, !isSet)) {
+      isSet = !isSet;
+      button.textContent = isSet ? undo : redo;
+      button.removeAttribute('title');
+    }
+  }
+  const button = h('button', { class: 'link', onclick, ...attributes }, isSet ? undo : redo);
+  return button;
+}
+
+/** @param {{muteEndTime?: string}} user */
+export const muteEnd = ({ muteEndTime }) => muteEndTime && t('Muted until {time}', { time: exactly(muteEndTime) });
+
+export function muteButton({ name, mutedByViewer = false, muteEndTime }) {
+  const attributes = { 'data-mute': name, title: muteEnd({ muteEndTime }) };
+  return undoButton(name, mutePerson, [t('Unmute'), t('Mute')], attributes, mutedByViewer);
+}
+
+export function blockButton({ name, blockedByViewer = false }, done = () => {}) {
+  const change = async (_, isBlocked) => (await blockPerson(name, isBlocked)) && (done(), true);
+  return undoButton(name, change, [t('Unblock'), t('verb|Block')], { 'data-block': name }, blockedByViewer);
 }
 
 /** @param {{followerCount?: number}} user */
