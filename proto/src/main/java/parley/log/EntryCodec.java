@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 19;
+  public static final int FORMAT = 20;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -99,6 +99,9 @@ public final class EntryCodec {
 
   /** The first format with retention, see {@link RetentionPolicy}. */
   public static final int RETENTION_FORMAT = 19;
+
+  /** The first format with quotes and link previews. */
+  public static final int QUOTE_FORMAT = 20;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;
