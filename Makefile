@@ -84,11 +84,11 @@ test-others:
 test-page:
 	@frontend/check_page.sh --test
 
-system: $(TESTED) ## Run the tests with real sockets, processes and time: whole clusters, ZooKeeper, browsers, packages, upgrades
+system: $(TESTED) ## Run the tests with real sockets, processes and time: whole clusters, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
 	$(VERIFY) -Dtest.tags=system
 
-operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, third-party apps, Firefox, WebKitGTK, Keycloak, fresh seeds and the laboratory itself
+operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 

@@ -52,11 +52,12 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   if [[ $target == system ]]; then
     need git git
     need /usr/bin/curl curl
-    need_on_debian dpkg-deb dpkg
-    need_on_debian deb-systemd-helper init-system-helpers
     # This package also starts a server, which does not belong on a developer's machine.
     ! $ci || need promtool prometheus
   elif [[ $target == operations ]]; then
+    need git git
+    need_on_debian dpkg-deb dpkg
+    need_on_debian deb-systemd-helper init-system-helpers
     need toot toot
     need restic restic
     need nsupdate bind9-dnsutils

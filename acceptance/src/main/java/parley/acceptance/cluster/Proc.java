@@ -24,6 +24,13 @@ record Proc(long pid) {
   /** Field 22 of proc(5)'s stat, counted from the third. */
   private static final int START_FIELD = 22 - 3;
 
+  /** Lists all processes. {@link ProcessHandle#allProcesses} would also read a file of each. */
+  static Stream<Proc> all() {
+    return Stream.of(Objects.requireNonNull(PROC.toFile().list(), "cannot list /proc"))
+        .filter(name -> Character.isDigit(name.charAt(0)))
+        .map(name -> new Proc(Long.parseLong(name)));
+  }
+
   /** Returns the variables with which the process was started, each as {@code NAME=VALUE}. */
   List<String> environment() {
     return List.of(read("environ").split("\0"));

@@ -30,9 +30,7 @@ final class ProcessTable {
   }
 
   List<ServiceProcess> read() {
-    return ProcessHandle.allProcesses()
-        .flatMap(process -> service(process.pid()).stream())
-        .toList();
+    return Proc.all().flatMap(proc -> service(proc.pid()).stream()).toList();
   }
 
   /** Returns the variable that marks a script of this cluster. All its descendants inherit it. */
@@ -42,8 +40,7 @@ final class ProcessTable {
 
   /** Returns all processes with the {@link #mark}. */
   List<StartedProcess> readMarked() {
-    return ProcessHandle.allProcesses()
-        .map(process -> new Proc(process.pid()))
+    return Proc.all()
         .filter(proc -> proc.environment().contains(mark()))
         .flatMap(proc -> StartedProcess.of(proc).stream())
         .toList();

@@ -25,7 +25,7 @@ import parley.testing.Release;
  * down what it is told, and can start nothing. For a restart, it runs the stop command of the
  * installed unit.
  */
-@Tag("system")
+@Tag("operations")
 class DebianPackageIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
   private static final String FIRST_WITH_SUDO_RULE = "1.0";

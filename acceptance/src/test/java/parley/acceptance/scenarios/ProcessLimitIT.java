@@ -24,7 +24,6 @@ import parley.acceptance.cluster.StartedProcess;
 import parley.common.config.ProcessKind;
 
 /** A cluster never has more than ten processes, counted ten times a second. */
-@Tag("system")
 class ProcessLimitIT {
   private static final Duration COUNT_EVERY = Duration.ofMillis(100);
 
@@ -50,6 +49,7 @@ class ProcessLimitIT {
   }
 
   @Test
+  @Tag("operations")
   void machinesThatShareNoFilesStartAtOnceMakeTheirArchivesHealAndStartAgain() throws Exception {
     List<Path> caches = new ArrayList<>();
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
@@ -92,6 +92,7 @@ class ProcessLimitIT {
   }
 
   @Test
+  @Tag("system")
   void makeRunServesAndCtrlCLeavesNothingAtAnyStage() throws Exception {
     Path home = install("clone");
     Files.createSymbolicLink(
@@ -114,6 +115,7 @@ class ProcessLimitIT {
   }
 
   @Test
+  @Tag("system")
   void counterSeesAnyProcessThatLivesLongerThanASecond() throws Exception {
     String waiters = "for i in {1..11}; do setsid sleep 600 & done";
     CommandRun.start(hosts.marked(List.of("bash", "-c", waiters)), folder).await(TIMEOUT).orThrow();

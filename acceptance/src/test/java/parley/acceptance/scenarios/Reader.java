@@ -222,7 +222,7 @@ final class Reader implements AutoCloseable {
             runAsync(
                 """
                 document.getAnimations().forEach(animation => animation.finish());
-                const { violations } = await axe.run({ preload: false });
+                const { violations } = await axe.run({ preload: false, resultTypes: ['violations'] });
                 return violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html}`));
                 """))
         .as(driver.getCurrentUrl())

@@ -25,7 +25,8 @@ import parley.frontend.fake.FakePushService;
  * are never more than ten processes, nor two of a role on a host, and logs say it in lines.
  */
 abstract class SharedHosts implements Scenario {
-  private static final Duration COUNT_EVERY = Duration.ofMillis(100);
+  /** Each count reads files of every process on the machine, which slows the scenario. */
+  private static final Duration COUNT_EVERY = Duration.ofMillis(300);
 
   static LocalCluster hosts;
   private static FakePushService pushService;

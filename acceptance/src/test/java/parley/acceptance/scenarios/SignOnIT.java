@@ -41,7 +41,7 @@ import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 
 /** People enter and leave a closed community through a real OpenID provider. */
-@Tag("system")
+@Tag("operations")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
