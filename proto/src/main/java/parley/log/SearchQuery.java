@@ -135,9 +135,7 @@ public final class SearchQuery {
 
   /** Apps show documents as links. */
   private static boolean hasLink(Command.Post post, More more) {
-    return !more.documents().isEmpty()
-        || TextLinks.in(post.text(), name -> Optional.empty()).stream()
-            .anyMatch(link -> !link.isTag());
+    return !more.documents().isEmpty() || TextLinks.firstAddress(post.text()).isPresent();
   }
 
   /** A post that names no language may be in any. */

@@ -46,6 +46,17 @@ public final class TextLinks {
       Pattern.compile("https?://(?=[\\p{L}\\p{N}\\[])", Pattern.CASE_INSENSITIVE);
 
   /**
+   * Matches where an address without a scheme begins: outside words, paths and mail addresses, and
+   * with two more labels.
+   */
+  private static final Pattern WWW =
+      Pattern.compile(
+          "(?<![.@\\uFF20/-]|"
+              + MORE_WORD
+              + ")[Ww]{3}\\.(?=[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}.-]{0,252}\\.\\p{L}{2})"
+              + "(?![^\\s\\p{Z}/?#]{1,255}@)");
+
+  /**
    * Matches what ends an address: spaces, quotes, marks that turn the direction of writing, symbols
    * such as emoji and arrows, an ellipsis, Chinese and Japanese punctuation, and a word of such a
    * script directly behind a Latin one. Begins with a quick test, which most characters of an
@@ -124,22 +135,55 @@ public final class TextLinks {
       return text.startsWith("#") || text.startsWith("\uFF03");
     }
 
+    /** Tells whether the link is a web address. */
+    public boolean isAddress() {
+      return !isName() && !isTag();
+    }
+
+    /** Returns where a web address leads. One without a scheme gets {@code https://}. */
+    public String url() {
+      return text.regionMatches(true, 0, "www.", 0, 4) ? "https://" + text : text;
+    }
+
     private int end() {
       return start + text.length();
     }
   }
 
   /**
-   * Finds all links of a text, in order. It tries a pattern only where a link can begin, because
-   * replicas and frontends read every post.
+   * Finds the links of a text, in order, except addresses without a scheme. Stored tags and
+   * mentions come from this rule, so it must not change. It tries a pattern only where a link can
+   * begin, because replicas and frontends read every post.
    *
    * @param users returns the user for one of the {@link #names}, if there is one. Any other name is
    *     plain text
    */
   public static List<Link> in(String text, Function<String, Optional<String>> users) {
+    return scan(text, users, false);
+  }
+
+  /**
+   * Finds the links that readers see: those of {@link #in}, and addresses that begin with {@code
+   * www.}. A tag or a name within such an address is a part of it.
+   */
+  public static List<Link> shown(String text, Function<String, Optional<String>> users) {
+    return scan(text, users, true);
+  }
+
+  /** Returns the {@linkplain Link#url URL} of the first web address that readers see in a text. */
+  public static Optional<String> firstAddress(String text) {
+    return shown(text, NOBODY).stream().filter(Link::isAddress).map(Link::url).findFirst();
+  }
+
+  private static List<Link> scan(
+      String text, Function<String, Optional<String>> users, boolean withWww) {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < text.length(); i++) {
-      Optional<Link> link = mayBegin(text.charAt(i)) ? at(i, text, users) : Optional.empty();
+      char c = text.charAt(i);
+      Optional<Link> link = mayBegin(c) ? at(i, text, users) : Optional.empty();
+      if (withWww && (c == 'w' || c == 'W') && text.startsWith(".", i + 3)) {
+        link = address(WWW, i, text);
+      }
       if (link.isPresent()) {
         links.add(link.get());
         i = link.get().end() - 1;
@@ -164,7 +208,7 @@ public final class TextLinks {
       case 'h', 'H' ->
           text.startsWith("://", start + "http".length())
                   || text.startsWith("://", start + "https".length())
-              ? match(ADDRESS, start, text).map(begun -> new Link(start, address(begun, text), ""))
+              ? address(ADDRESS, start, text)
               : Optional.empty();
       default -> Optional.empty();
     };
@@ -336,6 +380,10 @@ public final class TextLinks {
   }
 
   // ------------------------------------------------------------------ addresses
+
+  private static Optional<Link> address(Pattern beginning, int start, String text) {
+    return match(beginning, start, text).map(begun -> new Link(start, address(begun, text), ""));
+  }
 
   private static String address(Matcher begun, String text) {
     Matcher end = ADDRESS_END.matcher(text);

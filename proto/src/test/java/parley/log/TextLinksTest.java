@@ -31,7 +31,7 @@ class TextLinksTest {
   @MethodSource("examples")
   void aLinkIsWhatBelongsToItAndNoMore(String example) {
     String[] parts = (example + " ").split(" => ", 2);
-    List<TextLinks.Link> links = TextLinks.in(parts[0], TextLinksTest::user);
+    List<TextLinks.Link> links = TextLinks.shown(parts[0], TextLinksTest::user);
     assertThat(links.stream().map(TextLinks.Link::text).collect(Collectors.joining(" ")))
         .isEqualTo(parts[1].strip());
     assertThat(links).allMatch(link -> parts[0].startsWith(link.text(), link.start()));
@@ -48,6 +48,22 @@ class TextLinksTest {
     assertThat(TextLinks.names("_@mia_")).containsExactly("mia", "mia_");
     assertThat(TextLinks.names("_ask @mia_")).containsExactly("mia_", "mia");
     assertThat(TextLinks.names("snake_case @_bob @mia_")).containsExactly("_bob", "mia_");
+  }
+
+  @Test
+  void anAddressWithoutASchemeChangesNoStoredTagOrMention() {
+    String text = "www.a.example/?#tea&by=@bob";
+    assertThat(TextLinks.tags(text)).containsExactly("tea");
+    assertThat(TextLinks.mentions(text, Optional::of)).containsExactly("bob");
+  }
+
+  @Test
+  void theFirstAddressIsAUrl() {
+    assertThat(TextLinks.firstAddress("@bob #tea www.a.example/b, http://c.example"))
+        .contains("https://www.a.example/b");
+    assertThat(TextLinks.firstAddress("http://c.example www.a.example"))
+        .contains("http://c.example");
+    assertThat(TextLinks.firstAddress("@bob #tea @www.a.example")).isEmpty();
   }
 
   @Test

@@ -1,7 +1,7 @@
 /** Finds addresses, @names and #tags in texts. `TextLinks.java` explains the rules, and hosts read texts by them. */
 import { h } from './dom.js';
-import { isUrl } from './shell/url.js';
 import { isOwnHost } from './net.js';
+import { webLink } from './shell/url.js';
 
 const UNSPACED =
   String.raw`\u0E00-\u0EFF\u1000-\u109F\u1780-\u17FF\u3005-\u3007\u3041-\u30FF\u3400-\u9FFF` +
@@ -18,7 +18,10 @@ const ADDRESS_END =
   String.raw`[\s\p{Z}<>"\u201C-\u201E\u2014\u2015\u2026\u2190-\u21FF\u200B\u200E\u200F\u202A-\u202E\u2060-\u2069\uFEFF\p{So}` +
   String.raw`\u3001\u3002\u3008-\u301F\uFF01-\uFF0F\uFF1A-\uFF20\uFF3B-\uFF40\uFF5B-\uFF64]` +
   String.raw`|(?<=[A-Za-z0-9])[${UNSPACED}]`;
-const ADDRESS = String.raw`[Hh][Tt]{2}[Pp][Ss]?:\/\/(?=[\p{L}\p{N}\[])(?:(?!${ADDRESS_END})[^])+`;
+const WWW =
+  String.raw`(?=[Ww]{3})(?<![.@\uFF20\/\-]|${MORE_WORD})[Ww]{3}\.` +
+  String.raw`(?=[\p{L}\p{N}][\p{L}\p{M}\p{N}.\-]{0,252}\.\p{L}{2})(?![^\s\p{Z}\/?#]{1,255}@)`;
+const ADDRESS = String.raw`(?:[Hh][Tt]{2}[Pp][Ss]?:\/\/(?=[\p{L}\p{N}\[])|${WWW})(?:(?!${ADDRESS_END})[^])+`;
 const NAME = String.raw`${NAME_START}(?<name>[\w.\-]+)(?![.\-]|:\/\/|${MORE_WORD})(?:@(?<host>[\w.\-]*\w(?::\d+)?)(?!${MORE_WORD})|(?<=[.\-])|(?!@[\p{L}\p{N}]))`;
 const TAG_START = String.raw`(?<!(?![\uFE00-\uFE0F\u20E3])[\p{L}\p{M}\p{N}_&\/#\uFF03])[#\uFF03]`;
 const TAG = String.raw`${TAG_START}(?=[\p{N}_]*\p{L})[${TAG_LETTER}${TAG_JOINER}]*[${TAG_LETTER}](?![${TAG_LETTER}]|:\/\/)`;
@@ -56,7 +59,7 @@ function linkOf({ 0: written, groups, input, index }, userOf) {
     const name = withEmphasis(readings(groups), written.slice(1), input.slice(0, index)).find(userOf);
     return name && { text: written[0] + name, user: userOf(name) };
   }
-  return { text: /^h/i.test(written) ? withoutPunctuation(written) : written };
+  return { text: /^[hw]/i.test(written) ? withoutPunctuation(written) : written };
 }
 
 /** Returns what a written name can mean, the likeliest first. */
@@ -146,6 +149,5 @@ function elementOf({ text, user }) {
     const dir = user ? 'ltr' : undefined; // an Arabic reply begins with a Latin mention
     return h('a', { href: user ? `/@${user}` : `/tags/${text.slice(1)}`, dir, translate: 'no' }, text);
   }
-  const attributes = { target: '_blank', rel: 'noopener nofollow noreferrer', dir: 'ltr', translate: 'no' };
-  return isUrl(text) && h('a', { href: text, ...attributes }, text);
+  return webLink(text);
 }

@@ -23,7 +23,7 @@ public final class Html {
     int end = 0;
     String host = origin.substring(origin.indexOf("//") + 2);
     for (TextLinks.Link link :
-        TextLinks.in(text, name -> TextLinks.local(name, host).flatMap(user))) {
+        TextLinks.shown(text, name -> TextLinks.local(name, host).flatMap(user))) {
       html.append(escape(text.substring(end, link.start()))).append(anchor(link, origin));
       end = link.start() + link.text().length();
     }
@@ -54,7 +54,7 @@ public final class Html {
           "class=\"mention hashtag\" rel=\"tag\"",
           link.text());
     }
-    return link(link.text(), link.text());
+    return link(link.url(), link.text());
   }
 
   private static String anchor(String url, String attributes, String label) {

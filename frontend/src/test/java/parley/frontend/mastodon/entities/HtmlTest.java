@@ -32,6 +32,12 @@ class HtmlTest {
   }
 
   @Test
+  void anAddressWithoutASchemeIsALink() {
+    assertThat(of("www.a.example!"))
+        .isEqualTo("<p>" + LINK.formatted("https://www.a.example", "www.a.example") + "!</p>");
+  }
+
+  @Test
   void tagsAreLinks() {
     assertThat(of("more #Tea"))
         .isEqualTo(

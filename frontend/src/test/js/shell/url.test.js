@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { Browser } from '../browser.js';
+
+const EXAMPLES = new URL('../../../../../proto/src/test/resources/parley/log/links.txt', import.meta.url);
+
+const tab = new Browser().open();
+const { linksIn } = await tab.load('links.js');
+const { webLink } = await tab.load('shell/url.js');
+
+/** @param {string} written */
+const visible = written => [...webLink(written).childNodes].find(node => !node.tagName).textContent;
+
+test('the page finds the same addresses without a scheme as the hosts', () => {
+  const examples = readFileSync(EXAMPLES, 'utf8').match(/^[^#\n].*www.*$|^www.*$/gim);
+  assert.ok(examples.length > 5);
+  for (const example of examples) {
+    const [text] = example.split(' =>');
+    assert.equal([`${text} =>`, ...linksIn(text, name => name).map(link => link.text)].join(' '), example);
+  }
+});
+
+test('a long address is shortened, and its text stays whole', () => {
+  const written = 'https://example.org/2026/minutes-of-the-meeting?page=2';
+  assert.equal(visible(written), 'example.org/2026/minutes-of-th');
+  assert.equal(webLink(written).textContent, written);
+  assert.equal(webLink('www.example.org').getAttribute('href'), 'https://www.example.org');
+});
+
+test('the whole true host is visible', () => {
+  const long = 'bank.example.accounts.sign-in.secure.evil.example';
+  assert.equal(visible(`https://${long}/a/long/path`), `${long}/a/lon`);
+  assert.equal(visible('https://bank.example@evil.example/'), 'evil.example/');
+  assert.equal(visible('https://evil.example\\@bank.example'), 'evil.example\\@bank.example');
+  assert.equal(visible('https://b\u0430nk.example'), 'xn--bnk-6cd.example');
+  assert.equal(visible('http://2130706433/'), '127.0.0.1/');
+});
