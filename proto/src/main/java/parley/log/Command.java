@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.proto.store.Entry.CommandCase;
@@ -464,7 +465,7 @@ public sealed interface Command {
           key,
           timeMs,
           edit.more(),
-          edit.timeMs(),
+          edit.editedMs(),
           parent);
     }
 
@@ -1159,6 +1160,7 @@ public sealed interface Command {
    * @param readIndex the index as of which the caller has read the post; 0 for an unconditional
    *     edit. The outcome is {@link Outcome#OUT_OF_SEQUENCE} if the post may have been edited after
    *     it
+   * @param keptEditedMs present in an amendment: the post's present {@link Post#editedMs}
    */
   record EditPost(
       String author,
@@ -1167,11 +1169,24 @@ public sealed interface Command {
       ByteString more,
       boolean removed,
       long timeMs,
-      long readIndex)
+      long readIndex,
+      OptionalLong keptEditedMs)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
+    }
+
+    /** Creates an edit by the post's author. */
+    public EditPost(
+        String author,
+        long index,
+        String text,
+        ByteString more,
+        boolean removed,
+        long timeMs,
+        long readIndex) {
+      this(author, index, text, more, removed, timeMs, readIndex, OptionalLong.empty());
     }
 
     /** Creates an unconditional edit that the primary has not received yet. */
@@ -1184,6 +1199,26 @@ public sealed interface Command {
       this(author, index, text, more.encode(), false, 0, readIndex);
     }
 
+    /**
+     * Creates an amendment, by which a host changes only the additions of a post. It needs no right
+     * of the author, notifies nobody, and does not mark the post as edited.
+     */
+    public static EditPost amending(long index, Post post, More more, long readIndex) {
+      OptionalLong kept = OptionalLong.of(post.editedMs());
+      return new EditPost(
+          post.author(), index, post.text(), more.encode(), false, 0, readIndex, kept);
+    }
+
+    /** See {@link #amending}. */
+    public boolean isAmendment() {
+      return keptEditedMs.isPresent();
+    }
+
+    /** Returns the {@link Post#editedMs} of the post after this edit. */
+    public long editedMs() {
+      return keptEditedMs.orElse(timeMs);
+    }
+
     /** Returns how many bytes the text and its additions take in the log. */
     public int textBytes() {
       return ByteString.copyFromUtf8(text).size() + more.size();
@@ -1191,7 +1226,8 @@ public sealed interface Command {
 
     /** Returns the edit as it is once the log has lost its text. */
     public EditPost withoutText() {
-      return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs, readIndex);
+      return new EditPost(
+          author, index, "", ByteString.EMPTY, true, timeMs, readIndex, keptEditedMs);
     }
   }
 

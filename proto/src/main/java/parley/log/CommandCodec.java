@@ -1,6 +1,7 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
+import java.util.OptionalLong;
 import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CloseReport;
@@ -179,7 +180,8 @@ final class CommandCodec {
         removed ? ByteString.EMPTY : edit.getMore(),
         removed,
         edit.getTimeMs(),
-        edit.getReadIndex());
+        edit.getReadIndex(),
+        edit.hasKeptEditedMs() ? OptionalLong.of(edit.getKeptEditedMs()) : OptionalLong.empty());
   }
 
   private static Command talkMessage(TalkMessage message) {
@@ -353,6 +355,7 @@ final class CommandCodec {
             .setIndex(edit.index())
             .setReadIndex(edit.readIndex())
             .setTimeMs(edit.timeMs());
+    edit.keptEditedMs().ifPresent(edited::setKeptEditedMs);
     if (!edit.more().isEmpty()) {
       edited.setMore(edit.more());
     }

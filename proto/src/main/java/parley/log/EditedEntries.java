@@ -44,7 +44,7 @@ final class EditedEntries {
       if (edit.removed()) {
         post.clearText().setRemovedText(ByteString.EMPTY);
       } else {
-        post.setText(edit.text()).setEditedMs(edit.timeMs());
+        post.setText(edit.text()).setEditedMs(edit.editedMs());
       }
       if (!edit.more().isEmpty()) {
         post.setMore(edit.more());
@@ -53,8 +53,10 @@ final class EditedEntries {
       EditPost.Builder older = entry.getEditPostBuilder().clearRemovedText().clearRemovedMore();
       if (edit.removed()) {
         older.clearText().clearMore().setRemovedText(ByteString.EMPTY);
+      } else if (older.hasKeptEditedMs()) {
+        older.setText(edit.text()).setMore(edit.more()).setKeptEditedMs(edit.editedMs());
       } else {
-        older.setText(edit.text()).setMore(edit.more()).setTimeMs(edit.timeMs());
+        older.setText(edit.text()).setMore(edit.more()).setTimeMs(edit.editedMs());
       }
     }
     return batch.build().toByteArray();

@@ -58,6 +58,7 @@ public record Entry(
   public boolean isCorrection() {
     return command instanceof Command.EditPost edit
         && !edit.removed()
+        && !edit.isAmendment()
         && More.decode(edit.more()).isCorrected();
   }
 

@@ -136,6 +136,7 @@ final class EntryLimits {
       }
       whole.files().forEach(EntryLimits::check);
       whole.poll().ifPresent(EntryLimits::check);
+      whole.linkPreview().ifPresent(EntryLimits::check);
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedEntries("what belongs to a post cannot be decoded", e);
     }
@@ -144,9 +145,21 @@ final class EntryLimits {
   private static void check(Poll poll) {
     checkSize("a poll", poll.options().size(), "options", Poll.OPTIONS_MAX);
     for (String option : poll.options()) {
-      checkSize(
-          "a poll's option", option.codePointCount(0, option.length()), Poll.OPTION_CHARS_MAX);
+      checkSize("a poll's option", codePoints(option), Poll.OPTION_CHARS_MAX);
     }
+  }
+
+  private static void check(LinkPreview preview) {
+    checkSize("a preview's URL", preview.url().length(), LinkPreview.URL_CHARS_MAX);
+    checkSize("a preview's title", codePoints(preview.title()), LinkPreview.TITLE_CHARS_MAX);
+    checkSize(
+        "a preview's description",
+        codePoints(preview.description()),
+        LinkPreview.DESCRIPTION_CHARS_MAX);
+  }
+
+  private static int codePoints(String text) {
+    return text.codePointCount(0, text.length());
   }
 
   private static void check(Picture picture) {

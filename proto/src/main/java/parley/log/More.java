@@ -96,11 +96,24 @@ public record More(parley.proto.store.More message) {
     return message.getDocumentsList().stream().map(Picture::of).toList();
   }
 
-  /** Returns the pictures, and then the documents. */
+  /** Returns the pictures, the documents, and the picture of the link preview. */
   List<Picture> files() {
-    return Stream.concat(message.getPicturesList().stream(), message.getDocumentsList().stream())
-        .map(Picture::of)
+    return Stream.concat(
+            Stream.concat(pictures().stream(), documents().stream()),
+            linkPreview().flatMap(LinkPreview::picture).stream())
         .toList();
+  }
+
+  /** Returns the preview of the first link, if the post has one. */
+  public Optional<LinkPreview> linkPreview() {
+    return message.hasLinkPreview()
+        ? Optional.of(LinkPreview.of(message.getLinkPreview()))
+        : Optional.empty();
+  }
+
+  /** Returns the same additions with this link preview. */
+  public More withLinkPreview(LinkPreview preview) {
+    return new More(message.toBuilder().setLinkPreview(preview.message()).build());
   }
 
   /** Returns the poll, if the post has one. */

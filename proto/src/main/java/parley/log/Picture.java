@@ -18,6 +18,7 @@ import java.util.List;
  * @param animated whether it moves
  * @param document whether the file is a document. {@code about} is then its file name in a post,
  *     and its type in an upload
+ * @param preview whether a host has fetched it for a {@link LinkPreview}
  */
 public record Picture(
     long upload,
@@ -28,7 +29,8 @@ public record Picture(
     int bytes,
     String blurhash,
     boolean animated,
-    boolean document) {
+    boolean document,
+    boolean preview) {
 
   /** For a profile without a picture. */
   public static final Picture NONE = new Picture(0, ByteString.EMPTY, 0, 0, "", 0);
@@ -48,7 +50,7 @@ public record Picture(
   /** The length of the longest blurhash, which has 9 × 9 components. */
   static final int BLURHASH_CHARS_MAX = 166;
 
-  /** Creates a picture that is not a document. */
+  /** Creates a user's picture. */
   public Picture(
       long upload,
       ByteString file,
@@ -58,7 +60,7 @@ public record Picture(
       int bytes,
       String blurhash,
       boolean animated) {
-    this(upload, file, width, height, about, bytes, blurhash, animated, false);
+    this(upload, file, width, height, about, bytes, blurhash, animated, false, false);
   }
 
   /** Creates a still picture without a preview. */
@@ -68,7 +70,13 @@ public record Picture(
 
   /** Creates a document for its first {@link Command.AddPicture}. */
   public static Picture ofDocument(ByteString file, String type, int bytes) {
-    return new Picture(0, file, 0, 0, type, bytes, "", false, true);
+    return new Picture(0, file, 0, 0, type, bytes, "", false, true, false);
+  }
+
+  /** Creates the picture of a link preview. It has no id. */
+  public static Picture ofPreview(
+      ByteString file, int width, int height, int bytes, String blurhash) {
+    return new Picture(0, file, width, height, "", bytes, blurhash, false, false, true);
   }
 
   /** Tells whether there is no picture. */
@@ -110,7 +118,8 @@ public record Picture(
 
   /** The same picture with another description. */
   public Picture withAbout(String other) {
-    return new Picture(upload, file, width, height, other, bytes, blurhash, animated, document);
+    return new Picture(
+        upload, file, width, height, other, bytes, blurhash, animated, document, preview);
   }
 
   /** Returns what formats before {@link EntryCodec#AUDIENCE_FORMAT} hold of the picture. */
@@ -120,7 +129,8 @@ public record Picture(
 
   /** Returns the same picture with the index that identifies it for clients. */
   public Picture withUpload(long index) {
-    return new Picture(index, file, width, height, about, bytes, blurhash, animated, document);
+    return new Picture(
+        index, file, width, height, about, bytes, blurhash, animated, document, preview);
   }
 
   /** Converts the picture to a message between hosts. */
@@ -135,6 +145,7 @@ public record Picture(
         .setBlurhash(blurhash)
         .setAnimated(animated)
         .setDocument(document)
+        .setPreview(preview)
         .build();
   }
 
@@ -149,7 +160,8 @@ public record Picture(
         message.getBytes(),
         message.getBlurhash(),
         message.getAnimated(),
-        message.getDocument());
+        message.getDocument(),
+        message.getPreview());
   }
 
   /** Encodes the picture of a profile for the log. Empty for {@link #NONE}. */

@@ -292,7 +292,7 @@ public final class PostingKeys {
     LongStream.Builder keys = LongStream.builder();
     keys.add(PostingKind.EDITED.key(ids.applyAsInt(edit.author())));
     picturesOf(edit).forEach(keys);
-    if (More.decode(edit.more()).isCorrected()) {
+    if (!edit.isAmendment() && More.decode(edit.more()).isCorrected()) {
       keys.add(PostingKind.ANNOUNCEMENTS.key(group.isNone() ? PostingKind.EVERYBODY : group.id()))
           .add(PostingKind.CORRECTIONS.key(edit.index()));
     }

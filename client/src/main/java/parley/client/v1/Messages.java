@@ -178,6 +178,22 @@ final class Messages {
     }
 
     @Override
+    public Optional<LinkPreview> linkPreview() {
+      if (!message.hasLinkPreview()) {
+        return Optional.empty();
+      }
+      parley.proto.v1.LinkPreview preview = message.getLinkPreview();
+      return Optional.of(
+          new LinkPreview(
+              preview.getUrl(),
+              preview.getTitle(),
+              preview.getDescription(),
+              preview.hasPicture()
+                  ? Optional.of(picture(preview.getPicture()))
+                  : Optional.empty()));
+    }
+
+    @Override
     public Optional<Boost> boost() {
       parley.proto.v1.Boost boost = message.getBoost();
       return message.hasBoost()

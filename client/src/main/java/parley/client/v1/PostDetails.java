@@ -26,6 +26,12 @@ public interface PostDetails {
   record Document(String name, int sizeBytes) {}
 
   /**
+   * What a host has found at the post's first link. The site chooses the title and the description,
+   * so show them as plain text, with the host of the URL.
+   */
+  record LinkPreview(String url, String title, String description, Optional<Picture> picture) {}
+
+  /**
    * A poll. Posts from a {@link Subscription} have no votes.
    *
    * @param multiple whether a voter may choose several options
@@ -127,6 +133,11 @@ public interface PostDetails {
   }
 
   default Optional<Poll> poll() {
+    return Optional.empty();
+  }
+
+  /** Returns the preview of the first link. A host adds it some seconds after the post. */
+  default Optional<LinkPreview> linkPreview() {
     return Optional.empty();
   }
 

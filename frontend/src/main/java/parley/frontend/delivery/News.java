@@ -7,6 +7,7 @@ import java.util.Set;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
+import parley.log.LinkPreview;
 import parley.log.NoticeChanges;
 import parley.log.Poll;
 import parley.log.PostingKeys;
@@ -23,12 +24,20 @@ public final class News {
   private final Set<String> withNewRoles = new HashSet<>();
   private final Map<Long, GroupRef> announcements = new LinkedHashMap<>();
   private final Map<Long, Long> pollEndsMs = new LinkedHashMap<>();
+  private final Map<Long, Link> links = new LinkedHashMap<>();
+
+  private record Link(String author, String url) {}
 
   /** Adds the entry at this index of the run. */
   public void add(long index, Entry entry) {
     noticed.addAll(PostingKeys.noticed(entry));
     noticed.addAll(NoticeChanges.users(entry.command()));
     Poll.in(entry.command()).ifPresent(poll -> pollEndsMs.put(index, poll.endsMs()));
+    if (entry.group().isNone()) {
+      long post = entry.command() instanceof Command.EditPost edit ? edit.index() : index;
+      LinkPreview.missingIn(entry.command())
+          .ifPresent(url -> links.put(post, new Link(entry.command().user(), url)));
+    }
     if (entry.command().revealsTalk()) {
       inTalks.addAll(entry.command().users());
       if (entry.command() instanceof Command.MarkRead read) {
@@ -52,5 +61,6 @@ public final class News {
     withNewRoles.forEach(listener::onRoleChanged);
     announcements.forEach(listener::onAnnounced);
     pollEndsMs.forEach(listener::onPollStarted);
+    links.forEach((post, link) -> listener.onLinkPosted(post, link.author(), link.url()));
   }
 }

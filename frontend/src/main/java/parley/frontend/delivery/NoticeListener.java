@@ -34,6 +34,9 @@ public interface NoticeListener {
   /** The post at this index has a poll that ends at this cluster time. */
   default void onPollStarted(long index, long endsMs) {}
 
+  /** The public post at this index was written or edited, and needs a preview of this link. */
+  default void onLinkPosted(long index, String author, String link) {}
+
   /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
   default void onTalkRead(String user) {}
 

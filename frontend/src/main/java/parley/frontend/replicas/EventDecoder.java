@@ -50,8 +50,8 @@ public final class EventDecoder {
      */
     byte[] removal(String author, long index);
 
-    /** Encodes the notice that the post at this index is edited. */
-    byte[] edit(String author, long index);
+    /** Encodes the notice that a post is edited. */
+    byte[] edit(Command.EditPost edit);
 
     /** Encodes the command of a talk at this index, without the names of the others. */
     byte[] message(long index, Command.InTalk command);
@@ -220,7 +220,7 @@ public final class EventDecoder {
         author,
         edit.author(),
         edit.index(),
-        watches.edit(edit.author(), edit.index()),
+        watches.edit(edit),
         edit.removed() ? Optional.empty() : Optional.of(correction));
   }
 

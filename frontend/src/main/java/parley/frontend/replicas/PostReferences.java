@@ -72,13 +72,15 @@ public final class PostReferences {
 
   /**
    * Returns the text and the warning, which may name users and groups. In a message, names are only
-   * text.
+   * text. An amendment leaves the post's mentions as they are.
    */
   private static String text(Command command) {
     if (command instanceof Command.Post post) {
       return withWarning(post.text(), post.more());
     }
-    return command instanceof Command.EditPost edit ? withWarning(edit.text(), edit.more()) : "";
+    return command instanceof Command.EditPost edit && !edit.isAmendment()
+        ? withWarning(edit.text(), edit.more())
+        : "";
   }
 
   private static String withWarning(String text, ByteString more) {
@@ -254,7 +256,10 @@ public final class PostReferences {
         }
 
         if (!(command instanceof Command.Post post)) {
-          complete.add(command instanceof Command.EditPost edit ? withMentions(edit) : command);
+          complete.add(
+              command instanceof Command.EditPost edit && !edit.isAmendment()
+                  ? withMentions(edit)
+                  : command);
           continue;
         }
         More more = More.decode(post.more());

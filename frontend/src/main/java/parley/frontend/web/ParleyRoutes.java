@@ -146,6 +146,8 @@ final class ParleyRoutes {
       return "removed";
     } else if (message.hasEdited()) {
       return "edited";
+    } else if (message.hasAmended()) {
+      return "amended";
     }
     return message.hasMessage() ? "message" : "cursor";
   }

@@ -44,6 +44,9 @@ import java.util.stream.Stream;
  * @param pushLocal push.local: push services that need no public address, each like {@code
  *     https://ntfy.school.lan:443}
  * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
+ * @param linkPreviews link.previews: whether this host fetches the pages that posts link to
+ * @param linkPreviewsLocal link.previews.local: sites that need no public address, as in {@code
+ *     pushLocal}
  * @param oidc oidc.*: single sign-on
  * @param mail mail.*: email
  * @param backup backup.*: daily backups
@@ -108,6 +111,8 @@ public record Settings(
     boolean push,
     Set<String> pushLocal,
     String pushContact,
+    boolean linkPreviews,
+    Set<String> linkPreviewsLocal,
     OidcSettings oidc,
     MailSettings mail,
     BackupSettings backup,
@@ -213,6 +218,8 @@ public record Settings(
             keys.word("push", "yes", "no").equals("yes"),
             keys.services("push.local"),
             keys.text("push.contact"),
+            keys.word("link.previews", "no", "yes").equals("yes"),
+            keys.services("link.previews.local"),
             OidcSettings.read(keys, file),
             MailSettings.read(keys, origin),
             BackupSettings.read(keys, file),

@@ -186,7 +186,9 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.EditPost edit) {
-    return withIfSet(of(32, edit.author(), edit.index()), edit.readIndex());
+    return withIfSet(
+        withIfSet(of(32, edit.author(), edit.index()), edit.readIndex()),
+        edit.isAmendment() ? 1 : 0);
   }
 
   @Override

@@ -33,7 +33,9 @@ final class GroupOutcomes {
 
   /** Returns DONE if the entry has no group, or its group allows it. */
   static Outcome of(SocialGraph graph, Entry entry, int format) {
-    if (entry.group().isNone() || entry.command() instanceof Command.EndPoll) {
+    if (entry.group().isNone()
+        || entry.command() instanceof Command.EndPoll
+        || entry.command() instanceof Command.EditPost edit && edit.isAmendment()) {
       return Outcome.DONE;
     }
     if (entry.group().isFollowers() && format >= EntryCodec.PROTECTED_FORMAT) {

@@ -36,6 +36,7 @@ final class Permissions {
     // The outcome of a SetPassword checks its link, and that of a deletion its retention rule.
     if (SentBy.FRONTEND.maySend(command)
         || command instanceof Command.Deletion deletion && deletion.expiredBy() != 0
+        || command instanceof Command.EditPost edit && edit.isAmendment()
         || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
     }

@@ -19,14 +19,12 @@ import parley.timelineservice.store.tables.EffectiveSlot;
  */
 final class CommandReader {
 
-  /**
-   * A post that was neither removed nor edited when the timeline had so many removals and edits.
-   */
-  private record CachedPost(Entry entry, long changes) {}
+  /** A post as it was when the timeline had so many removals and edits. */
+  private record CachedPost(Entry entry, long removalCount, long editCount) {}
 
   /**
    * Decoded posts by index, which all readers of a timeline share. It needs no invalidation: after
-   * any removal or edit, each post is checked again when it is read. Edited posts bypass it.
+   * any removal or edit, each post is checked again when it is read.
    */
   static final class PostCache {
     private final Doorkeeper doorkeeper = new Doorkeeper();
@@ -44,7 +42,8 @@ final class CommandReader {
 
   private final PostCache posts;
   private final LongFunction<EffectiveSlot> slots;
-  private final long changes;
+  private final long removalCount;
+  private final long editCount;
   private final EditedPosts edited;
   private final Removals removals;
   private final LastingCommands lasting;
@@ -63,7 +62,8 @@ final class CommandReader {
       Removals removals) {
     this.posts = posts;
     this.slots = slots;
-    this.changes = removals.count() + edited.count();
+    removalCount = removals.count();
+    editCount = edited.count();
     this.edited = edited;
     this.removals = removals;
     lasting = new LastingCommands(graph, removals);
@@ -76,11 +76,13 @@ final class CommandReader {
   /** Returns the entry at an applied index, or null if it was removed. */
   Entry entryAt(long index) {
     CachedPost cached = posts.byIndex.getIfPresent(index);
-    if (cached != null && cached.changes == changes) {
+    if (cached != null && cached.removalCount == removalCount && cached.editCount == editCount) {
       return cached.entry;
     }
-    if (cached != null && !edited.has(index) && lasting.has(index, cached.entry)) {
-      posts.byIndex.put(index, new CachedPost(cached.entry, changes));
+    if (cached != null
+        && !edited.mayHaveChanged(index, cached.editCount)
+        && lasting.has(index, cached.entry)) {
+      posts.byIndex.put(index, new CachedPost(cached.entry, removalCount, editCount));
       return cached.entry;
     }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
@@ -93,9 +95,8 @@ final class CommandReader {
     }
     if (entry.command() instanceof Command.Post
         && !entry.isAdministration()
-        && !edited.has(index)
         && posts.doorkeeper.admits(Long.hashCode(index))) {
-      posts.byIndex.put(index, new CachedPost(entry, changes));
+      posts.byIndex.put(index, new CachedPost(entry, removalCount, editCount));
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
     return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;

@@ -1,13 +1,14 @@
 package parley.timelineservice.store;
 
-import java.util.ArrayList;
+import com.google.common.collect.Iterables;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.PostingKind;
@@ -32,6 +33,9 @@ final class EditedPosts {
   /** How many more count on each side of a page's start. Most posts are edited soon, or never. */
   private static final int NEARBY_MAX = 2_000;
 
+  private static final int POSTS_READ_AT_ONCE = 32;
+  private static final int BUCKETS = 16_384;
+
   private final ReplicaDatabase database;
   private final ReplacedTexts replaced;
   private final SocialGraph graph;
@@ -44,6 +48,9 @@ final class EditedPosts {
   private long knownIndex;
 
   private long count;
+
+  /** The {@link #count} after the newest edit in each bucket of posts. */
+  private final long[] countAtNewest = new long[BUCKETS];
 
   EditedPosts(ReplicaDatabase database) {
     this.database = database;
@@ -66,7 +73,7 @@ final class EditedPosts {
         unstored.remove(post);
         unstored.put(post, edited);
         replaced.add(post);
-        count++;
+        countAtNewest[Math.floorMod(post, BUCKETS)] = ++count;
       }
     }
     knownIndex = slot.lastIndex();
@@ -75,6 +82,11 @@ final class EditedPosts {
   /** Returns how many edits were applied since the start. */
   synchronized long count() {
     return count;
+  }
+
+  /** Returns whether a post may have been edited since {@link #count} returned this value. */
+  synchronized boolean mayHaveChanged(long post, long sinceCount) {
+    return countAtNewest[Math.floorMod(post, BUCKETS)] > sinceCount && has(post);
   }
 
   /** Returns whether the post at this index was edited. */
@@ -113,25 +125,26 @@ final class EditedPosts {
   }
 
   /**
-   * Returns the edited posts whose newest text belongs in a list, in no order. Removed posts may be
-   * among them. May block on the disk.
+   * Offers the edited posts whose newest text belongs in a list. Removed posts may be among them.
+   * May block on the disk.
    *
    * @param key of a list that {@link PostingKind#followsText}
-   * @param behindIndex posts up to this index may be missing
-   * @param startIndex where the reader's page begins
+   * @param behindIndex posts up to this index are left out
+   * @param lastIndex so are posts after this one
    */
-  List<Long> inList(long key, long behindIndex, long startIndex) {
+  void offerInList(long key, long behindIndex, long lastIndex, TopIndexes into) {
     if (replaced.isEmpty()) {
-      return List.of();
+      return;
     }
+    long startIndex = into.isLowest() ? behindIndex : lastIndex;
     Map<Long, Change.PostEdited> newest;
     long upToIndex;
     synchronized (this) {
       newest = Map.copyOf(unstored);
       upToIndex = knownIndex;
     }
-    Set<Long> edits =
-        new LinkedHashSet<>(
+    NavigableSet<Long> edits =
+        new TreeSet<>(
             search(key, behindIndex, upToIndex, TopIndexes.highest(NEWEST_MAX, replaced::has)));
     if (edits.size() == NEWEST_MAX) {
       edits.addAll(
@@ -139,18 +152,27 @@ final class EditedPosts {
       edits.addAll(
           search(key, startIndex, upToIndex, TopIndexes.lowest(NEARBY_MAX, replaced::has)));
     }
-    if (edits.isEmpty()) {
-      return List.of();
-    }
-    List<Long> posts = new ArrayList<>(database.editedPosts(List.copyOf(edits)));
-    posts.removeIf(newest::containsKey);
+    LongConsumer offer =
+        post -> {
+          if (post > behindIndex && post <= lastIndex) {
+            into.offer(post);
+          }
+        };
     newest.forEach(
         (post, edited) -> {
           if (edits.contains(edited.index())) {
-            posts.add(post);
+            offer.accept(post);
           }
         });
-    return posts;
+    for (List<Long> some : Iterables.partition(edits.descendingSet(), POSTS_READ_AT_ONCE)) {
+      // A post is older than its edit. With link previews, all posts of a list may be edited.
+      if (!into.isLowest() && !into.wants(some.get(0))) {
+        return;
+      }
+      database.editedPosts(some).stream()
+          .filter(post -> !newest.containsKey(post))
+          .forEach(offer::accept);
+    }
   }
 
   private List<Long> search(long key, long afterIndex, long upToIndex, TopIndexes into) {

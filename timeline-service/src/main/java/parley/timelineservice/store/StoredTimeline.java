@@ -342,9 +342,7 @@ public final class StoredTimeline implements TimelineReads {
     long behind = endsEarly ? found.get(found.size() - 1) : wanted.behindIndex();
     TopIndexes all = top(wanted, removals::hasText);
     found.forEach(all::offer);
-    edited.inList(key, behind, wanted.oldest() ? behind : wanted.upToIndex()).stream()
-        .filter(post -> post > behind && post <= wanted.upToIndex())
-        .forEach(all::offer);
+    edited.offerInList(key, behind, wanted.upToIndex(), all);
     return all.inOrder();
   }
 

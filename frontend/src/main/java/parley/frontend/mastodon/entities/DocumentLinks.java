@@ -1,7 +1,6 @@
 package parley.frontend.mastodon.entities;
 
 import com.google.gson.JsonObject;
-import java.util.List;
 import java.util.Locale;
 import parley.proto.v1.Document;
 import parley.proto.v1.Post;
@@ -30,43 +29,8 @@ record DocumentLinks(String origin, Post post) {
     if (post.getDocumentsCount() == 0) {
       return null;
     }
-    return Json.object(
-        "url",
-        url(0),
-        "title",
-        post.getDocuments(0).getName(),
-        "description",
-        size(post.getDocuments(0)),
-        "type",
-        "link",
-        "language",
-        null,
-        "authors",
-        List.of(),
-        "author_name",
-        "",
-        "author_url",
-        "",
-        "provider_name",
-        "",
-        "provider_url",
-        "",
-        "html",
-        "",
-        "width",
-        0,
-        "height",
-        0,
-        "image",
-        null,
-        "image_description",
-        "",
-        "embed_url",
-        "",
-        "blurhash",
-        null,
-        "published_at",
-        null);
+    Document first = post.getDocuments(0);
+    return PreviewCard.of(url(0), first.getName(), size(first));
   }
 
   /** Must not end in a number, which Ice Cubes would open as the id of a status. */

@@ -176,7 +176,7 @@ public record Entities(String origin, Map<String, User> users) {
       "poll",
       post.hasPoll() ? poll(post.getIndex(), post.getPoll()) : null,
       "card",
-      documents.card(),
+      post.hasLinkPreview() ? PreviewCard.of(post.getLinkPreview(), media()) : documents.card(),
       "application",
       null,
       "language",

@@ -321,7 +321,7 @@ final class LiveTimelines {
     if (event.hasMessage() && client != null) {
       return tellMessage(event.getMessage()).thenApply(done -> "");
     }
-    if (event.hasEdited() && client != null) {
+    if ((event.hasEdited() || event.hasAmended()) && client != null) {
       return tellEdit(event).thenApply(done -> "");
     }
     long removed = event.getRemoved().getIndex();
@@ -415,7 +415,8 @@ final class LiveTimelines {
       return tellEdit(List.of(event.getEditedPost()), event.getFollowsAuthor());
     }
     // The replica runs release 0.4 or older, so each stream reads for itself.
-    WatchHomeTimelineResponse.Removal edited = event.getEdited();
+    WatchHomeTimelineResponse.Removal edited =
+        event.hasEdited() ? event.getEdited() : event.getAmended();
     return request
         .callAsync(
             ParleyGrpc.getBatchGetUsersMethod(),

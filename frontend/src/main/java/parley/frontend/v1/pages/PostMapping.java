@@ -15,6 +15,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.v1.Boost;
+import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 
@@ -109,6 +110,17 @@ public final class PostMapping {
       encoded.setEditTime(time(post.editedMs()));
     }
     more.poll().map(PollMapping::encode).ifPresent(encoded::setPoll);
+    more.linkPreview().map(PostMapping::encode).ifPresent(encoded::setLinkPreview);
+    return encoded.build();
+  }
+
+  private static LinkPreview encode(parley.log.LinkPreview preview) {
+    LinkPreview.Builder encoded =
+        LinkPreview.newBuilder()
+            .setUrl(preview.url())
+            .setTitle(preview.title())
+            .setDescription(preview.description());
+    preview.picture().map(PictureMethods::encode).ifPresent(encoded::setPicture);
     return encoded.build();
   }
 

@@ -85,6 +85,7 @@ public final class UploadedPictures {
           && add.name().equals(user.name())
           && add.again() == 0
           && add.picture().document() == documents
+          && !add.picture().preview()
           && !add.removed())) {
         throw missing.apply(id);
       }
@@ -290,6 +291,7 @@ public final class UploadedPictures {
                 found.commands().values().stream()
                     .filter(command -> command instanceof AddPicture add && add.timeMs() > since)
                     .map(AddPicture.class::cast)
+                    .filter(add -> !add.picture().preview())
                     .mapToLong(add -> add.again() == 0 ? add.picture().bytes() : 0)
                     .map(bytes -> Math.max(least, bytes))
                     .sum()));

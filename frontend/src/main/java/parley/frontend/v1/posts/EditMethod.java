@@ -26,6 +26,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
@@ -91,7 +92,7 @@ public record EditMethod(Pages pages, PostSender sender) {
       More before = More.decode(post.more());
       List<Picture> shown =
           UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
-      More more = wanted.withPictures(shown).withPlaceOf(before);
+      More more = LinkPreview.keptFrom(post, text, wanted.withPictures(shown).withPlaceOf(before));
       // The command's lane adds the mentions later.
       if (post.text().equals(text)
           && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {

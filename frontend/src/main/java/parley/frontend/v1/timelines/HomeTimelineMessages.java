@@ -45,9 +45,10 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   }
 
   @Override
-  public byte[] edit(String author, long index) {
-    return WatchHomeTimelineResponse.newBuilder()
-        .setEdited(place(author, index))
+  public byte[] edit(Command.EditPost edit) {
+    Removal post = place(edit.author(), edit.index());
+    WatchHomeTimelineResponse.Builder notice = WatchHomeTimelineResponse.newBuilder();
+    return (edit.isAmendment() ? notice.setAmended(post) : notice.setEdited(post))
         .build()
         .toByteArray();
   }
