@@ -8,6 +8,9 @@ import { isExpired, readPicture, uploadPicture } from './upload.js';
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
 
+/** Not every system knows the types of these files. */
+const isVideo = file => file.type.startsWith('video/') || /\.(mp4|m4v|mov|webm|mkv|avi|wmv|mpe?g|3gp)$/i.test(file.name);
+
 export class Attachments {
   #items = [];
   #reminder = h('p', { class: 'reminder' });
@@ -31,8 +34,13 @@ export class Attachments {
     h('label', { class: 'choice' }, this.#sensitive, t('Hide the pictures until people ask for them')),
     this.#files,
   );
-  documentUploads = new DocumentUploads(() => this.onchange());
-  element = h('div', { class: 'attached' }, this.#picturePart, this.documentUploads.element);
+  documentUploads = new DocumentUploads(
+    () => this.onchange(),
+    files => this.#withoutVideos(files),
+  );
+  /** Says why a file was not added. A dialog would cover a passing message. */
+  refusal = h('p', { class: 'problem', role: 'alert' });
+  element = h('div', { class: 'attached' }, this.#picturePart, this.documentUploads.element, this.refusal);
 
   /** False in an edit, which cannot change a post's documents. */
   takesDocuments = true;
@@ -79,6 +87,7 @@ export class Attachments {
     this.#items.forEach(item => item.upload?.abort());
     this.#items = [];
     this.#list.replaceChildren();
+    this.refusal.replaceChildren();
     for (const { description = '', ...picture } of pictures) {
       if (!isExpired(picture)) {
         this.#show({ picture, description }, image(picture, { small: true, alt: '' }));
@@ -93,7 +102,8 @@ export class Attachments {
   }
 
   /** Adds files that the reader has chosen, dropped or pasted. */
-  add([...all]) {
+  add([...chosen]) {
+    const all = this.#withoutVideos(chosen);
     if (this.takesDocuments) {
       this.documentUploads.add(all.filter(isDocument));
     } else if (all.some(isDocument)) {
@@ -114,6 +124,11 @@ export class Attachments {
       this.#upload(item, file);
     }
     this.#changed();
+  }
+
+  #withoutVideos(files) {
+    this.refusal.textContent = files.some(isVideo) ? t('Videos aren’t supported. You can share a link instead.') : '';
+    return files.filter(file => !isVideo(file));
   }
 
   async #upload(item, file) {

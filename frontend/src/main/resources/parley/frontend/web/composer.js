@@ -89,7 +89,7 @@ function attachmentsOf(stored) {
  * `written` returns them with the files and the poll.
  *
  * @param action names the button that sends, and `verb` stands on it
- * @param beginning a text that is not worth sending
+ * @param beginning the mentions that begin a reply. Alone, they are not worth sending
  * @param poll a {@link PollEditor}, if the post can get a poll
  * @param mayBeEmpty whether the post has content that the form does not show
  * @param enterSends whether Enter sends the text, and Shift+Enter makes a new line
@@ -193,10 +193,10 @@ export function postForm(options) {
     left.textContent =
       problem || t('{count, plural, one {# character left} other {# characters left}}', { count: room });
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
-    const isEmpty = isBlank(text.value) || text.value.trim() === beginning.trim();
+    const isEmpty = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
     const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
-    button.textContent = isWaiting ? t('Uploading…') : isSending ? t('Saving…') : verb;
+    button.textContent = isWaiting ? t('Uploading…') : isSending && deliver === submit ? t('Saving…') : verb;
     text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
   }
 
@@ -218,6 +218,9 @@ export function postForm(options) {
       sending?.finally(() => {
         isSending = false;
         draw();
+        if (deliver === schedule && document.activeElement === document.body) {
+          clock.focus(); // it was disabled when the dialog closed
+        }
       });
     }
     draw();
@@ -229,6 +232,7 @@ export function postForm(options) {
       class: 'composer',
       oninput: () => {
         isWaiting = false; // the reader has not finished
+        attachments.refusal.replaceChildren();
         onchange();
         draw();
       },
@@ -272,7 +276,8 @@ export function postForm(options) {
  * @param done called when a post has gone to the outbox
  */
 export function composer({ answered, group = answered?.group, done = () => {} } = {}) {
-  const beginning = answered && answered.author !== me() ? `@${answered.author} ` : '';
+  const addressees = new Set(answered ? [answered.author, ...(answered.mentions ?? [])] : []);
+  const beginning = [...addressees].map(name => (name === me() ? '' : `@${name} `)).join('');
   const label = answered ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
   const stored = draftKeys(answered, group);
   const attachments = attachmentsOf(stored);

@@ -48,6 +48,7 @@ export class DocumentUploads {
   /** @type {Item[]} */
   #items = [];
   #onchange;
+  #screen;
   #list = h('ul', { class: 'documents', 'aria-label': t('Documents') });
   #files = h('input', {
     type: 'file',
@@ -55,7 +56,7 @@ export class DocumentUploads {
     multiple: true,
     hidden: true,
     onchange: () => {
-      this.add([...this.#files.files]);
+      this.add(this.#screen([...this.#files.files]));
       this.#files.value = ''; // so that the same file can be chosen again
     },
   });
@@ -68,9 +69,13 @@ export class DocumentUploads {
     this.#files,
   );
 
-  /** @param {() => void} onchange */
-  constructor(onchange) {
+  /**
+   * @param {() => void} onchange
+   * @param {(files: File[]) => File[]} screen returns those of the chosen files that may be added
+   */
+  constructor(onchange, screen) {
     this.#onchange = onchange;
+    this.#screen = screen;
   }
 
   get count() {
