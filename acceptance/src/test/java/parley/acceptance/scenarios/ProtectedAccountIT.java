@@ -128,9 +128,9 @@ class ProtectedAccountIT {
     anna.has("[name=publishTime]").check("schedule").confirm();
     anna.open("/scheduled").says("[data-scheduled]", "Followers only").check("scheduled");
     anna.lacks("[data-scheduled] .problem");
-    anna.act("move-scheduled")
+    anna.act("edit-scheduled")
         .until("phone.select(...arguments)", "[name=publishTime]", "2020-01-01T08:00");
-    anna.act("confirm").has("dialog .problem:not(:empty)").checkDialog("move-scheduled");
+    anna.act("confirm").has("dialog .problem:not(:empty)").checkDialog("edit-scheduled");
     anna.act("cancel-scheduled").confirm().lacks("[data-scheduled]");
   }
 

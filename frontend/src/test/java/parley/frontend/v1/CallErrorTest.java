@@ -243,6 +243,11 @@ class CallErrorTest {
       MoveScheduledPost  | user                 | user: ''
       MoveScheduledPost  | id                   | user: 'ann'
       MoveScheduledPost  | publish_time         | user: 'ann' id: 1 publish_time { nanos: -1 }
+      EditScheduledPost  | user                 | user: ''
+      EditScheduledPost  | id                   | user: 'ann'
+      EditScheduledPost  | publish_time         | user: 'ann' id: 1 publish_time { nanos: -1 }
+      EditScheduledPost  | text                 | user: 'ann' id: 1 text: 'x{4097}'
+      EditScheduledPost  | warning              | user: 'ann' id: 1 text: 'x{4000}' warning: 'w{97}'
       CancelScheduledPost | user                | user: ''
       CancelScheduledPost | id                  | user: 'ann'
       PinPost            | user                 | user: ''

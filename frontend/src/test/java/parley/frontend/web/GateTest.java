@@ -331,6 +331,7 @@ class GateTest {
       400 401 403 400 400 POST /v1/scheduled
       401 401 403 200 200 GET /v1/users/{user}/scheduled
       400 401 403 400 400 PATCH /v1/users/{user}/scheduled/{id}
+      400 401 403 400 400 PUT /v1/users/{user}/scheduled/{id}
       401 401 403 404 404 DELETE /v1/users/{user}/scheduled/{id}
       200 200 200 200 200 GET /scheduled
       200 200 200 200 200 GET /follow-requests
@@ -466,6 +467,7 @@ class GateTest {
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
+          EditScheduledPost
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -42,6 +43,7 @@ import parley.proto.records.StoredPost;
 import parley.proto.v1.CancelScheduledPostRequest;
 import parley.proto.v1.CancelScheduledPostResponse;
 import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.EditScheduledPostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListScheduledPostsRequest;
 import parley.proto.v1.ListScheduledPostsResponse;
@@ -51,8 +53,8 @@ import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.ScheduledPost;
 
 /**
- * Answers the calls that create, list, move and cancel scheduled posts. {@link PostTimer} publishes
- * them.
+ * Answers the calls that create, list, move, edit and cancel scheduled posts. {@link PostTimer}
+ * publishes them.
  */
 public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   public static final List<Rpc<ScheduleMethods>> CALLS =
@@ -70,6 +72,11 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
                   ParleyGrpc.getMoveScheduledPostMethod(),
                   "PATCH /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::move)
+              .since(EntryCodec.PROTECTED_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getEditScheduledPostMethod(),
+                  "PUT /v1/users/{user}/scheduled/{id}",
+                  ScheduleMethods::edit)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getCancelScheduledPostMethod(),
@@ -203,14 +210,40 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
 
   private ScheduledPost move(Call call, MoveScheduledPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    InputRules.checkIndex("id", request.getId());
-    long dueMs = dueMs(call, request.getPublishTime());
-    PendingPost moved;
+    return replace(call, user, request.getId(), request.getPublishTime(), UnaryOperator.identity());
+  }
+
+  private ScheduledPost edit(Call call, EditScheduledPostRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    call.rules().checkPost("", request.getText(), request.getWarning());
+    return replace(
+        call, user, request.getId(), request.getPublishTime(), old -> edited(call, old, request));
+  }
+
+  private static PendingPost edited(Call call, PendingPost old, EditScheduledPostRequest request) {
+    More more = old.more();
+    if (request.getText().isBlank() && more.pictures().isEmpty() && more.documents().isEmpty()) {
+      throw new InvalidInput(
+          "text",
+          ErrorReason.FIELD_EMPTY,
+          "the post would be empty: write something, or cancel it");
+    }
+    PendingPost edited = old.withText(request.getText(), request.getWarning());
+    edited.checkSize(call, "text");
+    return edited;
+  }
+
+  /** Replaces the record with one command, so the timer publishes either version, never both. */
+  private static ScheduledPost replace(
+      Call call, NamedUser user, long id, Timestamp time, UnaryOperator<PendingPost> change) {
+    InputRules.checkIndex("id", id);
+    long dueMs = dueMs(call, time);
+    PendingPost changed;
     do {
-      moved = find(call, user, request.getId()).movedTo(dueMs, call.cluster());
-      checkPublishable(call, moved);
-    } while (!maybeWrite(call, moved.put()));
-    return encode(moved);
+      changed = change.apply(find(call, user, id)).movedTo(dueMs, call.cluster());
+      checkPublishable(call, changed);
+    } while (!maybeWrite(call, changed.put()));
+    return encode(changed);
   }
 
   private CancelScheduledPostResponse cancel(Call call, CancelScheduledPostRequest request) {

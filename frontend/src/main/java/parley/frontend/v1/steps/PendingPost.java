@@ -60,6 +60,11 @@ public record PendingPost(String author, long key, long index, StoredPost value)
         value.toBuilder().setDueMs(dueMs).setCluster(cluster).clearFailure().clearFailureMs());
   }
 
+  public PendingPost withText(String text, String warning) {
+    More more = new More(more().message().toBuilder().setWarning(warning).build());
+    return with(value.toBuilder().setText(text).setMore(more.encode()));
+  }
+
   public PendingPost failed(Failure failure, long nowMs) {
     return with(value.toBuilder().setFailure(failure.getNumber()).setFailureMs(nowMs));
   }

@@ -1,7 +1,8 @@
-/** Asks when a post should appear. Scheduling bypasses the outbox, because the time could pass while the post waits. */
+/** Schedules posts, and edits them. Both bypass the outbox, because the time could pass while the post waits. */
 import { ask, field, h, say, wrong } from '../dom.js';
 import { explain } from '../i18n/errors.js';
 import { t } from '../i18n/translate.js';
+import { nameCompletion } from '../names.js';
 import { call } from '../net.js';
 import { requestOf } from '../outbox.js';
 import { me, tell } from '../session.js';
@@ -9,33 +10,38 @@ import { until } from '../text.js';
 
 const HOUR_MS = 3_600_000;
 
-/** Formats a time for a `datetime-local` field. @param {Date} time */
-const localValue = time => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-
-/**
- * Asks for a time, and saves it. Resolves with whether it did.
- *
- * @param {(publishTime: string) => Promise<{publishTime: string}>} save
- * @param {string} [present] the time to suggest
- */
-export function askTime(save, present) {
-  const value = localValue(new Date(present ?? Date.now() + HOUR_MS));
-  const input = h('input', { type: 'datetime-local', name: 'publishTime', value });
-  async function submit() {
-    const time = new Date(input.value);
-    if (Number.isNaN(time.getTime()) || time.getUTCFullYear() > 9999) {
-      throw wrong(input.name, explain('INVALID_PUBLISH_TIME', {}));
-    }
-    const saved = await save(time.toISOString());
-    say(t('Scheduled: {time}', { time: until(saved.publishTime) }));
-    if (location.pathname === '/scheduled') {
-      tell('redraw');
-    }
-  }
-  return ask(t('Schedule post'), [field(t('Date and time'), input)], t('Save'), submit, 'primary');
+/** Creates the field for the time. @param {string | number} [time] without it, the field is empty */
+function timeInput(time) {
+  const date = new Date(time ?? 0);
+  const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+  return h('input', { type: 'datetime-local', name: 'publishTime', value: time && local });
 }
 
-/** Schedules a post at a time that the reader chooses. @param {any} post as for the outbox's `send` */
+/** @param {HTMLInputElement} input */
+function chosenTime(input) {
+  const time = new Date(input.value);
+  if (Number.isNaN(time.getTime()) || time.getUTCFullYear() > 9999) {
+    throw wrong(input.name, explain('INVALID_PUBLISH_TIME', {}));
+  }
+  return time.toISOString();
+}
+
+/** @param {string} message */
+function confirm(message) {
+  say(message);
+  if (location.pathname === '/scheduled') {
+    tell('redraw');
+  }
+}
+
+/** @param {{publishTime: string}} saved */
+const confirmTime = saved => confirm(t('Scheduled: {time}', { time: until(saved.publishTime) }));
+
+/**
+ * Schedules a post at a time that the reader chooses. Resolves with whether it did.
+ *
+ * @param {any} post as for the outbox's `send`
+ */
 export function schedule(post) {
   const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
   const body = {
@@ -43,5 +49,47 @@ export function schedule(post) {
     group: post.group,
     followersOnly: Boolean(post.followersOf),
   };
-  return askTime(publishTime => call('POST', '/v1/scheduled', { body: { ...body, publishTime }, limited: true }));
+  const time = timeInput(Date.now() + HOUR_MS);
+  const save = async () =>
+    confirmTime(
+      await call('POST', '/v1/scheduled', { body: { ...body, publishTime: chosenTime(time) }, limited: true }),
+    );
+  return ask(t('Schedule post'), [field(t('Date and time'), time)], t('verb|Schedule'), save, 'primary');
+}
+
+/**
+ * Lets the author change the text, the content warning and the time of a scheduled post.
+ *
+ * @param {string} address of the scheduled post
+ * @param {{text?: string, warning?: string}} post
+ * @param {string | undefined} present its time, unless the post has failed and needs a new one
+ * @param {boolean} isDraft whether that time only marks a draft, which stays one until the author enters a time
+ */
+export function edit(address, post, present, isDraft) {
+  const text = h('textarea', { name: 'text', rows: '4', dir: 'auto' }, post.text);
+  const warning = h('input', { name: 'warning', dir: 'auto', autocomplete: 'off', value: post.warning });
+  const time = timeInput(isDraft ? undefined : (present ?? Date.now() + HOUR_MS));
+  const isUnchanged = (/** @type {HTMLInputElement} */ input) => input.value === input.defaultValue;
+  async function save() {
+    const kept = isUnchanged(time) && present; // the field has no seconds
+    const publishTime = kept || chosenTime(time);
+    // Hosts of release 1.0 can only move a post.
+    const saved = await ([text, warning].every(isUnchanged)
+      ? call('PATCH', address, { body: { publishTime } })
+      : call('PUT', address, { body: { publishTime, text: text.value, warning: warning.value.trim() } }).catch(
+          error => {
+            throw error.status === 405
+              ? new Error(t('Not all hosts run this release yet: until then you can’t edit posts.'))
+              : error;
+          },
+        ));
+    return kept ? confirm(t('Post saved')) : confirmTime(saved);
+  }
+  const fields = [
+    field(t('Text'), text),
+    nameCompletion(text),
+    field(t('Content warning'), warning),
+    field(t('Date and time'), time),
+  ];
+  return ask(t('Edit scheduled post'), fields, present ? t('Save') : t('verb|Schedule'), save, 'primary');
 }

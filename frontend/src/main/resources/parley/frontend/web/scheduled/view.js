@@ -1,11 +1,11 @@
-/** Lists the reader's scheduled posts, and moves or cancels them. */
+/** Lists the reader's scheduled posts, and edits or cancels them. */
 import { actionButton, ask, h, icon } from '../dom.js';
 import { groupNamed, titleOf } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, tell } from '../session.js';
 import { until } from '../text.js';
-import { askTime } from './dialog.js';
+import { edit } from './dialog.js';
 
 /**
  * @typedef {object} Preview
@@ -33,7 +33,7 @@ const detail = (symbol, text) => h('p', {}, icon(symbol), ' ', h('bdi', {}, text
 
 /** @param {Preview} post */
 const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll }) => [
-  detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everybody')),
+  detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everyone')),
   warning && detail('warning', warning),
   h('p', { class: 'text' }, text),
   ...pictures.map(picture => detail('picture', picture.description || t('Picture'))),
@@ -46,8 +46,7 @@ function row({ id, publishTime, post, failure = 'FAILURE_UNSPECIFIED' }) {
   const address = path`/v1/users/${me()}/scheduled/${id}`;
   const hasFailed = failure !== 'FAILURE_UNSPECIFIED';
   const isDraft = new Date(publishTime).getUTCFullYear() >= DRAFT_YEAR;
-  const present = hasFailed || isDraft ? undefined : publishTime;
-  const move = () => askTime(time => call('PATCH', address, { body: { publishTime: time } }), present);
+  const change = () => edit(address, post, hasFailed ? undefined : publishTime, isDraft);
   const cancel = () =>
     ask(t('Delete this post?'), [], t('Delete'), () => call('DELETE', address).then(() => tell('redraw')));
   return h(
@@ -59,7 +58,7 @@ function row({ id, publishTime, post, failure = 'FAILURE_UNSPECIFIED' }) {
     h(
       'div',
       { class: 'buttons' },
-      actionButton('move-scheduled', t('Change time'), move, {}),
+      actionButton('edit-scheduled', t('Edit'), change, {}),
       actionButton('cancel-scheduled', t('Delete'), cancel, {}),
     ),
   );

@@ -7,6 +7,7 @@ import static parley.frontend.v1.groups.Person.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getCancelScheduledPostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateFollowersPostMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePictureMethod;
+import static parley.proto.v1.ParleyGrpc.getEditScheduledPostMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListScheduledPostsMethod;
@@ -81,6 +82,11 @@ class ScheduledPostsTest {
     ann.call(getMoveScheduledPostMethod(), "user: ME id: " + id + at(hour));
   }
 
+  private ScheduledPost edit(long id, int hour, String fields) {
+    return ann.call(
+        getEditScheduledPostMethod(), "user: ME id: %d %s".formatted(id, fields) + at(hour));
+  }
+
   private void cancel(long id) {
     ann.call(getCancelScheduledPostMethod(), "user: ME id: " + id);
   }
@@ -149,6 +155,68 @@ class ScheduledPostsTest {
 
     pass(2);
     assertThat(store.posts("ann")).containsExactly("moved");
+  }
+
+  @Test
+  void anEditReplacesTextAndWarningAndKeepsTheRest() {
+    String picture = " pictures { id: %d }".formatted(store.addPicture("ann", "a bus"));
+    long id = schedule("typo", 1, "warning: 'spoiler' " + POLL + picture, CLASS);
+    assertThat(edit(id, 1, "warning: 'trip'").getPost().getWarning()).isEqualTo("trip");
+    assertThat(edit(id, 2, "text: '@bob when?'").getId()).isEqualTo(id);
+    pass(1);
+    assertThat(bob.texts("")).isEmpty();
+
+    pass(2);
+    assertThat(bob.texts("")).containsExactly("@bob when?");
+    Post post = notices(bob, Kind.MENTION).get(0).getPost();
+    assertThat(post.getWarning()).isEmpty();
+    assertThat(post.getGroup()).isEqualTo("class5b");
+    assertThat(post.getPictures(0).getDescription()).isEqualTo("a bus");
+    assertThat(post.getPoll().getOptionsCount()).isEqualTo(2);
+    assertRefused(ErrorReason.SCHEDULED_POST_NOT_FOUND, () -> edit(id, 3, "text: 'late'"));
+  }
+
+  /** {@code RecordsTest} shows that a replaced value is erased. */
+  @Test
+  void anEditIsOneEntryThatReplacesTheOldText() {
+    long id = schedule("secret", 1);
+    edit(id, 1, "text: 'harmless'");
+
+    assertThat(store.index()).isEqualTo(id + 1);
+    assertThat(store.command(id + 1))
+        .isInstanceOfSatisfying(Command.Put.class, put -> assertThat(put.replaces()).isEqualTo(id));
+  }
+
+  @Test
+  void aRefusedEditLosesNothing() {
+    long id = schedule("kept", 1);
+    assertRefused(ErrorReason.FIELD_EMPTY, () -> edit(id, 1, "text: ' '"));
+    String tooLong = "text: '%s'".formatted("x".repeat(100_000));
+    assertRefused(ErrorReason.TOO_MANY_BYTES, () -> edit(id, 1, tooLong));
+    assertRefused(
+        ErrorReason.SCHEDULED_POST_NOT_FOUND,
+        () -> bob.call(getEditScheduledPostMethod(), "user: ME text: 'mine' id: " + id + at(1)));
+    pass(1);
+
+    assertThat(store.posts("ann")).containsExactly("kept");
+  }
+
+  @Test
+  void anEditThatOvertakesThePostIsPublishedInstead() {
+    long id = schedule("old", 1);
+    store.holdCommits();
+    var edit =
+        ann.client()
+            .begin(getEditScheduledPostMethod(), "user: 'ann' text: 'new' id: " + id + at(1));
+    runUntil(() -> store.waiting() == 1);
+    pass(1);
+    assertThat(store.waiting()).isEqualTo(2);
+    store.release();
+    runUntil(edit::isDone);
+    pass(1);
+
+    assertThat(store.posts("ann")).containsExactly("new");
+    assertThat(scheduled(ann)).isEmpty();
   }
 
   @Test
