@@ -27,12 +27,12 @@ async function open(settings, groups, browser = new Browser()) {
 test('a member of no group has nothing to choose', async () => {
   const { audience } = await open({}, []);
   assert.deepEqual([audience.picker.hidden, audience.validate()], [true, true]);
-  assert.equal(audience.line.textContent, 'All 39 members can read this.');
+  assert.equal(audience.line.textContent, 'Everyone here can read this (39 members).');
 });
 
 test('a member of a group chooses once', async () => {
   const { browser, audience, choose, options } = await open({}, [CHOIR]);
-  assert.deepEqual(options, ['Choose…', '@choir', 'All 39 members']);
+  assert.deepEqual(options, ['Choose…', '@choir', 'Everyone']);
   assert.equal(audience.validate(), false);
   choose('');
   assert.equal((await open({}, [CHOIR], browser)).audience.validate(), true);
@@ -61,15 +61,15 @@ test('where only staff post to everybody, members write to groups and reply, wha
 });
 
 test('an older host sends no count', async () => {
-  const { options } = await open({ memberCount: undefined }, [CHOIR]);
-  assert.equal(options.at(-1), 'Everybody');
+  const { audience } = await open({ memberCount: undefined }, []);
+  assert.equal(audience.line.textContent, 'Only members can read this.');
 });
 
 test('locking the account asks for the audience once more', async () => {
   const before = await open({}, [CHOIR]);
   before.choose('');
   const { audience, choose, options } = await open({ locked: true }, [], before.browser);
-  assert.deepEqual(options, ['Choose…', 'My followers', 'All 39 members']);
+  assert.deepEqual(options, ['Choose…', 'My followers', 'Everyone']);
   assert.equal(audience.validate(), false);
   choose('');
   assert.equal((await open({ locked: true }, [], before.browser)).audience.validate(), true);

@@ -21,7 +21,7 @@ for (const [entry, expected] of [
   [{ action: 'CLOSE_REPORT' }, 'ann closed a report'],
   [
     { action: 'UPDATE_COMMUNITY', readers: 'MEMBERS', joiners: 'EVERYBODY' },
-    'ann changed the settings / Only members can read. / Everybody can join.',
+    'ann changed the settings / Only members can read. / Everyone can join.',
   ],
   [
     { action: 'INVITE', invitation: { links: 30, people: 1, groups: ['a', 'b'] } },

@@ -59,7 +59,7 @@ interface Communities extends Operated {
         teacher.goTo("/login");
         enter(teacher, "teacher");
         teacher.await("[data-composer]");
-        teacher.awaitShown("Everybody can read this.");
+        teacher.awaitShown("Everyone can read this.");
 
         closeCommunity(teacher);
         joinByLink(teacher, dora);
@@ -143,7 +143,8 @@ return performance.getEntriesByType('resource')
     carol.choose("#navigation [href='/']");
     carol.fill("[data-composer] textarea", INSULT + Keys.chord(Keys.CONTROL, Keys.ENTER));
     carol.awaitRead(List.of(INSULT));
-    assertThat(carol.await("[data-audience]").getText()).matches("All \\d+ members can read this.");
+    assertThat(carol.await("[data-audience]").getText())
+        .matches("Everyone here can read this \\(\\d+ members\\).");
   }
 
   private static void reportAndBlock(Reader dora, Reader carol) {

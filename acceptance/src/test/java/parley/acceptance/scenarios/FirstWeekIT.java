@@ -377,7 +377,7 @@ class FirstWeekIT implements Operated {
     Object members = father.call("GET", "/v1/community", "null").get("memberCount");
     father.says(
         "[data-audience]",
-        "{count, plural, one {# member can read this.} other {All # members can read this.}}",
+        "Everyone here can read this ({count, plural, one {# member} other {# members}}).",
         Map.of("count", members));
     father.check("audience").act("close").lacks("dialog");
     teacher.load("/").has("main article");

@@ -116,11 +116,11 @@ interface GroupsOnThePage extends Operated {
     father.compose("Hello, all" + SUBMIT_POST);
     father.awaitFocus("dialog select[aria-invalid]");
     father.press(Keys.END.toString());
-    father.awaitShown("Everybody can read this.");
+    father.awaitShown("Everyone can read this.");
     father.compose(SUBMIT_POST);
     father.await("[data-state=safe], [data-author=father]:not(:has(.group-mark))");
     father.compose("I bring cake");
-    father.awaitShown("Everybody can read this.");
+    father.awaitShown("Everyone can read this.");
     father.fill("dialog .post-to select", Keys.ARROW_UP.toString());
     assertThat(father.run("return localStorage['parley.draft.father']"))
         .as("the draft that older tabs read")

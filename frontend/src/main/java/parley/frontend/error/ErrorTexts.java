@@ -136,7 +136,7 @@ public final class ErrorTexts {
       case NOT_GROUP_MANAGER ->
           Text.of("Only managers of {group} can do this.", value.apply("group"));
       case POSTS_RESERVED_FOR_STAFF ->
-          Text.of("Only staff can post to everybody. You can reply, and post in your groups.");
+          Text.of("Only staff can post to everyone. You can reply, and post in your groups.");
       case HOST_BUSY, RATE_LIMITED -> Text.of("The server is busy. Try again in a moment.");
       case TOO_MANY_WAITING_USERS ->
           Text.of("Many people are waiting already. Try again tomorrow.");

@@ -27,7 +27,7 @@ function description() {
   const limited = name => ({ name, dir: 'auto', maxlength: CHARACTERS_MAX[name], autocomplete: 'off' });
   return form(
     [
-      h('p', { class: 'muted' }, t('Everybody can read these and the rules, also without signing in.')),
+      h('p', { class: 'muted' }, t('Everyone can read these and the rules, also without signing in.')),
       field(t('Name'), h('input', { ...limited('name'), value: shown.name })),
       field(t('About'), h('textarea', { ...limited('about'), rows: '3' }, shown.about)),
       field(
@@ -161,7 +161,7 @@ function admission() {
         )
       : group(
           t('Who can read'),
-          option('readers', 'EVERYBODY', t('Everybody')),
+          option('readers', 'EVERYBODY', t('Everyone')),
           option('readers', 'MEMBERS', t('Only members')),
         );
   const place = h('div', {}, readers());
@@ -170,7 +170,7 @@ function admission() {
       place,
       group(
         t('Who can join'),
-        option('joiners', 'EVERYBODY', t('Everybody')),
+        option('joiners', 'EVERYBODY', t('Everyone')),
         option(
           'joiners',
           'APPROVED',
@@ -189,7 +189,7 @@ function admission() {
         isSaved = await close(changes, changes.joiners ?? community.joiners);
       } else if (changes.joiners === 'EVERYBODY' && isClosed()) {
         const effect = h('p', { class: 'caution' }, t('This publishes the community.'), ' ', ANYONE_READS);
-        isSaved = await ask(t('Let everybody join?'), [effect], t('Let everybody join'), () => save(changes));
+        isSaved = await ask(t('Let everyone join?'), [effect], t('Let everyone join'), () => save(changes));
       } else {
         await save(changes);
       }

@@ -210,7 +210,7 @@ const PARTS = new Map([
   [undefined, [t('About'), aboutPart]],
   ['decide', [t('To decide'), decisionsPart]],
   ['members', [t('Members'), membersPart]],
-  ['links', [t('Links'), () => linksPart()]],
+  ['links', [t('Invitations'), () => linksPart()]],
   ['settings', [t('Settings'), settingsPart]],
   ['log', [t('audit|Log'), logPart]],
 ]);

@@ -68,7 +68,7 @@ export const communityKnown = () => (first ??= refreshCommunity());
 /** Returns the sentence that says who can read. */
 export function audience() {
   if (!isClosed()) {
-    return community.readers ? [t('Everybody can read this.')] : [];
+    return community.readers ? [t('Everyone can read this.')] : [];
   }
   return community.name
     ? rich('Only members of {community} can read this.', { community: community.name })

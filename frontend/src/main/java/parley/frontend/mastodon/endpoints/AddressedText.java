@@ -193,7 +193,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
     if (!first.isEmpty() && !first.containsAll(people)) {
       throw AppErrors.impossible(
           Text.of(
-              "Everybody in this conversation reads an answer. Begin it with {names}, or write a"
+              "Everyone in this conversation reads an answer. Begin it with {names}, or write a"
                   + " new message.",
               AddressPrefix.withPeople(people, "")));
     }

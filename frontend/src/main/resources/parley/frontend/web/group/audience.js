@@ -36,15 +36,12 @@ export function limitedAudience({ group, followersOf }) {
     : rich('Only {user} and their followers can read this.', { user: nameLabel(followersOf) });
 }
 
-/** Returns the words for the whole community. An open community has no count, and older hosts send none. */
-function everybody() {
+/** Returns the sentence for a post to everyone. An open community has no count, and older hosts send none. */
+function wholeAudience() {
   const count = community.memberCount;
   return count > 1
-    ? {
-        option: t('{count, plural, one {# member} other {All # members}}', { count }),
-        sentence: [t('{count, plural, one {# member can read this.} other {All # members can read this.}}', { count })],
-      }
-    : { option: t('Everybody'), sentence: audience() };
+    ? [t('Everyone here can read this ({count, plural, one {# member} other {# members}}).', { count })]
+    : audience();
 }
 
 /**
@@ -140,12 +137,12 @@ export class Audience {
 
   #sentence() {
     if (this.#isDecided()) {
-      return limitedAudience(this) ?? everybody().sentence;
+      return limitedAudience(this) ?? wholeAudience();
     }
     return [
       mayPostToEveryone()
         ? t('Choose who can read this.')
-        : t('Only staff can post to everybody. You can reply, and post in your groups.'),
+        : t('Only staff can post to everyone. You can reply, and post in your groups.'),
     ];
   }
 
@@ -167,10 +164,10 @@ export class Audience {
       this.#select.removeAttribute('aria-invalid');
     }
     this.announceBox.hidden = !this.#mayAnnounce();
-    this.#announceText.textContent = group ? t('Announce to the group') : t('Announce to everybody');
+    this.#announceText.textContent = group ? t('Announce to the group') : t('Announce to everyone');
     this.#announceEffect.textContent = group
       ? t('Phones ring, and all members see it above Home until they have read it.')
-      : t('Phones ring, and everybody sees it above Home until they have read it.');
+      : t('Phones ring, and everyone sees it above Home until they have read it.');
 
     const writable = myGroups().filter(mayPost);
     const names = this.#isFixed ? [] : [...new Set([...writable.map(each => each.name), group])].filter(Boolean);
@@ -180,7 +177,7 @@ export class Audience {
       h('option', { value: UNDECIDED, disabled: true }, t('Choose…')),
       ...names.map(name => h('option', { value: name, translate: 'no' }, fullName(groupNamed(name)))),
       ...(offersFollowers ? [h('option', { value: FOLLOWERS }, t('My followers'))] : []),
-      ...(mayPostToEveryone() ? [h('option', { value: '' }, everybody().option)] : []),
+      ...(mayPostToEveryone() ? [h('option', { value: '' }, t('Everyone'))] : []),
     ];
     // Replacing the options would close an open list.
     if (this.#select.textContent !== options.map(option => option.textContent).join('')) {

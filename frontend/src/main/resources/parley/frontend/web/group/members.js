@@ -130,7 +130,7 @@ function additionForm(group, added) {
   const element = form(
     [
       field(t('Add members'), input, hint),
-      !isManager(group) && h('p', { class: 'muted' }, t('The managers are notified of everybody you add.')),
+      !isManager(group) && h('p', { class: 'muted' }, t('The managers are notified of everyone you add.')),
     ],
     t('Add'),
     async () => {
@@ -153,7 +153,7 @@ function additionForm(group, added) {
       if (problems.size) {
         throw wrong('members', [...problems.values()].join('\n'));
       }
-      say(t('Everybody was added.'));
+      say(t('Everyone was added.'));
     },
   );
   element.append(nameCompletion(input, { plain: true }));

@@ -135,7 +135,7 @@ function tabsOf(group, manages) {
     { show: 'own', label: t('Your posts'), part: ownPart, isShown: !reads && Boolean(token()) },
     { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
     { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },
-    { show: 'links', label: t('Links'), part: linksPart, isShown: manages },
+    { show: 'links', label: t('Invitations'), part: linksPart, isShown: manages },
     { show: 'settings', label: t('Settings'), part: settingsPart, isShown: reads || manages },
     { show: 'search', label: search, part: searchPart, isShown: reads },
   ].filter(tab => tab.isShown);

@@ -179,7 +179,7 @@ export function explain(reason, metadata) {
     case 'GROUPS_RESERVED_FOR_STAFF':
       return t('Only staff can create groups.');
     case 'POSTS_RESERVED_FOR_STAFF':
-      return t('Only staff can post to everybody. You can reply, and post in your groups.');
+      return t('Only staff can post to everyone. You can reply, and post in your groups.');
     case 'HOST_BUSY':
     case 'RATE_LIMITED':
       return t('The server is busy. Try again in a moment.');

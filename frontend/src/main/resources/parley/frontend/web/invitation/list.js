@@ -119,7 +119,7 @@ function invitationRow(invitation) {
 /** Lists all invitations, or those that name a group. @param {string} [group] */
 export const invitationFeed = group =>
   pagedFeed('/v1/invitations', 'invitations', {
-    label: t('Links'),
+    label: t('Invitations'),
     nothing: t('No link works at the moment.'),
     render: invitationRow,
     parameters: { group, withFinished: true },

@@ -122,7 +122,7 @@ export function passwordOffer({ names, isPart }, isLockedOut = false) {
 export async function offerPasswords() {
   const found = await withoutPassword();
   if (!found.names.length && !found.isPart) {
-    return say(t('Everybody has a password'));
+    return say(t('Everyone has a password'));
   }
   await openDialog(
     t('Users without a password'),

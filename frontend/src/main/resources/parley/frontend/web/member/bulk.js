@@ -84,7 +84,7 @@ const addition = groups => ({
   fields: () => {
     const options = groups.map(group => h('option', { value: group.name }, fullName(group)));
     const select = h('select', { name: 'group' }, h('option', { value: '' }, t('Choose…')), options);
-    return [field(t('Add to group'), select, t('The managers are notified of everybody you add.'))];
+    return [field(t('Add to group'), select, t('The managers are notified of everyone you add.'))];
   },
   prepare: ({ group }) => {
     if (!group) {

@@ -48,7 +48,7 @@ export const setStaff = (user, staff) => change(user, 'staff', { staff });
 /** Shows how a person could come back under another name. The links that it lists have a box to withdraw them. */
 export async function waysBack() {
   if (/** @type {{joiners?: string}} */ (community).joiners === 'EVERYBODY') {
-    return h('p', { class: 'caution' }, t('Everybody can sign up here, so they can come back under another name.'));
+    return h('p', { class: 'caution' }, t('Everyone can sign up here, so they can come back under another name.'));
   }
   const links = await linksForMany();
   return (
@@ -84,7 +84,7 @@ async function suspend(user) {
         t(
           'They’re signed out everywhere, and can’t sign in until an administrator ends the suspension. Their posts stay.',
         ),
-        !isClosed() && [' ', t('They can still read, as everybody can.')],
+        !isClosed() && [' ', t('They can still read, as everyone can.')],
         user.standing === 'ADMINISTRATOR' && [' ', t('They’re no longer an administrator.'), ' ', LOSES_LINKS],
       ),
       ruleField(t('They see the rule when they try to sign in.')),
@@ -116,7 +116,7 @@ export const endingEffect = () =>
       'Former members can’t sign in, but can download their own writing with their password. Their posts stay. You can undo this.',
     ),
     hasSignOn() && [' ', t('If they use single sign-on, send them a link for a new password afterwards.')],
-    !isClosed() && [' ', t('They can still read, as everybody can.')],
+    !isClosed() && [' ', t('They can still read, as everyone can.')],
   );
 
 /** @param {Member} user */

@@ -34,7 +34,7 @@ import { ruleList } from './rules.js';
 
 /** @type {Record<string, string>} */
 export const JOINERS = {
-  EVERYBODY: t('Everybody can join.'),
+  EVERYBODY: t('Everyone can join.'),
   APPROVED: t('An administrator approves new members.'),
   INVITED: t('New members need a link from an administrator.'),
 };
@@ -110,7 +110,7 @@ function details(entry) {
   const names = (group ? [group] : (invitation?.groups ?? [])).map(name => h('bdi', {}, name));
   return [
     readers === 'MEMBERS' && t('Only members can read.'),
-    readers === 'EVERYBODY' && t('Everybody can read.'),
+    readers === 'EVERYBODY' && t('Everyone can read.'),
     joiners && JOINERS[joiners],
     ...reservationWords(changes ?? {}),
     ...changedTexts(entry),

@@ -52,7 +52,7 @@ async function nameStep(done) {
   }
 
   const fields = [
-    field(t('Community name'), setting('name'), t('Everybody can see it, also without signing in.')),
+    field(t('Community name'), setting('name'), t('Everyone can see it, also without signing in.')),
     field(t('Public contact (optional)'), setting('contact'), t('How people reach you if they can’t sign in.')),
     field(
       t('Your own name (optional)'),

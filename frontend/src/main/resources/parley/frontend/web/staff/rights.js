@@ -12,8 +12,8 @@ const SETTINGS = [
   { name: 'onlyStaffCreateGroups', on: t('Only staff can create groups.'), off: t('All members can create groups.') },
   {
     name: 'onlyStaffStartPosts',
-    on: t('Only staff can start posts to everybody.'),
-    off: t('All members can start posts to everybody.'),
+    on: t('Only staff can start posts to everyone.'),
+    off: t('All members can start posts to everyone.'),
   },
 ];
 
