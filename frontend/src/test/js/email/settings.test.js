@@ -19,9 +19,9 @@ const buttons = element => [...element.querySelectorAll('.buttons.start button')
 /** @param {object} email */
 async function openSettings(email) {
   const { browser, tab } = await open();
-  const section = (await tab.load('email/settings.js')).emailSettings({});
+  const loading = (await tab.load('email/settings.js')).emailSettings({});
   await browser.take().answer(email);
-  return { browser, section };
+  return { browser, section: await loading };
 }
 
 test('cancelling a change keeps the verified address', async () => {

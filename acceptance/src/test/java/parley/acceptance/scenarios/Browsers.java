@@ -282,7 +282,7 @@ interface Browsers extends Scenario {
   @Test
   default void viewsLoadOnDemandAndOpenAfterTheHostOfThePageIsGone() {
     String hasSettings =
-        "return performance.getEntries().some(one => one.name.endsWith('/account.js'))";
+        "return performance.getEntries().some(one => one.name.endsWith('/preferences/view.js'))";
     String own = hosts().web(1).toString();
     try (Reader visitor = Reader.open(hosts().web(1), PATIENCE)) {
       visitor.await("main h1");

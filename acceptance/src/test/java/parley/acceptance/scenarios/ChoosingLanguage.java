@@ -24,7 +24,7 @@ interface ChoosingLanguage extends Operated {
     try (Reader member = Reader.open(hosts().web(1), PATIENCE)) {
       try {
         member.signUp("polyglot", Communities.PASSWORD);
-        member.goTo("/settings");
+        member.goTo("/settings?show=appearance");
         chooseLanguage(member, "ar", "[lang=ar][dir=rtl]");
         chooseLanguage(member, "", "[lang=en][dir=ltr]");
       } finally {

@@ -165,11 +165,7 @@ return performance.getEntriesByType('resource')
     dora.choose("[data-block=carol]");
     dora.choose(CONFIRM);
     dora.awaitShown("You’ve blocked carol.");
-    dora.goTo("/settings");
-    // A feed draws only what is near the screen.
-    dora.run(
-        "arguments[0].scrollIntoView({ behavior: 'instant' })",
-        dora.await("[aria-label='Blocked people']"));
+    dora.goTo("/settings?show=blocked");
     dora.await("[aria-label='Blocked people'] [data-block=carol]");
     carol.goTo("/@dora");
     carol.awaitShown("Page not found");
@@ -177,7 +173,7 @@ return performance.getEntriesByType('resource')
 
   /** Dora blocks Carol, who finds neither her profile nor her messages. */
   private static void reportHiddenPerson(Reader teacher, Reader carol) {
-    carol.goTo("/settings");
+    carol.goTo("/settings?show=blocked");
     carol.await("body.administered");
     carol.choose("[data-action=report-someone]");
     carol.fill("dialog [name=about]", "@dora");
@@ -248,7 +244,7 @@ return performance.getEntriesByType('resource')
   private static void reportWithRuleAndBlock(Reader teacher, Reader oldtimer) {
     oldtimer.goTo("/@dora");
     oldtimer.await("body.administered");
-    oldtimer.await("[data-report=dora]").click();
+    oldtimer.click("[data-report=dora]");
     oldtimer.await("dialog [name=rule-1]").click();
     oldtimer.await("dialog [data-action=also-block]").click();
     oldtimer.choose(CONFIRM);

@@ -3,7 +3,6 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -31,6 +30,7 @@ import parley.frontend.fake.LoopbackMailServer;
 class EmailAddressIT implements Operated {
   private static final String PASSWORD = "violet kettle march";
   private static final String NOTICE = "[data-account-notice]";
+  private static final String SETTINGS = "/settings?show=email";
   private static final String SWITCHES = "[data-email] [type=checkbox]";
 
   @AutoClose private LoopbackMailServer server;
@@ -85,7 +85,7 @@ class EmailAddressIT implements Operated {
   }
 
   private void addAddress(Phone teacher) throws Exception {
-    teacher.load("/settings").has("[data-action=forgot-password]").checkDocument("email-sign-in");
+    teacher.load(SETTINGS).has("[data-action=forgot-password]").checkDocument("email-sign-in");
     assertThat(teacher.requests()).noneMatch(request -> request.contains("/email/"));
     teacher.fill("[name=name]", teacher.username()).fill("[name=password]", PASSWORD).submit();
     teacher.act("change-email").fill("dialog [name=address]", address(teacher));
@@ -97,11 +97,11 @@ class EmailAddressIT implements Operated {
         .contains(teacher.message("If you didn’t ask for this, ignore this email."));
 
     // A phone may discard the page while its owner reads the mail.
-    teacher.load("/settings").fill("[name=code]", code);
-    checkSettings(teacher, "email-code");
+    teacher.load(SETTINGS).fill("[name=code]", code);
+    teacher.checkDocument("email-code");
     teacher.tap("[data-email] form button").has(SWITCHES + ":checked", 3);
     teacher.tap(NOTICE + " button").tap(SWITCHES + "[name=messages]").has(SWITCHES + ":checked", 2);
-    checkSettings(teacher, "email-switches");
+    teacher.checkDocument("email-switches");
 
     teacher.act("change-email").fill("dialog [name=address]", "mistyped@example.org");
     teacher.fill("dialog [name=password]", PASSWORD).confirm();
@@ -115,15 +115,15 @@ class EmailAddressIT implements Operated {
         "{'text': 'Hello @%1$s', 'requestId': '%1$s'}".formatted(teacher.username()));
     String link = awaitLine(teacher, origin() + "(/mail/unsubscribe/\\S+)");
     scan(link);
-    teacher.load("/settings").has(SWITCHES + ":checked", 2).lacks(NOTICE);
+    teacher.load(SETTINGS).has(SWITCHES + ":checked", 2).lacks(NOTICE);
 
     teacher.load(link).has("form button").checkDocument("email-unsubscribe");
     teacher.tap("form button").lacks("form").checkDocument("email-unsubscribed");
-    teacher.load("/settings").has(SWITCHES + ":not(:checked)", 3);
+    teacher.load(SETTINGS).has(SWITCHES + ":not(:checked)", 3);
   }
 
   private void resetPassword(Phone teacher) throws Exception {
-    teacher.tap("main [data-action=sign-out]").act("forgot-password");
+    teacher.open("/settings").tap("main [data-action=sign-out]").act("forgot-password");
     teacher.fill("[name=account]", address(teacher)).checkDocument("email-forgot");
     teacher.submit().has("[data-reset-requested]").checkDocument("email-requested");
     String link = awaitLine(teacher, origin() + "(/invite/\\S+)");
@@ -139,20 +139,10 @@ class EmailAddressIT implements Operated {
     server.refuse(address(teacher), "550 5.1.1 Unknown");
     operate("POST", "/v1/password-resets", "{'account': '%s'}".formatted(teacher.username()));
     PATIENCE.await("the address is paused", () -> operate("GET", resource, "").contains("paused"));
-    checkSettings(teacher.load("/settings").has("[data-email] .notice"), "email-paused");
+    teacher.load(SETTINGS).has("[data-email] .notice").checkDocument("email-paused");
 
     teacher.act("remove-email").confirm().says("[data-email]", "Add address");
     assertThat(operate("GET", resource, "")).doesNotContain("@");
-  }
-
-  private static void checkSettings(Phone teacher, String view) throws IOException {
-    teacher
-        .until("phone.isIdle()")
-        .reader()
-        .run(
-            "document.querySelector('[data-email]').scrollIntoView({ block: 'center', behavior:"
-                + " 'instant' })");
-    teacher.checkDocument(view);
   }
 
   /** Opens a link in another browser, as mail filters do. */

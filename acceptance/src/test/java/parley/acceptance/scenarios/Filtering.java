@@ -18,18 +18,22 @@ interface Filtering extends Operated {
       picky.click("[data-action=note]");
       picky.type("dialog [name=note]", "Met at the book club");
       picky.click("dialog [data-action=confirm]");
-      picky.awaitShown("Edit your private note");
+      picky.awaitShown("Met at the book club");
       picky.click("[data-follow]");
-      picky.click("[name=notify]");
+      picky.click("[data-action=notify]");
       picky.awaitShown("You’ll be notified when chatty posts.");
       picky.reload();
       picky.awaitShown("Met at the book club");
-      picky.await("[name=notify]:checked");
-      picky.goTo("/settings");
+      picky.await("[data-action=notify][aria-pressed=true]");
+      picky.goTo("/settings?show=privacy");
       picky.type("[data-posting] select", "German");
       picky.click("[name=unlisted]");
-      picky.click("[data-posting] button");
-      picky.awaitShown("Your settings for new posts were saved.");
+      PATIENCE.await(
+          "the defaults are saved",
+          () ->
+              operate("GET", "/v1/users/picky/preferences", "")
+                  .matches("(?s).*unlisted\": ?true.*"));
+      picky.goTo("/settings?show=filters");
       picky.click("[data-action=add-filter]");
       picky.type("dialog [name=title]", "Spoilers");
       picky.type("dialog [name=keywords]", "butler\nfinale");
@@ -53,8 +57,7 @@ interface Filtering extends Operated {
       picky.reload();
       picky.await("[name=muteThread]:checked");
 
-      picky.goTo("/settings");
-      picky.awaitSettings();
+      picky.goTo("/settings?show=filters");
       picky.click("[data-action=edit-filter]");
       picky.click("dialog [value=HIDE]");
       picky.click("dialog [data-action=confirm]");

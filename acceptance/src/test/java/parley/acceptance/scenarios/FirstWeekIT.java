@@ -385,7 +385,7 @@ class FirstWeekIT implements Operated {
 
   private void imitateTheTeacher() throws IOException {
     father
-        .open("/settings")
+        .open("/settings?show=profile")
         .fill("[name=displayName]", impostor())
         .submit()
         .shows(".own-picture .avatar", impostor().substring(0, 1));
@@ -540,9 +540,8 @@ class FirstWeekIT implements Operated {
 
   private void chooseAnotherLanguage() throws IOException {
     father
-        .open("/settings")
+        .open("/settings?show=appearance")
         .says("[data-language]", "Same as browser")
-        .has("[data-posting] form")
         .check("settings");
     father.reader().click("[data-action=language] [value=tr]");
     father.has("html[lang=tr][dir=ltr] [data-language]");

@@ -38,13 +38,6 @@ class MyDataIT {
       await call('POST', '/v1/users/ann/lists', { body: { title: '=Chöre; "3b"', addMemberIds: [id], requestId: '1' } });
       """;
 
-  /** Lists draw only their rows near the screen. */
-  private static final String FIND_BLOCK =
-      """
-      document.querySelector('[data-action=export]')?.scrollIntoView({ block: 'end', behavior: 'instant' });
-      return Boolean(document.querySelector('[data-block=troll]'));
-      """;
-
   private static final List<String> FILES =
       List.of("following_accounts.csv", "lists.csv", "muted_accounts.csv", "blocked_accounts.csv");
 
@@ -81,7 +74,9 @@ class MyDataIT {
         preview(ann, exported.resolve(file));
         assertThat(confirm(ann)).contains("1 row was imported.").doesNotContain("not imported");
       }
-      PATIENCE.await("Settings lists the block", () -> ann.run(FIND_BLOCK).equals(true));
+      ann.goTo("/settings?show=blocked");
+      ann.await("[data-block=troll]");
+      ann.goTo("/settings?show=data");
 
       Path moved = export(ann);
       String at = "@" + second.web(1);
@@ -104,7 +99,7 @@ class MyDataIT {
     ann.usePhone();
     assertThat(ann.runAsync(CREATE_USERS, List.of(others))).isNull();
     assertThat(ann.runAsync(Messages.ENTER, "ann", true)).isEqualTo("ann");
-    ann.goTo("/settings");
+    ann.goTo("/settings?show=data");
     return ann;
   }
 
@@ -154,7 +149,6 @@ class MyDataIT {
     return result;
   }
 
-  /** Uses the keyboard, because the settings still move while their sections load. */
   private static void activate(Reader ann, String action) {
     ann.type("[data-action=" + action + "]:enabled", Keys.ENTER.toString());
   }

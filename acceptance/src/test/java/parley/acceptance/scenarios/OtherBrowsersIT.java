@@ -85,8 +85,7 @@ class OtherBrowsersIT {
       click("[data-action=post]");
       await("main [data-post] .text a[href='https://example.org/trip'] ");
       driver.get(origin + "/settings");
-      // Sections that are still loading move the button, so a click can miss it.
-      await("[data-action=sign-out]").sendKeys(Keys.ENTER);
+      click("[data-action=sign-out]");
       await("body:not(.signed-in) main");
 
       signUp(origin, "parent");

@@ -1,10 +1,12 @@
 package parley.acceptance.scenarios;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javax.imageio.ImageIO;
 
 /**
  * Checks the views and dialogs that the story of {@link FirstWeekIT} does not reach.
@@ -90,7 +92,8 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
   }
 
   private void people() throws IOException {
-    for (String part : List.of("", "replies", "likes", "bookmarks", "following", "followers")) {
+    for (String part :
+        List.of("", "replies", "pictures", "likes", "bookmarks", "following", "followers")) {
       visit(mother, "/@" + mother.username() + "?show=" + part);
     }
     for (String part : List.of("people", "groups", "posts")) {
@@ -125,8 +128,18 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
   }
 
   private void settings() throws IOException {
+    visit(mother, "/settings");
+    for (String page :
+        List.of(
+            "privacy", "notifications", "appearance", "muted", "blocked", "security", "profile")) {
+      visit(mother, "/settings?show=" + page);
+    }
+    Path portrait = folder.resolve("portrait0.png");
+    ImageIO.write(new BufferedImage(60, 90, BufferedImage.TYPE_INT_RGB), "png", portrait.toFile());
+    mother.reader().type(".own-header [type=file]", portrait.toString());
     mother
-        .open("/settings")
+        .checkDialog("crop")
+        .open("/settings?show=filters")
         .act("add-filter")
         .fill("[name=title]", word)
         .fill("[name=keywords]", word)
@@ -135,6 +148,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     mother
         .act("remove-filter")
         .checkDialog("delete-filter")
+        .open("/settings?show=data")
         .act("remove-account")
         .checkDialog("delete-account");
     Path follows =
@@ -190,7 +204,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     mother.open("/cluster").says("h1", "Page not found").check("not-found");
     // Only the host knows that this is wrong, and it answers in English.
     mother
-        .open("/settings")
+        .open("/settings?show=blocked")
         .act("report-someone")
         .fill("dialog [name=about]", "nobody0")
         .act("confirm");

@@ -126,7 +126,7 @@ class PageVersionsIT {
 
   private static void openSettings(Reader reader) {
     open(reader, "/settings");
-    reader.await("[name=theme]");
+    reader.await(".preferences");
   }
 
   private static boolean hasVersionedFiles(Reader reader) {

@@ -65,11 +65,11 @@ class ProtectedAccountIT {
   private void fillInTheProfile() throws Exception {
     Path header = folder.resolve("header.png");
     ImageIO.write(new BufferedImage(900, 300, BufferedImage.TYPE_INT_RGB), "png", header.toFile());
-    anna.open("/settings")
+    anna.open("/settings?show=profile")
         .has(".own-header")
         .reader()
         .type(".own-header [type=file]", header.toString());
-    anna.says("#said", "Picture changed").tap(".own-fields summary");
+    anna.confirm().has(".own-header img").tap(".own-fields summary");
     anna.fill("[name=field-name-1]", "Raum").fill("[name=field-value-1]", "<b>12</b>");
     anna.submit().says("#said", "Profile saved").check("profile-settings");
     ben.open("/@anna").shows(".profile-fields", "<b>12</b>");
@@ -77,7 +77,10 @@ class ProtectedAccountIT {
   }
 
   private void lockAndPost() throws Exception {
-    anna.open("/settings").tap("[name=locked]").says("#said", "Saved").check("lock-settings");
+    anna.open("/settings?show=privacy")
+        .tap("[name=locked]")
+        .says("#said", "Saved")
+        .check("lock-settings");
     anna.open("/@anna").has(".profile .lock-mark");
     anna.write("Hallo zusammen!").tap("dialog [data-action=post]");
     anna.says("dialog .problem", "Choose who can read this.");
@@ -97,7 +100,9 @@ class ProtectedAccountIT {
 
     askToFollow();
     anna.open("/notifications").has("[data-kind=FOLLOW_REQUEST]", 1).check("request-notification");
-    anna.tap("[data-kind=FOLLOW_REQUEST] a").has("[data-user=ben]").check("follow-requests");
+    anna.tap("[data-kind=FOLLOW_REQUEST] a")
+        .has(".follow-requests [data-user=ben]")
+        .check("follow-requests");
     anna.act("decline").says(".outcome", "Declined");
   }
 
@@ -151,7 +156,7 @@ class ProtectedAccountIT {
     anna.act("remove-follower").confirm().says(".outcome", "follower|Removed");
     ben.load("/@anna").has("[data-post]", 1);
 
-    anna.load("/settings").tap("[name=locked]").checkDialog("unlock");
+    anna.load("/settings?show=privacy").tap("[name=locked]").checkDialog("unlock");
     anna.tap("[name=locked]:checked").confirm().says("#said", "Saved");
     ben.tap(FOLLOW).says(FOLLOW, "button|Following");
     ben.load("/@anna").has("[data-post]", 1).lacks(".lock-mark");

@@ -299,9 +299,17 @@ final class Reader implements AutoCloseable {
     await("[data-composer]");
   }
 
-  /** Waits for the sections of Settings that load on their own. Each moves the buttons below it. */
-  void awaitSettings() {
-    await(".settings:has([data-posting] form):not(:has(.gap, .devices:not(.filters):empty))");
+  /** Presses the mouse in the middle of an element, and releases it so many pixels away. */
+  void drag(String selector, int right, int down) {
+    new Actions(driver).dragAndDropBy(await(selector), right, down).perform();
+  }
+
+  /** Puts fingers on the screen, moves them, or lifts them. Each is an x and a y in the window. */
+  void touch(String type, List<List<Number>> fingers) {
+    List<Map<String, Number>> points =
+        fingers.stream().map(finger -> Map.of("x", finger.get(0), "y", finger.get(1))).toList();
+    driver.executeCdpCommand(
+        "Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
   }
 
   /** Waits until the page has all its scripts, so that it no longer needs its own host. */

@@ -69,7 +69,7 @@ interface Ringing extends Operated {
 
   private static void turnOn(Reader pupil, FakePhone phone) {
     pupil.allowNotifications(false);
-    pupil.goTo("/settings");
+    pupil.goTo("/settings?show=notifications");
     pupil.awaitShown("Your browser blocks notifications from this page.");
     pupil.allowNotifications(true);
     pupil.fill(SWITCH, " ");
@@ -101,7 +101,6 @@ interface Ringing extends Operated {
 
   private static void signOutAndIn(Reader pupil) {
     pupil.click("#navigation a[href='/settings']");
-    pupil.awaitSettings();
     pupil.click("[data-action=sign-out]");
     PATIENCE.await(
         "the browser keeps nothing for the next user",
@@ -114,6 +113,7 @@ interface Ringing extends Operated {
     pupil.awaitShown("Nothing here yet.");
     assertThat(pupil.run("return document.body.innerText").toString()).doesNotContain(CLOSED);
     pupil.click("#navigation a[href='/settings']");
+    pupil.click("main [href$=notifications]");
     pupil.awaitShown(ON);
     String status =
         """

@@ -125,11 +125,13 @@ class SignOnIT implements Operated {
       uma.awaitShown("Zoo today");
       assertThat(uma.run("return location.href")).isEqualTo(origin(1) + "/groups/class5b");
 
-      uma.goTo("/settings");
+      uma.goTo("/settings?show=security");
       uma.awaitShown("You sign in with 127.0.0.1.");
       assertThat(uma.run("return document.querySelector('[type=password]')")).isNull();
-      uma.run("document.querySelector('[data-action=sign-out]').click()");
+      uma.click("main [href='/settings']");
+      uma.click("[data-action=sign-out]");
       logIn(uma, BUTTON, "uma");
+      uma.click("main [href$=security]");
       uma.awaitShown("You sign in with 127.0.0.1.");
     }
   }

@@ -240,7 +240,7 @@ class YearEndIT {
   private void deleteOwnAccount(Phone family) throws IOException {
     enter(family, "sibling", false);
     family
-        .load("/settings")
+        .load("/settings?show=data")
         .act("remove-account")
         .says("dialog", "Your messages also vanish for the people who received them.");
     family

@@ -24,7 +24,13 @@ final class WebRedirects {
           "/login",
           List.of("/auth/sign_in"),
           "/settings",
-          List.of("/auth/edit", "/settings/delete", "/settings/preferences", "/settings/profile"),
+          List.of("/settings/preferences"),
+          "/settings?show=data",
+          List.of("/settings/delete"),
+          "/settings?show=profile",
+          List.of("/settings/profile"),
+          "/settings?show=security",
+          List.of("/auth/edit"),
           "/signup",
           List.of("/auth/sign_up"));
 

@@ -28,7 +28,7 @@ record NewsMailText(
         "-- ",
         line(Text.of("These notifications are for {user} at {community}.", user, community)),
         line(Text.of("Choose which emails you get:")),
-        origin + "/settings",
+        origin + "/settings?show=email",
         line(Text.of("Unsubscribe:")),
         unsubscribeUrl,
         "");

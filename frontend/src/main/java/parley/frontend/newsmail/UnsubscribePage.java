@@ -102,7 +102,8 @@ record UnsubscribePage(HostSteps host) {
     return page(
         language,
         text,
-        "<p><a href=\"/settings\">%s</a></p>".formatted(Text.of("Settings").html(language)));
+        "<p><a href=\"/settings?show=email\">%s</a></p>"
+            .formatted(Text.of("Settings").html(language)));
   }
 
   private static Response page(Language language, Text text, String controls) {

@@ -215,9 +215,7 @@ function drawFollow(button) {
 /** Updates the names, avatars and buttons in a part of the page. */
 export function drawPeople(root) {
   root.querySelectorAll('[data-follow]').forEach(drawFollow);
-  for (const box of root.querySelectorAll('.profile:has([data-following=false]) [name=notify]')) {
-    box.checked = false;
-  }
+  root.querySelector('.profile:has([data-following=false]) [data-action=notify]')?.setAttribute('aria-pressed', false);
   root.querySelectorAll('[data-person]').forEach(element => element.draw());
 }
 
@@ -334,7 +332,8 @@ export async function blockPerson(name, isBlocked = true) {
 }
 
 /** Creates a button that ends a mute or a block with `change`, and can then restore it. */
-function undoButton(name, change, [undo, redo], attributes, isSet = true) {
+function undoButton(name, change, [undo, redo], attributes) {
+  let isSet = true;
   async function onclick() {
     if (await change(name, !isSet)) {
       isSet = !isSet;
@@ -342,22 +341,18 @@ function undoButton(name, change, [undo, redo], attributes, isSet = true) {
       button.removeAttribute('title');
     }
   }
-  const button = h('button', { class: 'link', onclick, ...attributes }, isSet ? undo : redo);
+  const button = h('button', { class: 'link', onclick, ...attributes }, undo);
   return button;
 }
 
 /** @param {{muteEndTime?: string}} user */
 export const muteEnd = ({ muteEndTime }) => muteEndTime && t('Muted until {time}', { time: exactly(muteEndTime) });
 
-export function muteButton({ name, mutedByViewer = false, muteEndTime }) {
-  const attributes = { 'data-mute': name, title: muteEnd({ muteEndTime }) };
-  return undoButton(name, mutePerson, [t('Unmute'), t('Mute')], attributes, mutedByViewer);
-}
+const unmuteButton = user =>
+  undoButton(user.name, mutePerson, [t('Unmute'), t('Mute')], { 'data-mute': user.name, title: muteEnd(user) });
 
-export function blockButton({ name, blockedByViewer = false }, done = () => {}) {
-  const change = async (_, isBlocked) => (await blockPerson(name, isBlocked)) && (done(), true);
-  return undoButton(name, change, [t('Unblock'), t('verb|Block')], { 'data-block': name }, blockedByViewer);
-}
+const unblockButton = ({ name }) =>
+  undoButton(name, blockPerson, [t('Unblock'), t('verb|Block')], { 'data-block': name });
 
 /** @param {{followerCount?: number}} user */
 export const followerCount = user =>
@@ -378,7 +373,7 @@ export function personRow(user) {
       user.about && h('p', { dir: 'auto' }, user.about),
       h('small', {}, followerCount(user)),
     ),
-    user.blockedByViewer ? blockButton(user) : user.mutedByViewer ? muteButton(user) : followButton(user),
+    user.blockedByViewer ? unblockButton(user) : user.mutedByViewer ? unmuteButton(user) : followButton(user),
   );
 }
 

@@ -1,5 +1,6 @@
 /** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
 import { Recipients } from './completion/recipients.js';
+import { shortTitle } from './direct-message/title.js';
 import { h, icon, say } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
@@ -77,7 +78,7 @@ function talkRow(talk) {
       {},
       isPair
         ? h('a', { href, class: 'person-link' }, nameParts(people[0]))
-        : h('a', { href, class: 'others' }, othersOf(talk)),
+        : h('a', { href, class: 'others' }, people.length > 1 ? shortTitle(talk) : othersOf(talk)),
       unread && h('span', { class: 'tag' }, t('New')),
       lastMessage?.createTime && timeOf(lastMessage.createTime),
     ),
@@ -94,7 +95,7 @@ async function loadTalks(number) {
     page.talks.forEach(talk => talks.set(talk.id, talk));
     pageToken = page.nextPageToken;
   } while (pageToken && talks.size < number);
-  await introduce([...talks.values()].flatMap(talk => talk.people.slice(0, 1)));
+  await introduce([...talks.values()].flatMap(talk => talk.people));
   return { talks: [...talks.values()], hasMore: Boolean(pageToken) };
 }
 

@@ -1,39 +1,16 @@
-/** The views that need no sign-in: all posts, posts of a person or with a tag, and lists of people. */
+/** The views that need no sign-in: all posts, posts with a tag, and lists of people. */
 import { isClosed, maySignUp, publicTitle } from './community.js';
-import { h, icon } from './dom.js';
+import { h } from './dom.js';
 import { Feed, placeOf } from './feed.js';
 import { tagHeading } from './followed-tags/views.js';
 import { highlight } from './full-text/highlight.js';
 import { parseQuery } from './full-text/query.js';
 import { rich, t } from './i18n/translate.js';
-import { addressTo } from './message.js';
-import { manageButton, standingTag } from './member/manage.js';
-import { report } from './moderation.js';
 import { call, inTurn, path, query } from './net.js';
-import {
-  avatar,
-  badges,
-  blockButton,
-  displayName,
-  followButton,
-  followerCount,
-  handle,
-  learnFollows,
-  meet,
-  muteButton,
-  nameLabel,
-  peopleFeed,
-  personRow,
-} from './people.js';
-import { fieldList, headerPicture } from './profile/details.js';
-import { relationshipControls } from './personal/controls.js';
-import { withPins } from './pin/list.js';
-import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
-import { followerRow, lockMark, requestsLink } from './protected/followers.js';
-import { hear, me, tell } from './session.js';
+import { nameLabel, peopleFeed, personRow } from './people.js';
+import { meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
+import { hear, me } from './session.js';
 import { mayPostToEveryone } from './staff/rights.js';
-import { dayOf } from './text.js';
-import { listsButton } from './user-lists/dialogs.js';
 
 const POLL_MS = 10_000;
 
@@ -121,7 +98,7 @@ export function publicView({ place }) {
 }
 
 /** Creates a feed from a call that returns pages of posts with tokens. */
-function tokenFeed(address, label, nothing, parameters, options) {
+export function tokenFeed(address, label, nothing, parameters, options) {
   const feed = new Feed({
     label,
     nothing,
@@ -172,170 +149,6 @@ export function reactorsView({ name, index, show }) {
       h('h1', { tabindex: '-1' }, title),
       h('p', {}, h('a', { href: `/@${name}/${index}` }, rich('Back to the post by {user}', { user: nameLabel(name) }))),
       feed.element,
-    ),
-  };
-}
-
-/** The lists of a person's page, by the `show` in its address. */
-const LISTS = {
-  following: name =>
-    peopleFeed(
-      t('People {name} follows', { name: displayName(name) }),
-      path`/v1/users/${name}/followees`,
-      rich('{user} isn’t following anyone yet.', { user: nameLabel(name) }),
-    ),
-  followers: name =>
-    peopleFeed(
-      t('Followers of {name}', { name: displayName(name) }),
-      path`/v1/users/${name}/followers`,
-      rich('{user} has no followers yet.', { user: nameLabel(name) }),
-      {},
-      name === me() ? followerRow : personRow,
-    ),
-  likes: name =>
-    tokenFeed(
-      path`/v1/users/${name}/reactions/like`,
-      t('Posts {name} likes', { name: displayName(name) }),
-      rich('{user} hasn’t liked a post yet.', { user: nameLabel(name) }),
-    ),
-  bookmarks: name =>
-    tokenFeed(
-      path`/v1/users/${name}/reactions/bookmark`,
-      t('Your bookmarks'),
-      t('Posts that you bookmark appear here. Only you can see them.'),
-    ),
-};
-
-/** Creates the buttons against a person who disturbs. */
-function personActions(user) {
-  const { name } = user;
-  const changed = ({ isRemoved } = {}) => tell('redraw', isRemoved && '/community?show=members');
-  return h(
-    'span',
-    { class: 'actions' },
-    listsButton(user),
-    muteButton(user),
-    blockButton(user, changed),
-    h('button', { class: 'link if-administered', 'data-report': name, onclick: () => report(name) }, t('verb|Report')),
-    manageButton(name, changed, { look: 'link' }),
-  );
-}
-
-/** Creates the link that leads to the reader's conversation with a person, or to a new one. */
-const messageButton = name =>
-  h(
-    'a',
-    {
-      class: 'button',
-      href: addressTo([name]),
-      'data-action': 'message',
-      'aria-label': t('Message {name}', { name: displayName(name) }),
-    },
-    icon('envelope'),
-    h('span', {}, t('verb|Message')),
-  );
-
-/** The view of a person: profile, posts, likes, and who follows whom. */
-export async function userView({ name: written, show, place }) {
-  const user = await call('GET', path`/v1/users/${written}` + query({ viewer: me() }));
-  const { name } = user;
-  meet([user]);
-  learnFollows([user]);
-  const mine = name === me();
-  const here = `/@${name}`;
-  const link = (label, value) =>
-    h('a', { href: value ? `${here}?show=${value}` : here, 'aria-current': show === value ? 'page' : null }, label);
-  let list;
-  if (Object.hasOwn(LISTS, show ?? '')) {
-    list = { feed: LISTS[show](name) };
-  } else {
-    list = pollingFeed(
-      path`/v1/users/${name}/posts`,
-      show === 'replies'
-        ? t('Posts and replies by {name}', { name: displayName(name) })
-        : t('Posts by {name}', { name: displayName(name) }),
-      mine
-        ? t('Your posts appear here, and in your followers’ home timelines. Posts in groups don’t appear here.')
-        : user.blockedByViewer
-          ? rich('You’ve blocked {user}.', { user: nameLabel(name) })
-          : rich('{user} hasn’t posted yet.', { user: nameLabel(name) }),
-      show === 'replies' ? {} : { withBoosts: true, withoutReplies: true },
-    );
-    list.feed.start(place);
-    list = show === 'replies' ? list : withPins(list, name);
-  }
-  return {
-    ...list,
-    title: user.displayName || user.name,
-    element: h(
-      'div',
-      {},
-      h(
-        'section',
-        { class: 'profile', 'data-user': user.name },
-        headerPicture(user),
-        avatar(user.name, true),
-        h(
-          'div',
-          { class: 'who' },
-          h('h1', { tabindex: '-1' }, h('bdi', {}, user.displayName || user.name)),
-          handle(name),
-          ' ',
-          badges(name),
-          ' ',
-          user.followsViewer && h('span', { class: 'tag' }, t('follows you')),
-          ' ',
-          user.standing !== 'ADMINISTRATOR' && standingTag(user),
-          lockMark(user),
-        ),
-        mine
-          ? h(
-              'a',
-              { class: 'button', href: '/settings', 'aria-label': t('Settings') },
-              icon('settings'),
-              h('span', {}, t('Settings')),
-            )
-          : me() && !user.blockedByViewer && h('div', { class: 'buttons' }, messageButton(name), followButton(user)),
-        user.about && h('div', { class: 'about' }, contentOf({ text: user.about })),
-        fieldList(user),
-        h(
-          'p',
-          { class: 'figures-line' },
-          link(t('{count, plural, one {# following} other {# following}}', { count: user.followeeCount }), 'following'),
-          link(followerCount(user), 'followers'),
-          mine && requestsLink(user),
-          me() && !mine && personActions(user),
-        ),
-        h(
-          'p',
-          { class: 'muted' },
-          user.postCount !== undefined && [
-            t('{count, plural, one {# post.} other {# posts.}}', { count: user.postCount }),
-            ' ',
-          ],
-          user.createTime && [...rich('Joined {day}.', { day: dayOf(user.createTime) }), ' '],
-          !user.hasPassword && t('No password: anyone can post as this user.'),
-        ),
-        me() && !mine && relationshipControls(user),
-      ),
-      h(
-        'nav',
-        { class: 'views', 'aria-label': t('About {name}', { name: displayName(name) }) },
-        link(t('Posts')),
-        link(t('Replies'), 'replies'),
-        link(t('Likes'), 'likes'),
-        mine && link(t('Bookmarks'), 'bookmarks'),
-        h(
-          'a',
-          {
-            href: `/search?from=${encodeURIComponent(user.name)}`,
-            'aria-label': t('Search posts by {name}', { name: displayName(name) }),
-            title: t('Search'),
-          },
-          icon('search'),
-        ),
-      ),
-      list.feed.element,
     ),
   };
 }

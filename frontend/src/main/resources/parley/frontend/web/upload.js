@@ -7,7 +7,6 @@ import { me, token } from './session.js';
 const KEPT_PIXELS = 2_048 * 2_048; // hosts keep no more; they count the area, so that a long chat stays readable
 const KEPT_LONG = 16_384;
 const PREVIEW_LONG = 320;
-const AVATAR_LONG = 400;
 export const FILE_BYTES_MAX = 8 << 20;
 const KEPT_MS = 20 * 60 * 60_000; // a post may use a file within a day after its upload
 const FORMATS = document.documentElement.dataset.pictureTypes.split(','); // the browser converts all others
@@ -31,20 +30,20 @@ const keptScale = (width, height) =>
 const within = long => (width, height) => long / Math.max(width, height);
 
 /**
- * Draws an image, and makes it smaller by a factor that depends on its size. With `square`, it draws only the middle.
+ * Draws an image, and makes it smaller by a factor that depends on its size.
  *
+ * @param area the part to draw; by default all
  * @param source another picture of the same size to draw
  */
-function draw(image, factor, square, source = image) {
-  const { naturalWidth: width, naturalHeight: height } = image;
-  const [w, h] = square ? Array(2).fill(Math.min(width, height)) : [width, height];
+function draw(image, factor, area, source = image) {
+  const { x = 0, y = 0, width: w = image.naturalWidth, height: h = image.naturalHeight } = area ?? {};
   const scale = Math.min(1, factor(w, h));
   const canvas = document.createElement('canvas');
   canvas.width = Math.max(1, Math.floor(w * scale));
   canvas.height = Math.max(1, Math.floor(h * scale));
   const context = canvas.getContext('2d');
   context.imageSmoothingQuality = 'high';
-  context.drawImage(source, (width - w) / 2, (height - h) / 2, w, h, 0, 0, canvas.width, canvas.height);
+  context.drawImage(source, x, y, w, h, 0, 0, canvas.width, canvas.height);
   return canvas;
 }
 
@@ -88,11 +87,13 @@ function givesTrueColours() {
 /**
  * Reads a file of any format that this browser can show.
  *
- * @param avatar whether to return only the middle, in a small size
+ * @param {File} file
+ * @param {{choose: Function, long: number}} [crop] `choose` gets the image, and promises the area to keep, or nothing to
+ *     cancel. `long` limits the longer side. Browsers that change a canvas's colours keep the whole picture
  * @return the `file` to upload, and a canvas for a `preview`. If hosts refuse the file, `convert` draws one for them.
- *     `isStill` says that the file moves, and the upload does not
+ *     `isStill` says that the file moves, and the upload does not. Null if the crop was cancelled
  */
-export async function readPicture(file, { avatar } = {}) {
+export async function readPicture(file, crop = undefined) {
   const image = h('img', { src: await dataAddress(file) });
   try {
     await image.decode();
@@ -103,20 +104,25 @@ export async function readPicture(file, { avatar } = {}) {
         : t('This browser can’t read this file as a picture.'),
     );
   }
-  const preview = draw(image, within(PREVIEW_LONG), avatar);
+  const canDraw = givesTrueColours();
+  const area = crop && canDraw ? await crop.choose(image) : {};
+  if (!area) {
+    return null;
+  }
+  const preview = draw(image, within(PREVIEW_LONG), area);
   const read = { file, preview, isStill: false };
   const convert = async () => {
     read.isStill = await moves(file);
     const source = read.isStill ? await middleOf(file).catch(() => undefined) : undefined;
-    const canvas = draw(image, avatar ? within(AVATAR_LONG) : keptScale, avatar, source);
+    const canvas = draw(image, crop ? within(crop.long) : keptScale, area, source);
     const isTransparent = file.type !== 'image/jpeg' && pixels(canvas).some(pixel => pixel >>> 24 < 255);
     read.file = await new Promise(resolve => canvas.toBlob(resolve, isTransparent ? 'image/png' : 'image/jpeg', 0.9));
     read.convert = null;
   };
   const isSmall = keptScale(image.naturalWidth, image.naturalHeight) >= 1 && file.size <= FILE_BYTES_MAX;
-  if (givesTrueColours()) {
+  if (canDraw) {
     read.convert = convert;
-    if (avatar || !isSmall || !FORMATS.includes(file.type)) {
+    if (crop || !isSmall || !FORMATS.includes(file.type)) {
       await convert();
     }
   }

@@ -241,8 +241,8 @@ class MastodonApiTest extends MastodonTest {
   @ParameterizedTest
   @CsvSource({
     "/admin/reports/17, /community?show=decide",
-    "/auth/edit, /settings",
-    "/settings/delete, /settings",
+    "/auth/edit, /settings?show=security",
+    "/settings/delete, /settings?show=data",
     "/auth/password/new, /forgot-password",
     "/terms, /community",
     "/privacy-policy, /community"

@@ -164,7 +164,7 @@ class NewsMailsTest {
             --\s
             These notifications are for bob at Parley.
             Choose which emails you get:
-            https://talk.example.org/settings
+            https://talk.example.org/settings?show=email
             Unsubscribe:
             https://talk.example.org/mail/unsubscribe/bob/secret
             """,

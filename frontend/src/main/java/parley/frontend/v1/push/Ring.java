@@ -170,18 +170,20 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
         user,
         Text.of("Notifications are on"),
         Text.of("This device will ring from now on."),
+        "/settings?show=notifications",
         "");
   }
 
   /** Warns that the token of the subscription at this index ends within a day. */
   static Ring farewell(long index, String user) {
     Text body = Text.of("Sign in again, or this phone will stay silent from tomorrow on.");
-    return own(index, user, Text.of("Your sign-in ends soon"), body, "sign-in " + user);
+    return own(
+        index, user, Text.of("Your sign-in ends soon"), body, "/settings", "sign-in " + user);
   }
 
-  private static Ring own(long index, String user, Text title, Text body, String topic) {
-    return always(
-        new PushMessage(index, MENTION, title, body, letter(user), "/settings", topic, true));
+  private static Ring own(
+      long index, String user, Text title, Text body, String address, String topic) {
+    return always(new PushMessage(index, MENTION, title, body, letter(user), address, topic, true));
   }
 
   private static Ring always(PushMessage message) {

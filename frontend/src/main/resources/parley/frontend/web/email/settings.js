@@ -1,9 +1,10 @@
 /** The settings for the reader's email address, and for what is mailed to it. */
-import { community, communityKnown, refreshCommunity } from '../community.js';
+import { community, refreshCommunity } from '../community.js';
 import { actionButton, ask, choice, field, form, h, say, wrong } from '../dom.js';
 import { explained } from '../entrance.js';
 import { language, rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { savingAtOnce } from '../preferences/saving.js';
 import { me } from '../session.js';
 
 /**
@@ -84,24 +85,13 @@ function codeForm(address, changed) {
 
 /** @param {Email} email */
 function switches(email) {
-  // Requests take turns, so that the last click wins.
-  let saving = Promise.resolve();
-  /** @param {{target: HTMLInputElement}} event */
-  function onchange({ target }) {
-    const { name, checked } = target;
-    saving = saving
-      .then(() => call('PATCH', resource(), { body: { [name]: checked } }))
-      .catch(error => {
-        target.checked = !checked;
-        say(error.message);
-      });
-  }
-  return h(
+  const element = h(
     'fieldset',
     { class: 'stacked' },
     h('legend', {}, t('Email me what I haven’t read')),
-    SWITCHES.map(([name, label]) => choice({ type: 'checkbox', name, checked: email[name], onchange }, label)),
+    SWITCHES.map(([name, label]) => choice({ type: 'checkbox', name }, label)),
   );
+  return savingAtOnce(element, email, body => call('PATCH', resource(), { body }));
 }
 
 /** @param {Email} email @param {boolean} needsPassword @param {Changed} changed */
@@ -144,13 +134,13 @@ function content(email, needsPassword, changed) {
 }
 
 /**
- * Creates the section of the settings. If the server sends no email, it only shows an address that is left to remove.
+ * Loads the section of the settings. If the server sends no email, it only shows an address that is left to remove.
  *
  * @param {{singleSignOn?: boolean}} mine
  */
-export function emailSettings({ singleSignOn }) {
-  const heading = h('h2', { tabindex: '-1' }, t('Email'));
-  const section = h('section', { 'data-email': true, hidden: !community.sendsEmail }, heading);
+export async function emailSettings({ singleSignOn }) {
+  const heading = h('h2', { tabindex: '-1' }, t('Email address'));
+  const section = h('section', { 'data-email': true });
   /** @type {Changed} */
   function draw(email) {
     section.hidden = !community.sendsEmail && !email.address;
@@ -162,9 +152,7 @@ export function emailSettings({ singleSignOn }) {
     (section.querySelector('[name=code]') ?? heading).focus();
     refreshCommunity();
   }
-  Promise.all([call('GET', resource(), { optional: true }), communityKnown()]).then(
-    ([email]) => draw(email),
-    error => section.append(error.message),
-  );
+  // Hosts of older releases know no email.
+  draw(await call('GET', resource(), { optional: true }).catch(error => (error.outdated ? {} : Promise.reject(error))));
   return section;
 }

@@ -285,25 +285,31 @@ async function manage(name) {
 }
 
 /**
- * Creates the button that leads to all that an administrator can do to a person. Administrators can only mark
- * themselves as staff.
+ * Offers all that an administrator can do to a person. Administrators can only mark themselves as staff.
  *
  * @param {string} name
  * @param {(user: Member) => void} changed gets the person after a change
+ */
+export async function managePerson(name, changed) {
+  const user = await manage(name).catch(error => say(error.message));
+  if (user) {
+    tell('outdated');
+    changed(user);
+  }
+}
+
+/**
+ * Creates a button for {@link managePerson}.
+ *
+ * @param {string} name
+ * @param {(user: Member) => void} changed
  * @param {{label?: (Node | string)[], look?: string}} [options] a label must name the person
  */
 export function manageButton(name, changed, { label, look = '' } = {}) {
-  const onclick = async () => {
-    const user = await manage(name).catch(error => say(error.message));
-    if (user) {
-      tell('outdated');
-      changed(user);
-    }
-  };
   const attributes = {
     class: `for-administrators ${look}`,
     'data-manage': name,
-    onclick,
+    onclick: () => managePerson(name, changed),
   };
   // Voice control needs the visible text within the accessible name, in every language.
   const content = label ?? [t('Manage'), h('span', { class: 'unseen' }, ' ', nameLabel(name))];

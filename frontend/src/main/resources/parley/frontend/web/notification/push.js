@@ -10,7 +10,6 @@
  */
 import { community } from '../community.js';
 import { choice, h } from '../dom.js';
-import { groupsKnown } from '../group/memberships.js';
 import { language, t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { registerWorker } from '../offline/save.js';
@@ -182,12 +181,10 @@ function realign() {
   keepAligned();
 }
 
-/** Creates the section of the settings. */
+/** Creates the switch. `withKinds` makes it a page of the settings, and needs the reader's groups to be known. */
 export function pushSettings({ withKinds = false } = {}) {
-  const kinds = h('fieldset', { class: 'stacked' }, h('legend', {}, t('Announcements, and also:')));
-  if (withKinds) {
-    groupsKnown().then(() => kinds.append(...kindChoices(realign)));
-  }
+  const legend = h('legend', {}, t('Announcements, and also:'));
+  const kinds = h('fieldset', { class: 'stacked' }, legend, withKinds && kindChoices(realign));
   const about = h('small', { id: 'push-about' });
   const status = h('p', { id: 'push-status', role: 'status' });
   const label = choice(
@@ -205,7 +202,7 @@ export function pushSettings({ withKinds = false } = {}) {
   const section = h(
     'section',
     { class: 'push', 'data-push': true },
-    h('h2', {}, t('Notifications')),
+    !withKinds && h('h2', {}, t('Notifications')),
     label,
     about,
     status,

@@ -15,6 +15,7 @@ import { meetPosts, postElement } from '../post/post.js';
 import { reportClosedText } from '../report/notice.js';
 import { bus, me } from '../session.js';
 import { dayOf, timeOf } from '../text.js';
+import { requestsElement } from './follow-requests.js';
 
 /**
  * The fields of parley.proto that this view reads. Each kind has only some of them.
@@ -72,7 +73,6 @@ const GROUPED = {
  * @type {Record<string, (count: number, group: string) => Words>}
  */
 const ARRIVALS = {
-  FOLLOW_REQUEST: count => rich('{count, plural, one {# follow request} other {# follow requests}}', { count }),
   WAITS: count => rich('{count, plural, one {# person asked to join} other {# people asked to join}}', { count }),
   GROUP_REQUEST: (count, group) =>
     rich('{count, plural, one {# person asked to join {group}} other {# people asked to join {group}}}', {
@@ -89,11 +89,6 @@ const ARRIVALS = {
  * @type {Record<string, (notification: Notice) => [string, string, Words | string]>}
  */
 const OFFICIAL = {
-  FOLLOW_REQUEST: ({ user }) => [
-    'lock',
-    '/follow-requests',
-    rich('{name} asked to follow you', { name: nameLabel(user) }),
-  ],
   WAITS: ({ user }) => ['you', '/community?show=decide', rich('{user} asked to join', { user: nameLabel(user) })],
   REPORTED: ({ user, about }) => [
     'report',
@@ -144,7 +139,7 @@ function deletionWords({ rule, group }) {
  * @param {boolean} isNew
  */
 function groupOf({ kind, index, post, time, group, about }, isNew) {
-  if (kind in ARRIVALS && !about) {
+  if ((kind in ARRIVALS || kind === 'FOLLOW_REQUEST') && !about) {
     return `${kind} ${group} ${isNew}`;
   }
   return kind in GROUPED ? `${kind} ${post?.index ?? (time && dayOf(time))}` : index;
@@ -240,6 +235,15 @@ function officialElement(notification, isNew) {
   );
 }
 
+/** @param {Line} line @param {boolean} isNew */
+function lineElement(line, isNew) {
+  if (line.kind === 'FOLLOW_REQUEST') {
+    return requestsElement(line, isNew && unseenNew());
+  }
+  const create = line.kind in GROUPED ? groupElement : line.kind in OFFICIAL ? officialElement : answerElement;
+  return (addsReader(line) ? addedElement : create)(line, isNew);
+}
+
 /** Tells screen readers what others see by the colour. */
 const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 
@@ -264,8 +268,7 @@ export function notificationsView({ show }) {
       nothing: t('Nothing yet. You’ll see here who answers, mentions, likes or follows you.'),
       render: (/** @type {Line} */ group) => {
         const isNew = Number(group.index) > read;
-        const create = group.kind in GROUPED ? groupElement : group.kind in OFFICIAL ? officialElement : answerElement;
-        const element = (addsReader(group) ? addedElement : create)(group, isNew);
+        const element = lineElement(group, isNew);
         element.classList.toggle('new', isNew);
         return element;
       },

@@ -1,5 +1,5 @@
 /** The settings in which the reader adds, edits and deletes filters. */
-import { ask, choice, field, h, say, wrong } from '../dom.js';
+import { ask, choice, field, h, say, sure, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
@@ -95,7 +95,23 @@ function edit(filter) {
       ? call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true })
       : call('POST', address(), { body: { change, requestId }, limited: true });
   }
-  return ask(filter ? t('Edit filter') : t('New filter'), fields(filter), t('Save'), save, 'primary');
+  const inputs = fields(filter);
+  const saved = ask(filter ? t('Edit filter') : t('New filter'), inputs, t('Save'), save, 'primary');
+  confirmDiscarding(inputs[0].closest('dialog'));
+  return saved;
+}
+
+/** Asks before Escape, or a tap beside the dialog, discards an edit. @param {HTMLDialogElement} dialog */
+function confirmDiscarding(dialog) {
+  /** @param {Event} event */
+  async function confirm(event) {
+    event.preventDefault();
+    if (await sure(t('Discard your changes?'), t('This filter is not saved yet.'), t('Discard'))) {
+      dialog.close();
+    }
+  }
+  const onCancel = (/** @type {Event} */ event) => event.cancelable && confirm(event);
+  dialog.addEventListener('input', () => dialog.addEventListener('cancel', onCancel), { once: true });
 }
 
 /** @param {Filter} filter */
@@ -110,8 +126,8 @@ const expiry = time =>
     ? t('This filter expires on {time}.', { time: exactly(time) })
     : t('This filter has expired.');
 
-/** Creates the section of the settings. */
-export function filterSettings() {
+/** Loads the section of the settings. */
+export async function filterSettings() {
   const list = h('ul', { class: 'devices filters' });
   /** @param {() => Promise<boolean>} change */
   const redrawing = change => async () => {
@@ -154,9 +170,9 @@ export function filterSettings() {
       ({ filters = [] }) => list.replaceChildren(...filters.map(row)),
       error => list.replaceChildren(h('li', {}, error.message)),
     );
-  draw();
+  await draw();
   const purpose = t(
     'Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.',
   );
-  return h('section', {}, h('h2', {}, t('Filters')), h('p', { class: 'muted' }, purpose), list, add);
+  return h('section', {}, h('p', { class: 'muted' }, purpose), list, add);
 }

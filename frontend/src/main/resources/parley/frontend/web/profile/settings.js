@@ -1,76 +1,44 @@
-/** Lets the reader edit the profile: its pictures, texts and fields. */
+/** Lets the reader edit the profile. One button saves its pictures, texts and fields. */
 import { field, form, h, say, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
-import { avatar, meet } from '../people.js';
-import { readPicture, uploadPicture } from '../upload.js';
-import { headerPicture } from './details.js';
+import { meet } from '../people.js';
+import { tell } from '../session.js';
+import { draftStore, isEmpty } from './draft.js';
+import { pictureChoice } from './picture-choice.js';
 
 /** @typedef {import('./details.js').Field} Field */
-/** @typedef {import('./details.js').Picture} Picture */
-/** @typedef {{name: string, displayName?: string, about?: string, picture?: Picture, header?: Picture, fields?: Field[]}} User */
+/** @typedef {import('./details.js').User} User */
 
+const PICTURES = /** @type {const} */ (['header', 'picture']);
 const FIELD_NUMBERS = [1, 2, 3, 4];
 const FIELD_CHARS_MAX = 255;
 
-/** @param {User} user */
-const address = ({ name }) => path`/v1/users/${name}`;
+/** Returns the texts of a profile by the names of their inputs. @param {User} user @returns {Record<string, string>} */
+const textsOf = ({ displayName = '', about = '', fields = [] }) => ({
+  displayName,
+  about: about.replace(/\r\n?/g, '\n'), // as a textarea does
+  ...Object.fromEntries(
+    FIELD_NUMBERS.flatMap(number => [
+      [`field-name-${number}`, fields[number - 1]?.name ?? ''],
+      [`field-value-${number}`, fields[number - 1]?.value ?? ''],
+    ]),
+  ),
+});
 
-/** @param {User} mine @param {'picture' | 'header'} part */
-function pictureChoice(mine, part) {
-  const isAvatar = part === 'picture';
-  const problem = h('p', { class: 'problem', role: 'alert' });
-  const preview = isAvatar ? avatar(mine.name, true) : h('div', {}, headerPicture(mine));
-  const files = h('input', { type: 'file', accept: 'image/*', hidden: true, onchange: () => change(files.files[0]) });
-  const choose = h(
-    'button',
-    { 'data-action': `choose-${part}`, onclick: () => files.click() },
-    isAvatar ? t('Choose picture') : t('Choose header picture'),
-  );
-  const remove = h(
-    'button',
-    { 'data-action': `remove-${part}`, hidden: !mine[part], onclick: () => change() },
-    isAvatar ? t('Remove') : t('Remove header picture'),
-  );
+/** @param {Record<string, unknown>} before @param {object} after @returns {Record<string, any>} the entries that differ */
+const changesFrom = (before, after) =>
+  Object.fromEntries(Object.entries(after).filter(([name, value]) => value !== before[name]));
 
-  /** @param {File} [file] */
-  async function change(file) {
-    files.value = '';
-    problem.replaceChildren();
-    choose.disabled = remove.disabled = true;
-    try {
-      const id = file ? (await uploadPicture(await readPicture(file, { avatar: isAvatar }))).id : '0';
-      const { displayName, about } = await call('GET', address(mine));
-      const changed = await call('PATCH', address(mine), { body: { displayName, about, [part]: id } });
-      meet([changed]);
-      if (!isAvatar) {
-        preview.replaceChildren(headerPicture(changed) ?? '');
-      }
-      remove.hidden = !changed[part];
-      say(file ? t('Picture changed') : t('Picture removed'));
-    } catch (error) {
-      problem.textContent = /** @type {Error} */ (error).message;
-    }
-    choose.disabled = remove.disabled = false;
-  }
-
-  return [h('div', { class: `own-${part}` }, preview, choose, remove, files), problem];
-}
-
-/** @param {Field[]} fields */
-function fieldInputs(fields) {
+/** @param {Record<string, string>} texts */
+function fieldInputs(texts) {
   /** @param {number} number @param {keyof Field} part */
   const input = (number, part) =>
-    h('input', {
-      name: `field-${part}-${number}`,
-      value: fields[number - 1]?.[part],
-      maxlength: FIELD_CHARS_MAX,
-      autocomplete: 'off',
-      dir: 'auto',
-    });
+    h('input', { name: `field-${part}-${number}`, maxlength: FIELD_CHARS_MAX, autocomplete: 'off', dir: 'auto' });
+  const open = Object.entries(texts).some(([name, text]) => name.startsWith('field-') && text);
   return h(
     'details',
-    { class: 'own-fields', open: fields.length > 0 },
+    { class: 'own-fields', open },
     h('summary', {}, t('Extra fields')),
     FIELD_NUMBERS.map(number =>
       h(
@@ -93,40 +61,86 @@ const fieldsIn = values =>
     return name ? [{ name, value }] : [];
   });
 
-/** @param {User} mine */
+/** @param {User} mine @param {Record<string, string>} values @param {import('./draft.js').Draft['pictures']} pictures */
+function update(mine, values, pictures) {
+  const items = fieldsIn(values);
+  const body = {
+    displayName: values.displayName,
+    about: values.about,
+    // Hosts of release 0.4 do not know `fields`.
+    fields: items.length || mine.fields?.length ? { items } : undefined,
+    ...Object.fromEntries(Object.entries(pictures).map(([part, upload]) => [part, upload?.id ?? '0'])),
+  };
+  return call('PATCH', path`/v1/users/${mine.name}`, { body });
+}
+
+/** Creates the editor, with the changes that the reader has left unsaved. @param {User} mine */
 export function profileSettings(mine) {
-  let saved = mine.fields ?? [];
+  const store = draftStore();
+  let draft = store.read();
+  const status = h('span', { class: 'unsaved' }, t('Not saved yet'));
+  const discard = h(
+    'button',
+    { type: 'button', class: 'link', 'data-action': 'discard', onclick: reset },
+    t('Discard'),
+  );
+  const choices = PICTURES.map(part =>
+    pictureChoice(part, upload => {
+      draft.pictures[part] = upload;
+      if (!upload && !mine[part]) {
+        delete draft.pictures[part];
+      }
+      keep();
+    }),
+  );
+  const element = form(
+    [
+      ...choices.map(choice => choice.element),
+      field(t('Display name'), h('input', { name: 'displayName', autocomplete: 'name', dir: 'auto' })),
+      field(t('Bio'), h('textarea', { name: 'about', rows: '3', dir: 'auto' })),
+      fieldInputs({ ...textsOf(mine), ...draft.texts }),
+    ],
+    t('Save'),
+    save,
+  );
+
+  function keep() {
+    draft.texts = changesFrom(textsOf(mine), Object.fromEntries(new FormData(element)));
+    store.write(draft);
+    status.hidden = discard.hidden = isEmpty(draft);
+    for (const [i, part] of PICTURES.entries()) {
+      choices[i].show(mine, part in draft.pictures ? draft.pictures[part] : mine[part]);
+    }
+  }
+
+  function fill() {
+    for (const [name, text] of Object.entries({ ...textsOf(mine), ...draft.texts })) {
+      element.elements[name].value = text;
+    }
+    keep();
+  }
+
+  function reset() {
+    draft = { texts: {}, pictures: {} };
+    element.querySelector('button.primary').focus();
+    fill();
+  }
 
   /** @param {Record<string, string>} values */
   async function save(values) {
-    const items = fieldsIn(values);
-    // Hosts of release 0.4 do not know `fields`.
-    const fields = items.length || saved.length ? { items } : undefined;
-    meet([
-      await call('PATCH', address(mine), { body: { displayName: values.displayName, about: values.about, fields } }),
-    ]);
-    saved = items;
+    await Promise.all(choices.map(choice => choice.uploaded()));
+    const sent = { ...draft.pictures };
+    mine = await update(mine, values, sent);
+    draft = { texts: changesFrom(values, draft.texts), pictures: changesFrom(sent, draft.pictures) };
+    meet([mine]);
+    fill();
+    tell('outdated');
     say(t('Profile saved'));
   }
 
   meet([mine]);
-  return h(
-    'section',
-    {},
-    h('h2', {}, t('Profile')),
-    pictureChoice(mine, 'picture'),
-    pictureChoice(mine, 'header'),
-    form(
-      [
-        field(
-          t('Display name'),
-          h('input', { name: 'displayName', value: mine.displayName ?? '', autocomplete: 'name', dir: 'auto' }),
-        ),
-        field(t('Bio'), h('textarea', { name: 'about', rows: '3', dir: 'auto' }, mine.about ?? '')),
-        fieldInputs(saved),
-      ],
-      t('Save'),
-      save,
-    ),
-  );
+  element.lastChild.prepend(status, discard);
+  element.addEventListener('input', keep);
+  fill();
+  return h('section', { class: 'profile-editor' }, element);
 }

@@ -4,10 +4,10 @@ import { settle } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { displayName, nameLabel, peopleFeed, personRow } from '../people.js';
-import { me } from '../session.js';
+import { me, tell } from '../session.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
 
-/** @typedef {{name: string, locked?: boolean, followRequestCount?: number, outcome?: HTMLElement}} User */
+/** @typedef {{name: string, locked?: boolean, outcome?: HTMLElement}} User */
 
 /** Creates the mark on the profile of a locked account. @param {User} user */
 export function lockMark({ locked }) {
@@ -15,20 +15,15 @@ export function lockMark({ locked }) {
   return locked && h('span', { class: 'lock-mark', role: 'img', 'aria-label': label, title: label }, icon('lock'));
 }
 
-/** Creates the link on the reader's profile, if somebody waits. @param {User} user */
-export function requestsLink({ followRequestCount: count = 0 }) {
-  const label = t('{count, plural, one {# follow request} other {# follow requests}}', { count });
-  return count > 0 && h('a', { href: '/follow-requests' }, label);
-}
-
-/** @param {User} user */
-function requestRow(user) {
+/** Creates the buttons that decide a request. The outcome then replaces them. @param {User} user the requester */
+export function decisionButtons(user) {
   const address = path`/v1/users/${me()}/followRequests/${user.name}`;
   const values = { name: displayName(user.name) };
   /** @param {string} method @param {string} outcome */
   const decide = (method, outcome) => async () => {
     await call(method, address);
     settle(user, buttons, outcome);
+    tell('outdated');
   };
   const buttons = h(
     'div',
@@ -41,9 +36,14 @@ function requestRow(user) {
       'aria-label': t('Approve {name}', values),
     }),
   );
+  return buttons;
+}
+
+/** @param {User} user */
+function requestRow(user) {
   const row = personRow({ ...user, followsViewer: false });
   row.querySelector(':scope > button')?.remove();
-  row.append(user.outcome ?? buttons);
+  row.append(user.outcome ?? decisionButtons(user));
   return row;
 }
 

@@ -1,8 +1,9 @@
 /** The setting that locks the reader's account. */
 import { community, refreshCommunity } from '../community.js';
-import { choice, h, say, sure } from '../dom.js';
+import { choice, h, sure } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { savingAtOnce } from '../preferences/saving.js';
 
 const confirmUnlock = () =>
   sure(
@@ -19,39 +20,19 @@ const confirmUnlock = () =>
   );
 
 /** Creates the section of the settings. @param {{name: string, locked?: boolean}} user the reader */
-export function lockSettings({ name, locked = false }) {
-  const problem = h('p', { class: 'problem', role: 'alert' });
-  let isSaving = false;
-
-  /** @param {{target: HTMLInputElement}} event */
-  async function onchange({ target }) {
-    isSaving = true;
-    problem.replaceChildren();
-    try {
-      if (!locked || (await confirmUnlock())) {
-        await call('PUT', path`/v1/users/${name}/locked`, { body: { locked: !locked } });
-        locked = !locked;
-        await refreshCommunity();
-        say(t('Saved'));
-      }
-    } catch (error) {
-      problem.textContent = /** @type {Error} */ (error).message;
+export function lockSettings({ name, locked }) {
+  /** @param {import('../preferences/saving.js').Values} body */
+  async function save(body) {
+    if (body.locked || (await confirmUnlock())) {
+      await call('PUT', path`/v1/users/${name}/locked`, { body });
+      await refreshCommunity();
+      return body;
     }
-    target.checked = locked;
-    isSaving = false;
   }
-
-  // A disabled checkbox would lose the focus.
-  const onclick = (/** @type {Event} */ event) => isSaving && event.preventDefault();
-  return h(
-    'section',
-    {},
-    h('h2', {}, t('Followers')),
-    choice(
-      { type: 'checkbox', name: 'locked', checked: locked, onchange, onclick },
-      t('Lock my account'),
-      h('small', {}, t('You approve new followers, and can post to followers only. Your other posts stay visible.')),
-    ),
-    problem,
+  const lock = choice(
+    { type: 'checkbox', name: 'locked' },
+    t('Lock my account'),
+    h('small', {}, t('You approve new followers, and can post to followers only. Your other posts stay visible.')),
   );
+  return savingAtOnce(h('section', {}, h('h2', {}, t('Followers')), lock), { locked }, save);
 }

@@ -9,11 +9,11 @@ import { cluster, fileAddress } from '../net.js';
 const ANSWER_MS = 3_000;
 
 const MODULES = {
-  account: () => import('../account.js'),
   accountNotice: () => import('../email/notice.js'),
   announcements: () => import('../announcement/view.js'),
   cluster: () => import('../cluster.js'),
   community: () => import('../community-view.js'),
+  crop: () => import('../crop/dialog.js'),
   directory: () => import('../group/directory.js'),
   document: () => import('../document/view.js'),
   entrance: () => import('../entrance.js'),
@@ -24,6 +24,7 @@ const MODULES = {
   mailInvitations: () => import('../invitation/mail.js'),
   notifications: () => import('../notification/view.js'),
   offline: () => import('../offline/save.js'),
+  profile: () => import('../profile/view.js'),
   reading: () => {
     // Requests all imports at once, unless `startup/boot.js` has done so.
     document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);
@@ -33,6 +34,7 @@ const MODULES = {
   schedule: () => import('../scheduled/dialog.js'),
   scheduled: () => import('../scheduled/view.js'),
   search: () => import('../full-text/view.js'),
+  settings: () => import('../preferences/view.js'),
   setup: () => import('../setup/view.js'),
   tags: () => import('../followed-tags/views.js'),
   talks: () => import('../talks.js'),

@@ -62,7 +62,7 @@ export function routeOf(url, { place, go, onwaiting }) {
     // Apps show a group as an account, and link to it like one.
     const orGroup = async (/** @type {{status?: number}} */ error) =>
       error.status === 404 ? (await load('group')).groupView(asked) : Promise.reject(error);
-    return ['timelines', module => module.userView(asked).catch(orGroup)];
+    return ['profile', module => module.profileView(asked).catch(orGroup)];
   } else if (group) {
     return ['group', module => module.groupView({ ...parameters, name: decodeURIComponent(group), place })];
   } else if (holder) {
@@ -115,7 +115,7 @@ export function routeOf(url, { place, go, onwaiting }) {
       }
       return ['cluster', module => module.clusterView()];
     case '/settings':
-      return ['account', module => module.settingsView()];
+      return me() || !parameters.show ? ['settings', module => module.settingsView(parameters)] : login;
     case '/setup':
       return ['setup', module => module.setupView({ ...parameters, go })];
     case '/login':

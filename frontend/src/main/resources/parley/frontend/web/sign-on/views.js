@@ -54,12 +54,7 @@ const passwordAdvice = () =>
       ];
 
 /** Creates the section that replaces the password form in the settings of a linked account. */
-export function signOnSettings() {
-  const text = h('p');
-  // On a slow connection, the view appears before the provider is known.
-  communityKnown().then(() => text.append(...passwordAdvice()));
-  return h('section', {}, h('h2', {}, t('Password')), text);
-}
+export const signOnSettings = () => h('section', {}, h('h2', {}, t('Password')), h('p', {}, passwordAdvice()));
 
 /** Creates the warning for an administrator who makes a password link for a linked account. */
 export const unlinkWarning = () =>

@@ -75,7 +75,7 @@ export function memberChoice(list, userId, label) {
 }
 
 /** @param {{id: string, name: string, displayName?: string}} user */
-async function chooseLists(user) {
+export async function chooseLists(user) {
   const lists = await loadLists();
   const title = t('Add {name} to lists', { name: user.displayName || user.name });
   const { closed } = openDialog(
@@ -94,14 +94,4 @@ async function chooseLists(user) {
   if ((await closed) === 'new' && (await editList(undefined, [user.id]))) {
     await chooseLists(user);
   }
-}
-
-/**
- * Creates the button for a profile. The style sheet shows it only while the reader follows the person.
- *
- * @param {{id: string, name: string, displayName?: string}} user
- */
-export function listsButton(user) {
-  const onclick = () => chooseLists(user).catch(error => say(error.message));
-  return h('button', { class: 'link', 'data-action': 'lists', onclick }, t('Lists'));
 }
