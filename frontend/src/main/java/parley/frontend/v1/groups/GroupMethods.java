@@ -33,6 +33,7 @@ import parley.proto.v1.ListGroupsRequest;
 import parley.proto.v1.ListGroupsResponse;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.UpdateGroupRequest;
 
 /** Creates, finds and changes groups, and lists their posts. */
@@ -257,7 +258,12 @@ public record GroupMethods(Pages pages) {
                     size,
                     request.getWithUsers(),
                     then));
+    List<Post> parents =
+        request.getWithParents()
+            ? call.await(then -> pages.parents(call, viewer, page.posts(), then))
+            : List.of();
     return ListPostsResponse.newBuilder()
+        .addAllParents(parents)
         .addAllPosts(page.posts())
         .addAllUsers(page.users())
         .setNextPageToken(stretch.token(page.next()))

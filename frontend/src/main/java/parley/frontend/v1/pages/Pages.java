@@ -105,6 +105,14 @@ public final class Pages {
     return call.await(then -> details.read(call, viewer, posts, then));
   }
 
+  /**
+   * Continues with the posts that the replies of a page answer, if the page lacks them. Leaves out
+   * those that the caller may not read, and those of users whom the viewer has muted.
+   */
+  public void parents(PendingCall call, Viewer viewer, List<Post> page, Consumer<List<Post>> then) {
+    new ParentPosts(services, details).read(call, viewer, page, then);
+  }
+
   /** Returns the posts with their counts and the viewer's reactions. */
   public List<Post> detailed(Call call, Viewer viewer, List<Post> posts) {
     return posts.stream().map(details(call, viewer, posts)).toList();

@@ -183,10 +183,11 @@ public record TimelineMethods(
     ListHomeTimelineResponse.Builder page =
         ListHomeTimelineResponse.newBuilder()
             .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()));
+    Viewer viewer = new Viewer(user.name(), userId, true);
     pages.read(
         call,
         user,
-        new Viewer(user.name(), userId, true),
+        viewer,
         call.reader().withoutMutedBy(user.name()),
         stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf(), list), filter),
         size,
@@ -195,7 +196,14 @@ public record TimelineMethods(
           page.addAllPosts(found.posts())
               .addAllUsers(found.users())
               .setNextPageToken(stretch.token(found.next()));
-          LongConsumer reply = readIndex -> call.reply(page.setReadIndex(readIndex).build());
+          LongConsumer reply =
+              readIndex ->
+                  pages.parents(
+                      call,
+                      viewer,
+                      request.getWithParents() ? found.posts() : List.of(),
+                      parents ->
+                          call.reply(page.addAllParents(parents).setReadIndex(readIndex).build()));
           found
               .readIndex()
               .ifPresentOrElse(
