@@ -397,8 +397,8 @@ interface Browsers extends Scenario {
       kim.awaitFocus("h1");
       assertThat(kim.shown()).containsExactly("Who has the key?", "@kim I do. Ask @kim next time");
       // Kim may have the reply before Lou's page does. An unsent post cannot be opened.
-      lou.awaitRead(List.of("@kim I do. Ask @kim next time", "Who has the key?"));
-      lou.press("k");
+      lou.awaitRead(List.of("Who has the key?", "@kim I do. Ask @kim next time"));
+      lou.press("j");
       lou.press("\n");
       lou.awaitFocus("h1");
 

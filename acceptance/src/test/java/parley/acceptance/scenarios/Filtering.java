@@ -52,10 +52,11 @@ interface Filtering extends Operated {
       picky.click("[data-action=unfold]");
       picky.awaitShown("The Butler did it");
       picky.click("main .when");
-      picky.click("[name=muteThread]");
+      picky.click("[data-action=mute-thread]");
       picky.awaitShown("You won’t get notifications from this thread.");
       picky.reload();
-      picky.await("[name=muteThread]:checked");
+      picky.click(".large [data-menu]");
+      picky.awaitShown("Unmute thread");
 
       picky.goTo("/settings?show=filters");
       picky.click("[data-action=edit-filter]");

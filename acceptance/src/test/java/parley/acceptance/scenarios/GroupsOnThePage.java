@@ -304,7 +304,7 @@ interface GroupsOnThePage extends Operated {
   }
 
   private static void pinTheOlder(Reader reader, String older, String newer) throws IOException {
-    reader.choose(".block:last-child article:last-child [data-action=pin]");
+    reader.choose(".block:last-child > :last-child [data-action=pin]");
     reader.awaitRead(List.of(older, newer, older));
     reader.awaitFocus(Reader.menuOf(".block [data-pinned]"));
     assertThat(

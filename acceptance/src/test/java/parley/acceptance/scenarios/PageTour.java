@@ -70,6 +70,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         .check("reply")
         .act("answer");
     mother.has("[data-post]", 2).check("thread");
+    mother.tap(".replies [data-menu]").check("post-menu");
     mother.reader().saveDownloadsIn(folder);
     visit(mother, post + "?show=likes", post + "?show=boosts", "/documents/" + index + "/0");
     mother

@@ -73,7 +73,7 @@ export class Feed {
     const gap = this.#gap({ before: 0, after: 0 });
     this.#insert(0, gap);
     if (place) {
-      this.goTo(place.index, place.top);
+      this.goTo(place.index, place.top, place.post);
     } else {
       this.ready = this.#fill(gap);
     }
@@ -135,8 +135,21 @@ export class Feed {
       part.drawn = new Map(part.items.map(item => [this.key(item), this.render(item)]));
       part.element.style.height = '';
       part.element.replaceChildren(...part.drawn.values());
-      this.#drawLine();
+      this.#changed();
     }
+  }
+
+  #changed() {
+    this.arrange(this.#parts.flatMap(part => part.items ?? []));
+    this.#drawLine();
+  }
+
+  /** Lets a subclass fill the elements of the items. Called with all items after each change. */
+  arrange(_items) {}
+
+  /** Takes a test for removed posts, and returns one for the items to drop. A subclass may still need some. */
+  release(isGone) {
+    return isGone;
   }
 
   /** Changes the list, and keeps the text that is being read at its place on the screen. */
@@ -196,11 +209,16 @@ export class Feed {
     } else {
       change(); // a reader who waits at the gap sees the posts replace it
     }
+    this.#observeAgain(gap);
+    this.#drawNothing();
+  }
+
+  /** A gap that has stayed near while it was loading gets no further report by itself. */
+  #observeAgain(gap) {
     this.#observer.unobserve(gap.element);
     if (this.#parts.includes(gap)) {
-      this.#observer.observe(gap.element); // it may still be near
+      this.#observer.observe(gap.element);
     }
-    this.#drawNothing();
   }
 
   #drawNothing() {
@@ -282,7 +300,7 @@ export class Feed {
         part.drawn.set(index, element);
       }
     }
-    this.#drawLine();
+    this.#changed();
   }
 
   /**
@@ -290,8 +308,9 @@ export class Feed {
    * wait behind a button.
    *
    * @param after given if there are further posts behind this index that are not loaded
+   * @param mustWait whether they wait in any case
    */
-  arrive(posts, after) {
+  arrive(posts, after, mustWait = false) {
     const more = after !== undefined;
     const now = Date.now();
     const fresh = posts.filter(
@@ -309,7 +328,7 @@ export class Feed {
       scrollY > TOP_PX ||
       !getSelection().isCollapsed ||
       this.#list.querySelector(':focus-visible');
-    if (!reading && !more && !this.#count && this.#arrivals.length <= TRICKLE) {
+    if (!reading && !mustWait && !more && !this.#count && this.#arrivals.length <= TRICKLE) {
       fresh.forEach(post => this.#add(post));
       this.#drawNothing();
       this.#trim();
@@ -380,10 +399,10 @@ export class Feed {
     this.#waiting = this.#waiting.filter(item => !gone(item));
     this.#count -= waiting - this.#waiting.length;
     this.#drawButton();
-    const editing = item => this.#parts.find(part => part.items?.includes(item)).drawn?.get(this.key(item)).editing;
-    const held = this.#parts.flatMap(part => part.items?.filter(gone) ?? []).filter(editing);
-    held.forEach(item => editing(item).then(() => this.remove(user, index)));
-    this.#steadily(() => this.#remove(item => gone(item) && !held.includes(item)));
+    const held = [...this.#list.querySelectorAll('article')].filter(article => article.editing);
+    held.forEach(article => article.editing.then(() => this.remove(user, index)));
+    const isDue = item => gone(item) && !held.some(article => article.dataset.post === item.index);
+    this.#steadily(() => this.#remove(this.release(isDue)));
     this.#drawNothing();
   }
 
@@ -398,7 +417,7 @@ export class Feed {
         this.#delete(part);
       }
     }
-    this.#drawLine();
+    this.#changed();
   }
 
   /** Drops the oldest posts of a page that has been open for long. They are loaded again when the reader gets there. */
@@ -413,6 +432,7 @@ export class Feed {
         this.#parts.length,
         this.#gap({ before: last.items ? this.key(last.items.at(-1)) : last.after + 1, after: 0 }),
       );
+      this.#changed();
     }
   }
 
@@ -454,7 +474,9 @@ export class Feed {
   /** The post at the top of the screen and its height there. {@link start} and {@link goTo} return to it. */
   get place() {
     const element = this.#visible()[0];
-    return element && { index: Number(element.dataset.place), top: element.getBoundingClientRect().top };
+    const slot = element?.parentElement.dataset.slot; // a conversation has several posts at one index
+    const post = slot && element.dataset.post;
+    return element && { index: Number(slot ?? element.dataset.place), top: element.getBoundingClientRect().top, post };
   }
 
   /** The range of the posts on the screen, for `load`; undefined if there are none. */
@@ -465,8 +487,9 @@ export class Feed {
 
   /**
    * Shows the post with this index, or the next older one, at a height on the screen. Also shows newer posts above it.
+   * If the list has `post`, it shows that one instead.
    */
-  async goTo(index, top = innerHeight / 2) {
+  async goTo(index, top = innerHeight / 2, post = undefined) {
     const within = part =>
       part.items ? this.key(part.items.at(-1)) <= index : part.after < index && (!part.before || part.before > index);
     let part = this.#parts.find(within);
@@ -480,7 +503,7 @@ export class Feed {
       gap.busy = false;
       const at = this.#parts.indexOf(gap);
       if (at < 0 || !within(gap)) {
-        return this.goTo(index, top); // the gap was loaded meanwhile
+        return this.goTo(index, top, post); // the gap was loaded meanwhile
       }
       const items = [...newer.items, ...older.items].filter(item => !this.#known.has(this.key(item)));
       if (!items.length) {
@@ -491,6 +514,7 @@ export class Feed {
       this.#insert(at + 1, ...[part, below].filter(Boolean));
       if (newer.items.length) {
         gap.after = this.key(newer.items[0]);
+        this.#observeAgain(gap);
       } else {
         this.#delete(gap);
       }
@@ -498,7 +522,8 @@ export class Feed {
     const item = part?.items.find(item => this.key(item) <= index) ?? part?.items.at(-1);
     if (item) {
       this.#draw(part);
-      const element = part.drawn.get(this.key(item));
+      const drawn = part.drawn.get(this.key(item));
+      const element = this.#list.querySelector(`[data-post="${post}"]`) ?? drawn.querySelector('article') ?? drawn;
       scrollBy({ top: element.getBoundingClientRect().top - top, behavior: 'instant' });
       element.focus({ preventScroll: true, focusVisible: false }); // keys continue from here, but none was pressed yet
     }

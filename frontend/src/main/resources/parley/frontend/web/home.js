@@ -3,7 +3,7 @@ import { refreshAnnouncements } from './announcement/unread.js';
 import { Announcements } from './announcement/section.js';
 import { composer } from './composer.js';
 import { h } from './dom.js';
-import { Feed, placeOf } from './feed.js';
+import { placeOf } from './feed.js';
 import { groupNamed } from './group/memberships.js';
 import { rich, t } from './i18n/translate.js';
 import { listen, wanted } from './inbox.js';
@@ -15,6 +15,7 @@ import { bus, me } from './session.js';
 import { firstScreen } from './startup/paint.js';
 import { recall, remember } from './storage.js';
 import { moment } from './text.js';
+import { ConversationFeed } from './timeline/conversation-feed.js';
 import { unsentList } from './unsent.js';
 
 const LONG_ABSENCE_POSTS = 10;
@@ -48,13 +49,17 @@ export function homeView({ place, onwaiting }) {
 
   const firstPosts = firstScreen(postElement);
   const render = place ? postElement : firstPosts.render;
-  const feed = new Feed({
+  const parameters = { ...wanted(), withParents: true };
+  const source = postsFrom(address, parameters);
+  const feed = new ConversationFeed({
     label: t('Home timeline'),
-    render: post => (announcements.has(post) || isRepeated(post) ? h('div', { hidden: true }) : render(post)),
+    render: post => (announcements.has(post) ? h('div', { hidden: true }) : render(post)),
+    isHidden: post => isRepeated(post) || isFilteredOut(post, 'HOME'),
     nothing: rich('Nothing here yet. <link>Find people to follow</link>, or write your first post.', {
       link: parts => h('a', { href: '/people' }, parts),
     }),
-    load: postsFrom(address, wanted(), answer => {
+    source,
+    load: postsFrom(address, parameters, answer => {
       recognize(answer.posts ?? []);
       return cursor ?? begin(answer);
     }),
@@ -156,7 +161,7 @@ export function homeView({ place, onwaiting }) {
     }
   }, 3_000);
 
-  const endNumbers = refreshNumbers(feed, postsFrom(address, wanted()));
+  const endNumbers = refreshNumbers(feed, source);
   const onPosted = ({ detail }) => detail.author === name && !isKeptOut(detail) && feed.add([detail]);
   const onRemoved = ({ detail }) => feed.remove(detail.author, detail.index);
   const onOutbox = () => feed.above(outbox.draw);

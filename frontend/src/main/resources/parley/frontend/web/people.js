@@ -290,7 +290,7 @@ export async function mutePerson(name, isMuted = true) {
       ? rich('You won’t see posts by {user} any more. They won’t know.', values)
       : rich('You unmuted {user}', values),
   );
-  tell('home');
+  tell('outdated');
   return true;
 }
 

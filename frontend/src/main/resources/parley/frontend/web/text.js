@@ -9,7 +9,7 @@ export const bytes = text => new TextEncoder().encode(text).length;
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
 
 const format = options => new Intl.DateTimeFormat(locale, options);
-const toTheSecond = format({ dateStyle: 'full', timeStyle: 'medium' });
+const dateAndClock = format({ dateStyle: 'long', timeStyle: 'short' });
 const clock = format({ hour: 'numeric', minute: '2-digit' });
 const day = format({ day: 'numeric', month: 'short' });
 const dayAndYear = format({ day: 'numeric', month: 'short', year: 'numeric' });
@@ -57,8 +57,8 @@ export function moment(time) {
 /** Returns a time in the future: "12 Nov, 18:02". */
 export const until = time => withClock(dateOf(new Date(time)), new Date(time));
 
-/** Returns "Saturday, 12 November 2026 at 18:02:31". */
-export const exactly = time => toTheSecond.format(new Date(time));
+/** Returns "12 November 2026 at 18:02". */
+export const exactly = time => dateAndClock.format(new Date(time));
 
 /** Creates a time that is updated while it is shown. Its tooltip has the exact time. */
 export function timeOf(time) {

@@ -1,9 +1,9 @@
 /** Shows a post with its conversation: the posts that it answers above, and its replies below. */
+import { muteThreadItem, replyBox, threadHeader } from './discussion/controls.js';
 import { h } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { displayName } from './people.js';
-import { threadMuteChoice } from './personal/controls.js';
 import { meetPosts, postElement } from './post/post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
@@ -82,11 +82,12 @@ export async function threadView({ name, index }) {
   let waiting = [];
   const written = new Set();
 
-  const article = postElement({ ...post, open: true }, IN_THREAD);
+  const article = postElement({ ...post, open: true }, { ...IN_THREAD, menuItems: [muteThreadItem(post)] });
   const facts = h('p', { class: 'facts' });
   article.classList.add('large');
   article.removeAttribute('data-opens');
   article.querySelector('.reactions').before(facts);
+  article.append(replyBox(post, article) ?? '');
 
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const more = h('button', { 'data-action': 'more', onclick: showMore }, t('Show more replies'));
@@ -165,7 +166,10 @@ export async function threadView({ name, index }) {
         draw();
       }
     },
-    removed: ({ detail }) => replies.remove(String(detail.index)),
+    removed: ({ detail }) =>
+      detail.index
+        ? replies.remove(String(detail.index))
+        : element.querySelectorAll(`article[data-author="${CSS.escape(detail.author)}"]`).forEach(showMissing),
   };
   Object.entries(listeners).forEach(([type, listener]) => bus.addEventListener(type, listener));
 
@@ -176,6 +180,7 @@ export async function threadView({ name, index }) {
   const element = h(
     'div',
     { class: 'feed', 'data-writes-to': post.group || null },
+    threadHeader(post),
     h('div', { class: 'fresh' }, fresh),
     h(
       'ol',
@@ -189,8 +194,7 @@ export async function threadView({ name, index }) {
         article,
       ),
     ),
-    me() && threadMuteChoice(post),
-    h('h2', {}, t('Replies')),
+    h('h2', { class: 'unseen' }, t('Replies')),
     outbox,
     replies.element,
     more,

@@ -8,9 +8,11 @@ import { parseQuery } from './full-text/query.js';
 import { rich, t } from './i18n/translate.js';
 import { call, inTurn, path, query } from './net.js';
 import { nameLabel, peopleFeed, personRow } from './people.js';
+import { isFilteredOut } from './personal/matches.js';
 import { meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
 import { hear, me } from './session.js';
 import { mayPostToEveryone } from './staff/rights.js';
+import { ConversationFeed } from './timeline/conversation-feed.js';
 
 const POLL_MS = 10_000;
 
@@ -24,15 +26,17 @@ const POLL_MS = 10_000;
  * @param {string} [group] the group that the address lists. Its feed also polls when the stream brings one of its posts
  */
 export function pollingFeed(address, label, nothing, more = {}, group = undefined) {
-  const source = postsFrom(address, { viewer: me(), ...more });
+  const context = address === '/v1/posts' ? 'PUBLIC' : group || address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
+  const source = postsFrom(address, { viewer: me(), ...more, withParents: context === 'HOME' });
   let newest; // the feed has all posts up to here; the reader's own may be newer, with others in between
   const load = async gap => {
     const page = await source(gap);
     newest = Math.max(newest ?? 0, ...page.items.slice(0, 1).map(placeOf));
     return page;
   };
-  const context = address === '/v1/posts' ? 'PUBLIC' : group || address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
-  const feed = new Feed({ label, load, nothing, render: post => postElement(post, { context }) });
+  const options = { label, load, nothing, render: post => postElement(post, { context }) };
+  const isHidden = post => isFilteredOut(post, context);
+  const feed = context === 'HOME' ? new ConversationFeed({ ...options, source, isHidden }) : new Feed(options);
   const posted = ({ detail }) =>
     (detail.group ? detail.group === group : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&

@@ -1,13 +1,15 @@
 /** The menu with the rare actions on a post. */
-import { say, sure } from '../dom.js';
+import { h, say, sure } from '../dom.js';
 import { edit } from '../editor.js';
 import { forManagers } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
 import { removePost, report } from '../moderation.js';
 import { call, path, unlessGone } from '../net.js';
+import { blockPerson, mutePerson } from '../people.js';
 import { pinButton } from '../pin/button.js';
 import { me, tell } from '../session.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
+import { postAddress } from './labels.js';
 
 /** @typedef {import('./post.js').Post} Post */
 
@@ -24,6 +26,42 @@ async function remove(post) {
     say(t('Post deleted'));
   } catch (error) {
     say(/** @type {Error} */ (error).message);
+  }
+}
+
+/** Copies a selection, because pages without HTTPS have no `navigator.clipboard`. @param {string} url */
+function copyLink(url) {
+  const focused = /** @type {HTMLElement | null} */ (document.activeElement);
+  const field = h('textarea', { class: 'unseen', readonly: true }, url);
+  field.style.position = 'fixed';
+  document.body.append(field);
+  field.focus({ preventScroll: true });
+  field.setSelectionRange(0, url.length);
+  const isCopied = document.execCommand('copy');
+  field.remove();
+  focused?.focus({ preventScroll: true });
+  say(isCopied ? t('Link copied') : t('This browser can’t copy the link: {link}', { link: url }));
+}
+
+/** @param {Post} post */
+function linkItems(post) {
+  const url = location.origin + postAddress(post);
+  const share = () => navigator.share({ url }).catch(error => error.name === 'AbortError' || copyLink(url));
+  return [
+    menuItem('copy-link', 'link', t('Copy link'), () => copyLink(url)),
+    'share' in navigator ? menuItem('share', 'share', t('verb|Share'), share) : null,
+  ];
+}
+
+/** Mutes or blocks an author, and takes their posts off the screen. @param {string} author @param {typeof mutePerson} action */
+async function hideAuthor(author, action) {
+  if (!(await action(author))) {
+    return;
+  }
+  if (location.pathname === `/@${author}`) {
+    tell('redraw'); // a profile shows the new state, and keeps a muted person's posts
+  } else {
+    tell('removed', { author, index: 0 });
   }
 }
 
@@ -45,12 +83,30 @@ function readerItems(post) {
     flag.classList.add('for-reporters');
     moderate.classList.add('for-administrators');
   }
-  return [flag, moderate];
+  const user = `\u2066@${post.author}\u2069`; // left to right in any language
+  return [
+    menuItem('mute-author', 'mute', t('Mute {user}', { user }), () => hideAuthor(post.author, mutePerson)),
+    menuItem('block-author', 'block', t('Block {user}', { user }), () => hideAuthor(post.author, blockPerson)),
+    flag,
+    moderate,
+  ];
 }
 
-/** Creates the menu for a signed-in reader. @param {Post} post @param {HTMLElement} article */
-export function postMenu(post, article) {
+/**
+ * @param {Post} post
+ * @param {HTMLElement} article
+ * @param {HTMLElement[]} viewItems what only the present view offers to a member
+ */
+export function postMenu(post, article, viewItems) {
+  if (!me()) {
+    return actionMenu(...linkItems(post));
+  }
   const correct = () => edit(article, post, menu.firstChild);
-  const menu = actionMenu(pinButton(post), ...(post.author === me() ? authorItems(post, correct) : readerItems(post)));
+  const menu = actionMenu(
+    ...linkItems(post),
+    pinButton(post),
+    ...viewItems,
+    ...(post.author === me() ? authorItems(post, correct) : readerItems(post)),
+  );
   return menu;
 }

@@ -169,8 +169,9 @@ function answer(article, post, button) {
  * @param {boolean} [options.inThread] whether the page already shows the answered post
  * @param {Function} [options.decorate] see {@link currentContent}
  * @param {string} [options.context] see {@link contentOf}
+ * @param {HTMLElement[]} [options.menuItems] see {@link postMenu}
  */
-export function postElement(post, { why, inThread, decorate, context = 'HOME' } = {}) {
+export function postElement(post, { why, inThread, decorate, context = 'HOME', menuItems = [] } = {}) {
   if (isFilteredOut(post, context)) {
     return h('div', { hidden: true });
   }
@@ -199,9 +200,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
   );
   const reply = (/** @type {{currentTarget: HTMLElement}} */ event) => answer(article, post, event.currentTarget);
   const row = reactionsTo(post, reply);
-  if (me()) {
-    row.append(postMenu(post, article));
-  }
+  row.append(postMenu(post, article, menuItems));
   article.append(row);
   return article;
 }
@@ -210,24 +209,25 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
  * Returns a function that loads pages of posts for a {@link Feed}.
  *
  * @param {string} address
- * @param {object} more further parameters of the call
+ * @param {Record<string, unknown>} more further parameters of the call
  * @param {(answer: any) => unknown} extra takes each answer
- * @returns {(range: Range) => Promise<{items: Post[], next?: string}>}
+ * @returns {(range: Range) => Promise<{items: Post[], parents: Post[], next?: string}>}
  */
-export function postsFrom(address, more = {}, extra = () => {}) {
+export function postsFrom(address, { withParents, ...more } = {}, extra = () => {}) {
   return async ({ before, after, oldest, size = 30 }) => {
     const range = { 'range.before': before, 'range.after': after, 'range.oldest': oldest };
     const plain = address + query({ ...more, pageSize: size, ...range });
-    // Hosts up to release 0.3 cannot add the authors.
-    const answer = await call('GET', `${plain}&withUsers=true`, { patience: Infinity, optional: true }).catch(
+    // Hosts up to release 0.3 cannot add the authors, and those up to 1.0 cannot add the parents.
+    const whole = `${plain}&withUsers=true${withParents ? '&withParents=true' : ''}`;
+    const answer = await call('GET', whole, { patience: Infinity, optional: true }).catch(
       (/** @type {{outdated?: boolean}} */ error) =>
         error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error),
     );
-    const { posts = [], users, nextPageToken } = answer;
+    const { posts = [], parents = [], users, nextPageToken } = answer;
     meet(users);
-    await meetPosts(posts);
+    await meetPosts([...posts, ...parents]);
     extra(answer);
-    return { items: posts, next: nextPageToken };
+    return { items: posts, parents, next: nextPageToken };
   };
 }
 

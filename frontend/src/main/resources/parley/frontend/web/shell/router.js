@@ -39,7 +39,7 @@ const addressOf = url => url.pathname + url.search;
 /** Stores the reader's position in the browser's history, for the back button and for a reload. */
 function leaveMark() {
   if (shown?.address === addressOf(location)) {
-    history.replaceState({ y: scrollY, place: scrollY > 200 ? shown.feed?.place : null }, '');
+    history.replaceState({ ...history.state, y: scrollY, place: scrollY > 200 ? shown.feed?.place : null }, '');
   }
 }
 
@@ -212,7 +212,8 @@ export function go(address, { replace = false } = {}) {
     return;
   }
   leaveMark();
-  history[replace ? 'replaceState' : 'pushState'](null, '', url);
+  // `hasPrevious` tells a view's back arrow that the browser's history stays within the page.
+  history[replace ? 'replaceState' : 'pushState']({ hasPrevious: !replace || history.state?.hasPrevious }, '', url);
   show(url);
 }
 

@@ -27,7 +27,7 @@ function firstPaths({ name, token }) {
     const replies = stored('allReplies') ? '' : '&fewerReplies=true';
     paths.push(
       `/v1/announcements?${new URLSearchParams({ viewer: name })}`,
-      `/v1/users/${encodeURIComponent(name)}/home?withOwn=true&withBoosts=true${replies}&pageSize=30&withUsers=true`,
+      `/v1/users/${encodeURIComponent(name)}/home?withOwn=true&withBoosts=true${replies}&pageSize=30&withUsers=true&withParents=true`,
     );
   }
   return paths;
