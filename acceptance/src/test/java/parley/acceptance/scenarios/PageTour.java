@@ -17,6 +17,7 @@ import javax.imageio.ImageIO;
 record PageTour(Phone head, Phone teacher, Phone mother, String group, String word, Path folder) {
   void visitAll() throws IOException {
     posts();
+    writing();
     people();
     lists();
     settings();
@@ -90,6 +91,15 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         .act("leave")
         .checkDialog("leave-conversation");
     head.open(post).act("moderate").checkDialog("moderate");
+  }
+
+  private void writing() throws IOException {
+    teacher.open("/scheduled").write(word).act("schedule");
+    teacher.has("[name=publishTime]").check("schedule").confirm();
+    teacher.act("edit-scheduled").checkDialog("edit-scheduled");
+    teacher.reader().useDesktop();
+    teacher.open("/").act("emoji").has(".emoji-list h2").checkDialog("emoji");
+    teacher.reader().usePhone();
   }
 
   private void people() throws IOException {

@@ -145,6 +145,9 @@ export function postForm(options) {
     tool('attach-document', 'document', t('Add documents'), t('Add PDF or office documents'), () =>
       attachments.documentUploads.choose(),
     );
+  const emoji = tool('emoji', 'emoji', t('Add emoji'), t('Add emoji'), () =>
+    load('emojiPicker').then(module => module.pickEmoji(text, emoji), error => say(error.message)),
+  );
   const clock = tool('schedule', 'clock', t('Schedule post'), t('Schedule post'), () => finish(schedule));
   const warn = tool('warn', 'warning', t('Content warning'), t('Hide the post behind a content warning'), () => {
     fill({ text: text.value, warning: warning.hidden ? '' : undefined });
@@ -197,7 +200,8 @@ export function postForm(options) {
     const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
     button.textContent = isWaiting ? t('Uploading…') : isSending && deliver === submit ? t('Saving…') : verb;
-    text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
+    text.readOnly = warning.readOnly = attachments.element.inert = isSending;
+    attach.disabled = emoji.disabled = warn.disabled = isSending;
   }
 
   function finish(how) {
@@ -259,7 +263,7 @@ export function postForm(options) {
     text,
     poll?.element,
     notes,
-    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, warn, schedule && clock, left, buttons, button),
+    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
     footer,
     suggestions,
   );

@@ -1,7 +1,7 @@
-/** Completes @names and #hashtags while the reader writes: first from the page, then from the cluster. */
+/** Completes @names, #hashtags and :emoji while the reader writes: first from the page, then from the cluster. */
 import { begunAlone, begunInList, begunInText } from './completion/begun.js';
 import { placeAt } from './completion/caret.js';
-import { PEOPLE, TAGS } from './completion/matches.js';
+import { EMOJI, PEOPLE, TAGS } from './completion/matches.js';
 import { h, say } from './dom.js';
 import { t } from './i18n/translate.js';
 import { avatar, nameParts } from './people.js';
@@ -43,6 +43,9 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
 
   function option(value, i) {
     const attributes = { role: 'option', id: `${list.id}-${i}`, onclick: () => take(value) };
+    if (begun.isEmoji) {
+      return h('li', attributes, h('span', { class: 'emoji', 'aria-hidden': 'true' }, value.text), value.name);
+    }
     return begun.isTag
       ? h('li', { ...attributes, 'data-tag': value }, h('bdi', {}, `#${value}`))
       : h(
@@ -96,7 +99,8 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
     if (pick) {
       pick(value);
     } else {
-      const completed = plain ? `${value}, ` : `${begun.isTag ? '#' : '@'}${value} `;
+      const word = begun.isEmoji ? value.use() : `${begun.isTag ? '#' : '@'}${value}`;
+      const completed = plain ? `${value}, ` : `${word} `;
       text.setRangeText(completed, begun.start, text.value[end] === ' ' ? end + 1 : end, 'end');
     }
     text.dispatchEvent(new Event('input', { bubbles: true }));
@@ -108,7 +112,7 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
     if (!asked || document.activeElement !== text) {
       return close();
     }
-    const source = asked.isTag ? TAGS : PEOPLE;
+    const source = asked.isEmoji ? EMOJI : asked.isTag ? TAGS : PEOPLE;
     begun = asked;
     chosen = 0;
     show(source.known(asked.typed));

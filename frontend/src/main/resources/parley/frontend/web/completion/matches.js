@@ -1,10 +1,11 @@
-/** Finds the people and hashtags that match what a reader has typed. Case and accents do not matter. */
+/** Finds the people, hashtags and emoji that match what a reader has typed. Case and accents do not matter. */
 
 import { fold } from '../full-text/query.js';
 import { linksIn } from '../links.js';
 import { call, query } from '../net.js';
 import { displayName, isOfficial, meet, metNames } from '../people.js';
 import { me } from '../session.js';
+import { load } from '../shell/modules.js';
 
 /**
  * A User of parley.proto.
@@ -84,9 +85,10 @@ export function bestFirst(names, typed) {
 /**
  * A source of suggestions, each list with the best first.
  *
+ * @template [Value=string]
  * @typedef {object} Source
- * @property {(typed: string) => string[]} known answers at once, from what the page has shown
- * @property {(typed: string) => Promise<string[]>} search also asks the cluster
+ * @property {(typed: string) => Value[]} known answers at once, from what the page has shown
+ * @property {(typed: string) => Promise<Value[]>} search also asks the cluster
  */
 
 /** @param {string[]} names @param {string} typed */
@@ -134,5 +136,17 @@ export const TAGS = {
     );
     const texts = pages.flatMap(page => page.posts ?? []).map(post => post.text ?? '');
     return matchingTags(texts, typed);
+  },
+};
+
+/** @type {import('../emoji/search.js').EmojiIndex | undefined} */
+let emoji;
+
+/** @type {Source<import('../emoji/search.js').Emoji>} */
+export const EMOJI = {
+  known: typed => emoji?.search(typed) ?? [],
+  async search(typed) {
+    emoji = await (await load('emoji')).loadEmoji();
+    return emoji.search(typed);
   },
 };

@@ -27,7 +27,7 @@ function chosenTime(input) {
 }
 
 /** @param {string} message */
-function confirm(message) {
+function showSaved(message) {
   say(message);
   if (location.pathname === '/scheduled') {
     tell('redraw');
@@ -35,7 +35,7 @@ function confirm(message) {
 }
 
 /** @param {{publishTime: string}} saved */
-const confirmTime = saved => confirm(t('Scheduled: {time}', { time: until(saved.publishTime) }));
+const showTime = saved => showSaved(t('Scheduled: {time}', { time: until(saved.publishTime) }));
 
 /**
  * Schedules a post at a time that the reader chooses. Resolves with whether it did.
@@ -51,9 +51,7 @@ export function schedule(post) {
   };
   const time = timeInput(Date.now() + HOUR_MS);
   const save = async () =>
-    confirmTime(
-      await call('POST', '/v1/scheduled', { body: { ...body, publishTime: chosenTime(time) }, limited: true }),
-    );
+    showTime(await call('POST', '/v1/scheduled', { body: { ...body, publishTime: chosenTime(time) }, limited: true }));
   return ask(t('Schedule post'), [field(t('Date and time'), time)], t('verb|Schedule'), save, 'primary');
 }
 
@@ -83,7 +81,7 @@ export function edit(address, post, present, isDraft) {
               : error;
           },
         ));
-    return kept ? confirm(t('Post saved')) : confirmTime(saved);
+    return kept ? showSaved(t('Post saved')) : showTime(saved);
   }
   const fields = [
     field(t('Text'), text),
