@@ -77,7 +77,7 @@ interface GroupsOnThePage extends Operated {
     father.await("[data-answer] [data-audience=class5b]");
     father.assertAccessible();
     father.press("With boots?" + SUBMIT_POST);
-    tutor.awaitRead(List.of("@tutor With boots?", "We hike on Friday"));
+    tutor.awaitRead(List.of("We hike on Friday", "@tutor With boots?"));
     tutor.assertAccessible();
   }
 
