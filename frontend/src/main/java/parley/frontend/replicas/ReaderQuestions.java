@@ -519,13 +519,14 @@ public final class ReaderQuestions {
    */
   public void directory(
       boolean byActivity,
+      boolean suggested,
       String viewer,
       long asOfIndex,
       long offset,
       int limit,
       ReplicaCallback<Optional<UserPage>> callback) {
     UsersRequest.Builder which = UsersRequest.newBuilder().setWithProfiles(true).setViewer(viewer);
-    which.getDirectoryBuilder().setByActivity(byActivity);
+    which.getDirectoryBuilder().setByActivity(byActivity).setSuggested(suggested);
     users(
         which,
         asOfIndex,

@@ -43,6 +43,7 @@ public final class Web implements AutoCloseable {
           "/settings",
           "/cluster",
           "/people",
+          "/welcome",
           "/groups",
           "/groups/{group}",
           "/follow-requests",

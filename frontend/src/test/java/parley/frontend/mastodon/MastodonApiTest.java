@@ -256,8 +256,7 @@ class MastodonApiTest extends MastodonTest {
 
   @Test
   void appsLearnWhatParleyLacks() throws Exception {
-    for (String list :
-        List.of("trends", "suggestions", "instance/activity", "accounts/2/identity_proofs")) {
+    for (String list : List.of("trends/links", "instance/activity", "accounts/2/identity_proofs")) {
       assertThat(json(alice, "GET /api/v1/" + list)).as(list).hasToString("[]");
     }
     assertThat(json("", "GET /api/v1/instance/translation_languages")).hasToString("{}");

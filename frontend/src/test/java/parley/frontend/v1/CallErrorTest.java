@@ -119,6 +119,8 @@ class CallErrorTest {
       ListFollowedTags   | user                 | user: ''
       GetTagHistory      | tags                 | tags: 'a b'
       GetTagHistory      | tags                 | (tags: 'a' ){101}
+      ListTrendingTags   | page_size            | page_size: -1
+      ListTrendingTags   | viewer               | viewer: 'x{65}'
       GetTag             | user                 | tag: 'tea'
       GetTag             | tag                  | user: 'ann' tag: 'a b'
       FollowTag          | user                 | tag: 'tea'

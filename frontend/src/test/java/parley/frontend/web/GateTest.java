@@ -190,6 +190,7 @@ class GateTest {
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
       401 401 403 404 404 POST /v1/users/{user}/talks/{talk}/hide
       200 401 403 200 200 GET /v1/tags:history ?tags=tea
+      200 401 403 200 200 GET /v1/tags:trending
       401 401 403 404 404 POST /v1/users/{author}/messages {"talk":1,"requestId":"1"}
       401 401 403 404 404 DELETE /v1/users/{author}/messages/{index}
       401 401 403 200 200 POST /v1/groups {"group":"ofNAME"}
@@ -471,7 +472,7 @@ class GateTest {
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
-          ListFollowedTags GetTag GetTagHistory FollowTag UnfollowTag
+          ListFollowedTags GetTag GetTagHistory ListTrendingTags FollowTag UnfollowTag
           SetLocked ListFollowRequests ApproveFollowRequest RejectFollowRequest
           CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
           RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts

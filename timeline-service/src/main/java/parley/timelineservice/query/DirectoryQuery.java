@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 import parley.concurrent.Cancellation;
 import parley.log.PostingKind;
@@ -32,11 +34,15 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads) {
 
   UsersQuery.Page page() {
     RoaringBitmap listed = listed();
+    if (request.getDirectory().getSuggested()) {
+      return suggestions(listed);
+    }
     int total = listed.getCardinality();
     int end = (int) Math.min(total, (long) request.getFrom() + request.getLimit());
     List<Integer> ranked = List.of();
     if (request.getDirectory().getByActivity()) {
-      ranked = total <= RANKED_MAX ? byLastPost(listed.toArray()) : recentAuthors(listed, end);
+      ranked =
+          total <= RANKED_MAX ? byLastPost(listed.toArray()) : recentAuthors(listed::contains, end);
     }
     ranked.forEach(listed::remove);
     List<Integer> ids = new ArrayList<>();
@@ -45,6 +51,29 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads) {
           position < ranked.size() ? ranked.get(position) : listed.select(total - 1 - position));
     }
     return new UsersQuery.Page(ids, end, end < total);
+  }
+
+  /** Tests only the candidates, because the caller may follow a million users. */
+  private UsersQuery.Page suggestions(RoaringBitmap listed) {
+    SocialGraph graph = reads.graph();
+    int caller = graph.id(request.getCaller());
+    IntPredicate isSuggested =
+        id ->
+            id != caller
+                && listed.contains(id)
+                && graph.community().standing(graph.name(id)).isMember()
+                && (caller == SocialGraph.UNKNOWN || !graph.follows(caller, id));
+    int end = (int) Math.min(2L * RANKED_MAX, (long) request.getFrom() + request.getLimit());
+    Set<Integer> found = new LinkedHashSet<>(recentAuthors(isSuggested, end + 1));
+    IntIterator newest = listed.getReverseIntIterator();
+    for (int i = 0; i < RANKED_MAX && newest.hasNext() && found.size() <= end; i++) {
+      int id = newest.next();
+      if (isSuggested.test(id)) {
+        found.add(id);
+      }
+    }
+    List<Integer> ids = found.stream().limit(end).skip(request.getFrom()).toList();
+    return new UsersQuery.Page(ids, end, found.size() > end);
   }
 
   /** Returns the users whom neither a mute nor a block hides from the caller. */
@@ -75,7 +104,7 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads) {
     return List.copyOf(byIndex.values());
   }
 
-  private List<Integer> recentAuthors(RoaringBitmap listed, int wanted) {
+  private List<Integer> recentAuthors(IntPredicate isListed, int wanted) {
     Set<Integer> authors = new LinkedHashSet<>();
     long upTo = reads.appliedIndex();
     for (int read = 0;
@@ -88,7 +117,7 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads) {
                   Optional.empty(), 0, upTo, POSTS_PER_READ, false, false, Optional.empty()));
       Lists.reverse(found.posts()).stream()
           .map(post -> reads.graph().id(post.post().author()))
-          .filter(listed::contains)
+          .filter(isListed::test)
           .forEach(authors::add);
       upTo =
           found.posts().size() == POSTS_PER_READ

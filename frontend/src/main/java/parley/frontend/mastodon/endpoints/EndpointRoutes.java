@@ -71,6 +71,8 @@ public final class EndpointRoutes {
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", SearchEndpoints::accounts);
     add("GET /api/v1/directory", DirectoryEndpoint::list);
+    add("GET /api/v1/suggestions", DirectoryEndpoint::suggestedAccounts);
+    add("GET /api/v2/suggestions", DirectoryEndpoint::suggestions);
     add("GET /api/v1/accounts/{id}", accountOr(AccountEndpoints::one, GroupEndpoints::account));
     routes.addAsync("GET /api/v1/accounts/{id}/statuses", TimelineEndpoints::ofOneUser);
     add(
@@ -162,6 +164,8 @@ public final class EndpointRoutes {
     add("GET /api/v1/statuses/{id}/reblogged_by", r -> ReactionEndpoints.users(r, Reaction.BOOST));
     add("GET /api/v1/favourites", request -> ReactionEndpoints.posts(request, Reaction.LIKE));
     add("GET /api/v1/bookmarks", request -> ReactionEndpoints.posts(request, Reaction.BOOKMARK));
+    add("GET /api/v1/trends", TagEndpoints::trending);
+    add("GET /api/v1/trends/tags", TagEndpoints::trending);
     add("GET /api/v1/tags/{tag}", TagEndpoints::one);
     add("POST /api/v1/tags/{tag}/follow", TagEndpoints::follow);
     add("POST /api/v1/tags/{tag}/unfollow", TagEndpoints::unfollow);

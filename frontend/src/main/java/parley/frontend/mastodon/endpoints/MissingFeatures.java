@@ -29,12 +29,8 @@ final class MissingFeatures {
           "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
           "/api/v1/notifications/requests",
-          "/api/v1/suggestions",
-          "/api/v1/trends",
           "/api/v1/trends/links",
-          "/api/v1/trends/statuses",
-          "/api/v1/trends/tags",
-          "/api/v2/suggestions");
+          "/api/v1/trends/statuses");
 
   private static final List<String> LISTS_OF_ACCOUNTS =
       List.of(

@@ -22,6 +22,7 @@ import parley.log.TextFolding;
 import parley.log.TextLinks;
 import parley.proto.v1.GetTagHistoryRequest;
 import parley.proto.v1.ListFollowedTagsRequest;
+import parley.proto.v1.ListTrendingTagsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
@@ -39,6 +40,7 @@ final class TagEndpoints {
   private static final int PAGES_MAX = 10;
 
   private static final int FOLLOWED_PAGE_MAX = 200;
+  private static final int TRENDING_PAGE_MAX = 20;
 
   private TagEndpoints() {}
 
@@ -63,6 +65,22 @@ final class TagEndpoints {
             page -> entities(request, page.stream().map(Tag::getName).toList(), name -> true));
   }
 
+  /** The list is empty for a caller who may not read posts. */
+  static Response trending(AppRequest request) {
+    ListTrendingTagsRequest question =
+        ListTrendingTagsRequest.newBuilder()
+            .setPageSize(ForwardPage.WIDEST)
+            .setViewer(request.viewer())
+            .build();
+    List<String> all =
+        emptyIfRefused(
+            () -> request.call(ParleyGrpc.getListTrendingTagsMethod(), question).getTagsList());
+    List<String> tags =
+        PageLinks.of(request, TRENDING_PAGE_MAX)
+            .results((size, token) -> new ForwardPage<>(all, ""));
+    return Response.json(entities(request, tags, followedNames(request)::contains));
+  }
+
   private static List<Tag> readFollowed(AppRequest request) {
     return request
         .call(
@@ -79,7 +97,7 @@ final class TagEndpoints {
     return emptyIfRefused(() -> readFollowed(request).stream().map(Tag::getName).toList());
   }
 
-  private static <T> List<T> emptyIfRefused(Supplier<List<T>> read) {
+  static <T> List<T> emptyIfRefused(Supplier<List<T>> read) {
     try {
       return read.get();
     } catch (StatusRuntimeException e) {

@@ -54,7 +54,7 @@ public final class Routes {
       return pools.writes();
     }
     return switch (route.substring(route.lastIndexOf('/') + 1)) {
-      case "search", "directory" -> pools.searches();
+      case "search", "directory", "suggestions", "trends", "tags" -> pools.searches();
       case "context", "notifications" -> pools.largeReads();
       default -> pools.reads();
     };

@@ -177,11 +177,12 @@ public record UserMethods(Pages pages) {
   }
 
   private ListUsersResponse directory(Call call, ListUsersRequest request, int size) {
-    boolean byActivity = request.getOrder() == ListUsersRequest.Order.ACTIVE;
+    boolean suggested = request.getOrder() == ListUsersRequest.Order.SUGGESTED;
+    boolean byActivity = suggested || request.getOrder() == ListUsersRequest.Order.ACTIVE;
     if (!byActivity && request.getOrder() != ListUsersRequest.Order.NEWEST) {
       throw new InvalidInput(
           "order",
-          "the order is %d and skip is %d: use NEWEST or ACTIVE, or leave both out"
+          "the order is %d and skip is %d: use NEWEST, ACTIVE or SUGGESTED, or leave both out"
               .formatted(request.getOrderValue(), request.getSkip()));
     }
     if (request.getSkip() < 0) {
@@ -201,7 +202,7 @@ public record UserMethods(Pages pages) {
             call.reader(),
             (replica, then) ->
                 replica.directory(
-                    byActivity, request.getViewer(), call.asOf(), offset, size, then));
+                    byActivity, suggested, request.getViewer(), call.asOf(), offset, size, then));
     return response(
         call,
         request,

@@ -1,7 +1,10 @@
 package parley.frontend.v1.timelines;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.FrontendServices;
@@ -23,20 +26,29 @@ import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.SearchQuery;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListTrendingTagsRequest;
+import parley.proto.v1.ListTrendingTagsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.Range;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.SearchPostsResponse;
 
 /**
- * Answers SearchPosts. Replicas match words themselves; for a tag, the frontend filters its list.
- * Owned by the loop.
+ * Answers SearchPosts and ListTrendingTags. Replicas match words themselves; for a tag, the
+ * frontend filters its list. Owned by the loop.
  */
 public record SearchMethods(FrontendServices services, Pages pages) {
   public static final List<Rpc<SearchMethods>> CALLS =
       List.of(
           Rpc.onLoop(
-              ParleyGrpc.getSearchPostsMethod(), "GET /v1/posts:search", SearchMethods::search));
+              ParleyGrpc.getSearchPostsMethod(), "GET /v1/posts:search", SearchMethods::search),
+          Rpc.onLoop(
+              ParleyGrpc.getListTrendingTagsMethod(),
+              "GET /v1/tags:trending",
+              SearchMethods::listTrendingTags));
+
+  private static final int TRENDING_POSTS = 200;
 
   /** The most further tags of each kind. */
   private static final int TAGS_MAX = 4;
@@ -87,6 +99,41 @@ public record SearchMethods(FrontendServices services, Pages pages) {
                           .setResumeAfter(page.stoppedAt().orElse(0))
                           .build()));
         });
+  }
+
+  void listTrendingTags(
+      UnaryCall<?, ListTrendingTagsResponse> call, ListTrendingTagsRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.SEARCH,
+        "",
+        Range.getDefaultInstance(),
+        (stretch, viewer) ->
+            pages.read(
+                call,
+                NamedUser.NOBODY,
+                viewer,
+                viewer.reader(call),
+                stretch.query(new PostQuery.Everybody(), PostQuery.Filter.search("#", false, true)),
+                TRENDING_POSTS,
+                false,
+                page -> call.reply(trendingTags(page.posts(), size))));
+  }
+
+  /** Counts authors, so that nobody promotes a tag alone. Among equals, the newest tag wins. */
+  private static ListTrendingTagsResponse trendingTags(List<Post> newestFirst, int size) {
+    SetMultimap<String, String> authors = LinkedHashMultimap.create();
+    for (Post post : newestFirst) {
+      post.getTagsList().forEach(tag -> authors.put(tag, post.getAuthor()));
+    }
+    List<String> tags =
+        authors.keySet().stream()
+            .sorted(Comparator.comparingInt(tag -> -authors.get(tag).size()))
+            .limit(size)
+            .toList();
+    return ListTrendingTagsResponse.newBuilder().addAllTags(tags).build();
   }
 
   private void searchTag(UnaryCall<?, SearchPostsResponse> call, SearchPostsRequest request) {
