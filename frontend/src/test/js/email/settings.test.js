@@ -53,7 +53,7 @@ for (const [hash, answer, title, offersLink] of [
   test(`the page "${title}" of /invite/CODE${hash} offers a new link: ${offersLink}`, async () => {
     const { browser, tab } = await open();
     tab.window.location.hash = hash;
-    const loading = (await tab.load('entrance.js')).inviteView({ code: 'c0de' });
+    const loading = (await tab.load('entrance/invitation.js')).inviteView({ code: 'c0de' });
     await browser.take().answer(answer);
     const view = await loading;
 

@@ -284,7 +284,7 @@ return performance.getEntriesByType('resource')
 
   private static void awaitWelcome(Reader member) {
     member.awaitShown("Welcome to Class 3b!");
-    assertThat(member.run("return location.pathname")).isEqualTo("/announcements");
+    assertThat(member.run("return location.pathname")).isEqualTo("/welcome");
   }
 
   private static void signUp(Reader reader, String name) {

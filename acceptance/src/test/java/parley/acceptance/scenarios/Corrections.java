@@ -38,7 +38,7 @@ interface Corrections extends Operated {
       typist.signIn("typist");
       listener.signIn("listener");
       typist.write("Tea at for");
-      String index = typist.await("main [data-post]").getDomAttribute("data-post");
+      String index = typist.await("main [data-author=typist]").getDomAttribute("data-post");
       operate("PUT", "/v1/users/booster/reactions/boost/" + index, "{}");
       listener.awaitRead(List.of("Tea at for"));
 

@@ -226,7 +226,7 @@ class FirstWeekIT implements Operated {
     operate("PUT", "/v1/users/" + head.username() + "/standing", "{'standing': 'ADMINISTRATOR'}");
 
     signUp(teacher.load(link), words.teacher());
-    teacher.says("h1", "Announcements").tap("#navigation [href='/groups']").act("new-group");
+    teacher.says("h1", "Get started").tap("#navigation [href='/groups']").act("new-group");
     teacher.fill("dialog [name=group]", group).fill("dialog [name=displayName]", words.group());
     teacher.check("new-group").tap("dialog .primary").shows("h1", words.group());
   }
@@ -449,7 +449,7 @@ class FirstWeekIT implements Operated {
   }
 
   private void search() throws IOException {
-    mother.tap("#navigation [href='/search']").fill("[name=q]", words.surname()).submit();
+    mother.tap(".bar [href='/search']").fill("[name=q]", words.surname()).submit();
     mother
         .shows("[data-results=people]", teacherLabel())
         .shows("[data-results=groups]", words.group());

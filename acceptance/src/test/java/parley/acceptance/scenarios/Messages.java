@@ -17,7 +17,7 @@ interface Messages extends Scenario {
       """
       const [name, isNew] = arguments, password = 'a good password';
       const { call } = await import('/net.js');
-      const { signIn } = await import('/entrance.js');
+      const { signIn } = await import('/entrance/credentials.js');
       if (isNew) await call('POST', '/v1/users', { body: { name, password } }).catch(error => {
         if (!error.unsure) throw error; // an attempt whose answer came too late has taken the name
       });

@@ -110,7 +110,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     for (String part : List.of("people", "groups", "posts")) {
       visit(mother, "/search?q=404&show=" + part);
     }
-    visit(mother, "/search", "/people", "/community", "/@" + teacher.username());
+    visit(mother, "/search", "/welcome", "/people", "/community", "/@" + teacher.username());
     mother
         .act("note")
         .checkDialog("note")

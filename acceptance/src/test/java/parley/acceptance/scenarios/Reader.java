@@ -502,8 +502,8 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
   List<String> shown() {
     return (List<String>)
         run(
-            "return [...document.querySelectorAll('main [data-post] .text')].map(text =>"
-                + " text.textContent)");
+            "return [...document.querySelectorAll('main [data-post] .text:not(.recent-posts *)')]"
+                + ".map(text => text.textContent)");
   }
 
   /** All of the timeline, newest first, with the line where the reader had stopped. */

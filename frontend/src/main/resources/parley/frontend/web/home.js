@@ -2,7 +2,7 @@
 import { refreshAnnouncements } from './announcement/unread.js';
 import { Announcements } from './announcement/section.js';
 import { composer } from './composer.js';
-import { h } from './dom.js';
+import { h, say } from './dom.js';
 import { placeOf } from './feed.js';
 import { groupNamed } from './group/memberships.js';
 import { rich, t } from './i18n/translate.js';
@@ -12,6 +12,7 @@ import { recognize } from './outbox.js';
 import { isFilteredOut } from './personal/matches.js';
 import { postElement, postsFrom, refreshNumbers } from './post/post.js';
 import { bus, me } from './session.js';
+import { load } from './shell/modules.js';
 import { firstScreen } from './startup/paint.js';
 import { recall, remember } from './storage.js';
 import { moment } from './text.js';
@@ -46,6 +47,7 @@ export function homeView({ place, onwaiting }) {
   const notice = h('div', { class: 'notice', role: 'status', hidden: true });
   let cursor;
   let readIndex = 0;
+  let recent;
 
   const firstPosts = firstScreen(postElement);
   const render = place ? postElement : firstPosts.render;
@@ -56,7 +58,7 @@ export function homeView({ place, onwaiting }) {
     render: post => (announcements.has(post) ? h('div', { hidden: true }) : render(post)),
     isHidden: post => isRepeated(post) || isFilteredOut(post, 'HOME'),
     nothing: rich('Nothing here yet. <link>Find people to follow</link>, or write your first post.', {
-      link: parts => h('a', { href: '/people' }, parts),
+      link: parts => h('a', { href: '/welcome' }, parts),
     }),
     source,
     load: postsFrom(address, parameters, answer => {
@@ -69,6 +71,7 @@ export function homeView({ place, onwaiting }) {
 
   const isKeptOut = post => groupNamed(post.group).hideFromHome;
   const isOwn = post => (post.boost?.user ?? post.author) === name;
+  const needsNoFollow = post => isOwn(post) || (post.announcement && !post.group);
 
   /** Handles the first page. It says where live posts continue, and how far the reader has come on any device. */
   function begin(answer) {
@@ -79,6 +82,10 @@ export function homeView({ place, onwaiting }) {
     remember(`visit.${name}`, { index: stopped, time: Date.now() }, 'sessionStorage');
     if (stopped) {
       welcomeBack(stopped, answer).catch(() => {}); // the timeline works without it
+    }
+    if (!place && !answer.nextPageToken && (answer.posts ?? []).every(needsNoFollow)) {
+      recent = load('recentPosts').then(module => module.recentPosts());
+      recent.then(({ element }) => feed.element.after(element), error => say(error.message));
     }
     const arrived = [];
     const arrive = () => feed.arrive(arrived.splice(0));
@@ -199,6 +206,7 @@ export function homeView({ place, onwaiting }) {
     },
     end: () => {
       announcements.end();
+      recent?.then(({ end }) => end());
       listen();
       clearInterval(marking);
       endNumbers();

@@ -239,6 +239,7 @@ class GateTest {
       200 200 200 200 200 GET /settings
       200 200 200 200 200 GET /cluster
       200 200 200 200 200 GET /people
+      200 200 200 200 200 GET /welcome
       200 200 200 200 200 GET /groups
       200 200 200 200 200 GET /groups/{group}
       200 200 200 200 200 GET /lists

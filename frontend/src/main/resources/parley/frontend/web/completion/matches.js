@@ -112,11 +112,12 @@ export const PEOPLE = {
   },
 };
 
+const shownTags = () => [...document.querySelectorAll('.text a[href^="/tags/"]')].map(link => link.textContent ?? '');
+
 /** Returns each matching hashtag once, in an author's spelling. @param {string[]} texts @param {string} typed */
 function matchingTags(texts, typed) {
   const wanted = fold(typed);
-  const shown = [...document.querySelectorAll('.text a[href^="/tags/"]')].map(link => link.textContent);
-  const tags = [...shown, ...texts]
+  const tags = texts
     .flatMap(text => linksIn(text, () => undefined))
     .flatMap(link => (/^[#\uFF03]/.test(link.text) ? [String(link.text).slice(1)] : []))
     .filter(tag => fold(tag).includes(wanted));
@@ -124,19 +125,30 @@ function matchingTags(texts, typed) {
   return [...new Map(tags.map(tag => [tag.toLowerCase(), tag])).values()].sort((a, b) => rank(a) - rank(b));
 }
 
-/** @type {Source} Hosts keep no list of hashtags, so this reads the newest matching posts. */
+/**
+ * Hosts keep no list of hashtags, so this reads the newest matching posts. It finds the exact tag at any age.
+ *
+ * @param {string} typed
+ * @param {string[]} [known] further texts with hashtags
+ */
+export async function searchTags(typed, known = []) {
+  const searches = [
+    { tag: typed, pageSize: 1 },
+    { query: `#${typed}`, pageSize: 50 },
+    { query: `# ${typed}`, pageSize: 20 },
+  ];
+  /** @type {{posts?: {text?: string}[]}[]} */
+  const pages = await Promise.all(
+    searches.map(search => call('GET', `/v1/posts:search${query({ ...search, viewer: me() })}`, QUICKLY)),
+  );
+  const texts = pages.flatMap(page => page.posts ?? []).map(post => post.text ?? '');
+  return matchingTags([...known, ...texts], typed);
+}
+
+/** @type {Source} */
 export const TAGS = {
-  known: typed => matchingTags([], typed),
-  async search(typed) {
-    /** @type {{posts?: {text?: string}[]}[]} */
-    const pages = await Promise.all(
-      [`#${typed}`, `# ${typed}`].map(words =>
-        call('GET', `/v1/posts:search${query({ query: words, pageSize: 20, viewer: me() })}`, QUICKLY),
-      ),
-    );
-    const texts = pages.flatMap(page => page.posts ?? []).map(post => post.text ?? '');
-    return matchingTags(texts, typed);
-  },
+  known: typed => matchingTags(shownTags(), typed),
+  search: typed => searchTags(typed, shownTags()),
 };
 
 /** @type {import('../emoji/search.js').EmojiIndex | undefined} */

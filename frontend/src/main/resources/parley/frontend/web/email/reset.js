@@ -1,7 +1,7 @@
 /** The view that mails a link for a new password. */
 import { community, communityKnown } from '../community.js';
 import { field, form, h, wrong } from '../dom.js';
-import { entrance } from '../entrance.js';
+import { entrance } from '../entrance/parts.js';
 import { t } from '../i18n/translate.js';
 import { call } from '../net.js';
 

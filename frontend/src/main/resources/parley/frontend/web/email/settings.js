@@ -1,7 +1,7 @@
 /** The settings for the reader's email address, and for what is mailed to it. */
 import { community, refreshCommunity } from '../community.js';
 import { actionButton, ask, choice, field, form, h, say, wrong } from '../dom.js';
-import { explained } from '../entrance.js';
+import { explained } from '../entrance/credentials.js';
 import { language, rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { savingAtOnce } from '../preferences/saving.js';

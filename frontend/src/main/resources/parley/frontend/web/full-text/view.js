@@ -1,4 +1,4 @@
-/** The view of a search. It shows the first people and groups above the posts. */
+/** The view of a search. It shows the first hashtags, people and groups above the posts. */
 import { bestFirst, searchUsers } from '../completion/matches.js';
 import { h } from '../dom.js';
 import { pagedFeed } from '../feed.js';
@@ -8,9 +8,10 @@ import { call, query } from '../net.js';
 import { displayName, peopleFeed, personRow } from '../people.js';
 import { searchFeed, searchForm } from '../timelines.js';
 import { parseQuery } from './query.js';
+import { matchingTags, tagsInUse } from './tags.js';
 import { searchTips } from './tips.js';
 
-/** @typedef {{rows: HTMLElement[], hasMore: boolean}} Preview */
+/** @typedef {{rows: HTMLElement[], hasMore?: boolean}} Preview */
 
 const PREVIEWED = 3;
 const TABS = { '': t('results|All'), people: t('People'), groups: t('Groups'), posts: t('Posts') };
@@ -35,27 +36,41 @@ async function firstGroups(q) {
 /**
  * Creates a section that stays hidden unless it has results or an error.
  *
- * @param {string} q
- * @param {'people' | 'groups'} kind
+ * @param {'tags' | 'people' | 'groups'} kind
+ * @param {string} title
  * @param {Promise<Preview>} found
- * @param {string} showAll the label of the link to all results
+ * @param {HTMLElement} [showAll] the link to all results
  */
-function preview(q, kind, found, showAll) {
-  const header = h('header', {}, h('h2', {}, TABS[kind]));
+function preview(kind, title, found, showAll) {
+  const header = h('header', {}, h('h2', {}, title));
   const element = h('section', { class: kind, 'data-results': kind, hidden: true }, header);
   const ready = found.then(
     ({ rows, hasMore }) => {
-      header.append(hasMore ? h('a', { href: addressOf(q, kind), 'data-action': `all-${kind}` }, showAll) : '');
-      element.append(h('div', { class: 'list' }, rows));
+      header.append(hasMore ? showAll : '');
+      element.append(h('div', { class: kind === 'tags' ? 'tag-links' : 'list' }, rows));
       element.hidden = !rows.length;
     },
     error => {
       element.append(h('p', { class: 'problem' }, error.message));
-      // An older host has no groups, and a query for posts may be too long for a name.
+      // An older host lacks the call, and a query for posts may be too long for a name.
       element.hidden = error.outdated || error.status === 400;
     },
   );
   return { element, ready };
+}
+
+/** @param {string} q */
+function previewsOf(q) {
+  const tags = preview('tags', t('Hashtags'), matchingTags(q));
+  /** @param {string} kind @param {string} label */
+  const all = (kind, label) => h('a', { href: addressOf(q, kind), 'data-action': `all-${kind}` }, label);
+  return q.trim().startsWith('#')
+    ? [tags]
+    : [
+        preview('people', TABS.people, firstPeople(q), all('people', t('Show all people'))),
+        preview('groups', TABS.groups, firstGroups(q), all('groups', t('Show all groups'))),
+        tags,
+      ];
 }
 
 /** @param {string} q @param {string} from @param {string} show */
@@ -85,23 +100,16 @@ export function searchView({ q = '', from = '', show = '' }) {
   );
   const element = h('div', {}, h('h1', { tabindex: '-1' }, t('Search')), form);
   if (!q.trim()) {
-    const hint = from
-      ? t('Find posts that contain all of your words.')
-      : t('Find people and groups by name, and posts that contain all of your words.');
-    element.append(h('p', { class: 'muted' }, hint), searchTips(true));
-    return { title: t('Search'), element, shown: () => form.elements.q.focus() };
+    const tags = from ? undefined : preview('tags', t('Hashtags in use'), tagsInUse());
+    element.append(searchTips(Boolean(from)), tags?.element ?? '');
+    return { title: t('Search'), element, ready: tags?.ready, shown: () => form.elements.q.focus() };
   }
   const tabs = Object.entries(TABS).map(([value, label]) =>
     h('a', { href: addressOf(q, value), 'aria-current': show === value ? 'page' : null }, label),
   );
   const feed = feedOf(q, from, show);
   const isMixed = !show && !from && !parseQuery(q).hasOperators;
-  const previews = isMixed
-    ? [
-        preview(q, 'people', firstPeople(q), t('Show all people')),
-        preview(q, 'groups', firstGroups(q), t('Show all groups')),
-      ]
-    : [];
+  const previews = isMixed ? previewsOf(q) : [];
   element.append(
     searchTips(false),
     from ? '' : h('nav', { class: 'views', 'aria-label': t('Results') }, tabs),

@@ -1,5 +1,12 @@
-/** Recognizes passwords that are among the first guesses. It has no rules about capitals, digits or symbols. */
+/** Refuses new passwords that are among the first guesses. It has no rules about capitals, digits or symbols. */
+import { community } from '../community.js';
+import { field, h, wrong } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { me } from '../session.js';
+import { bytes } from '../text.js';
 
+const PASSWORD_BYTES_MIN = 8;
+const PASSWORD_BYTES_MAX = 72;
 const PARTS_MIN = 6;
 /** Shorter numbers are usually dates or phone numbers. */
 const DIGITS_MIN = 13;
@@ -62,3 +69,39 @@ export function isWeak(password, names) {
   }
   return parts < PARTS_MIN || (text.length < DIGITS_MIN && /^[\p{Nd}./-]+$/u.test(text));
 }
+
+/**
+ * Refuses a password that the cluster would refuse, or that is easy to guess for those who know the user's `names`.
+ *
+ * @param {string} field
+ * @param {string} typed
+ * @param {(string | undefined)[]} names
+ */
+export function checkNewPassword(field, typed, names = [me()]) {
+  const password = typed.normalize(); // as hosts count it
+  if (bytes(password) < PASSWORD_BYTES_MIN) {
+    throw wrong(
+      field,
+      t('{count, plural, one {Too short: use at least # character.} other {Too short: use at least # characters.}}', {
+        count: PASSWORD_BYTES_MIN,
+      }),
+    );
+  } else if (Math.min(bytes(password), bytes(typed.normalize('NFKC'))) > PASSWORD_BYTES_MAX) {
+    throw wrong(
+      field,
+      t('{count, plural, one {Too long: use at most # character.} other {Too long: use at most # characters.}}', {
+        count: PASSWORD_BYTES_MAX,
+      }),
+    );
+  } else if (isWeak(password, [...names, community.name])) {
+    throw wrong(field, t('This password is too easy to guess. Try three or four unrelated words.'));
+  }
+}
+
+/** @param {string} label @param {string} name */
+export const newPasswordField = (label, name) =>
+  field(
+    label,
+    h('input', { name, type: 'password', autocomplete: 'new-password', required: true }),
+    t('{count, plural, one {At least # character.} other {At least # characters.}}', { count: PASSWORD_BYTES_MIN }),
+  );

@@ -1,8 +1,10 @@
 /** The settings for the reader's password, and for the devices that are signed in. */
 import { actionButton, field, form, h, say } from '../dom.js';
-import { checkNewPassword, explained, signIn, signOut } from '../entrance.js';
+import { explained, signIn } from '../entrance/credentials.js';
+import { signOut } from '../entrance/sign-out.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
+import { checkNewPassword } from '../password/strength.js';
 import { me, renewing } from '../session.js';
 import { dayOf } from '../text.js';
 

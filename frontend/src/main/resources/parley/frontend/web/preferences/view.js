@@ -3,7 +3,7 @@ import { retentionNotice } from '../backup/notices.js';
 import { community, communityKnown } from '../community.js';
 import { actionButton, h, icon } from '../dom.js';
 import { emailSettings } from '../email/settings.js';
-import { signOut } from '../entrance.js';
+import { signOut } from '../entrance/sign-out.js';
 import { groupsKnown } from '../group/memberships.js';
 import { languageChoice } from '../i18n/choice.js';
 import { t } from '../i18n/translate.js';

@@ -15,7 +15,7 @@ import { reservationFields } from '../staff/rights.js';
 /** @typedef {{title: string, element: HTMLElement, passing: boolean}} View */
 
 /**
- * @param {number} number step 1 is the password, in entrance.js
+ * @param {number} number step 1 is the password, in entrance/invitation.js
  * @param {string} title
  * @param {...unknown} content
  * @returns {View}

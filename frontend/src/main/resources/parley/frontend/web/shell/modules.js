@@ -18,10 +18,11 @@ const MODULES = {
   document: () => import('../document/view.js'),
   emoji: () => import('../emoji/search.js'),
   emojiPicker: () => import('../emoji/picker.js'),
-  entrance: () => import('../entrance.js'),
+  firstRun: () => import('../first-run/view.js'),
   followers: () => import('../protected/followers.js'),
   group: () => import('../group/view.js'),
   home: () => import('../home.js'),
+  invitation: () => import('../entrance/invitation.js'),
   lists: () => import('../user-lists/views.js'),
   mailInvitations: () => import('../invitation/mail.js'),
   notifications: () => import('../notification/view.js'),
@@ -32,16 +33,21 @@ const MODULES = {
     document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);
     return import('./reading.js');
   },
+  recentPosts: () => import('../first-run/recent.js'),
   reset: () => import('../email/reset.js'),
   schedule: () => import('../scheduled/dialog.js'),
   scheduled: () => import('../scheduled/view.js'),
   search: () => import('../full-text/view.js'),
   settings: () => import('../preferences/view.js'),
   setup: () => import('../setup/view.js'),
+  signIn: () => import('../entrance/sign-in.js'),
+  signOut: () => import('../entrance/sign-out.js'),
+  signUp: () => import('../entrance/sign-up.js'),
   tags: () => import('../followed-tags/views.js'),
   talks: () => import('../talks.js'),
   thread: () => import('../thread.js'),
   timelines: () => import('../timelines.js'),
+  waiting: () => import('../entrance/waiting.js'),
 };
 
 /** A module did not load. Browsers remember that until the page is loaded again: see {@link restart}. */

@@ -39,8 +39,13 @@ export function drawWaiting(count) {
 function drawNavigation() {
   const here = location.pathname.replace(/^(\/messages)\/.*/, '$1');
   document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
-  for (const link of document.querySelectorAll('#navigation a')) {
-    const current = link.getAttribute('href') === here;
+  const links = [...document.querySelectorAll('#navigation a, .bar a.small-only')];
+  // Bookmarks have the path of the reader's profile, and differ only in the query.
+  const address = links.some(link => link.getAttribute('href') === here + location.search)
+    ? here + location.search
+    : here;
+  for (const link of links) {
+    const current = link.getAttribute('href') === address;
     link.toggleAttribute('aria-current', current);
     if (current) {
       link.setAttribute('aria-current', 'page');
@@ -106,9 +111,16 @@ function applyTheme() {
 function drawSession() {
   const name = me();
   document.body.classList.toggle('signed-in', Boolean(name));
-  const you = part('#you');
-  you.setAttribute('href', name ? `/@${name}` : '/');
-  you.replaceChildren(name && avatar ? avatar(name) : icon('you'), h('span', { dir: 'ltr' }, h('bdi', {}, name)));
+  const picture = () => (name && avatar ? avatar(name) : icon('you'));
+  part('#you').replaceChildren(picture(), h('span', { dir: 'ltr' }, h('bdi', {}, name)));
+  part('#your-picture').replaceChildren(picture());
+  for (const [id, query] of [
+    ['#you', ''],
+    ['#your-picture', ''],
+    ['#bookmarks', '?show=bookmarks'],
+  ]) {
+    part(id).setAttribute('href', name ? `/@${name}${query}` : '/');
+  }
 }
 
 part('.skip').addEventListener('click', event => {

@@ -13,6 +13,8 @@ import { isEntrance, routeOf } from './routes.js';
 
 const KEPT_VIEWS = 8;
 const RESTING_MS = 200;
+/** Their views show no posts or people. */
+const ENTRANCE_MODULES = ['signIn', 'signUp', 'invitation', 'waiting'];
 
 export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 /** @type {Map<string, View>} by address, for the back button. The last one shown is at the end */
@@ -132,7 +134,7 @@ export async function show(url, { back = false, place } = {}) {
       }
       madeFor = access();
       const [name, create] = routeOf(url, { place, go, onwaiting: drawWaiting });
-      const [module] = await Promise.all([load(name), name !== 'entrance' && loadReading()]);
+      const [module] = await Promise.all([load(name), !ENTRANCE_MODULES.includes(name) && loadReading()]);
       if (turn !== going) {
         return;
       }

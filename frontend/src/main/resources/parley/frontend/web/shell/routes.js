@@ -38,12 +38,12 @@ const notFound = () => Object.assign(new Error(), { status: 404 });
  */
 export function routeOf(url, { place, go, onwaiting }) {
   /** @type {Route} */
-  const login = ['entrance', module => module.loginView({ go })];
+  const login = ['signIn', module => module.loginView({ go })];
   const parameters = Object.fromEntries(url.searchParams);
   if (url.pathname === '/forgot-password') {
     return ['reset', module => module.resetView()];
   } else if (access() !== 'reader' && !isEntrance(url)) {
-    return access() === 'waits' ? ['entrance', module => module.waitingView()] : login;
+    return access() === 'waits' ? ['waiting', module => module.waitingView()] : login;
   }
   const [, code] = url.pathname.match(LINK) ?? [];
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
@@ -68,7 +68,7 @@ export function routeOf(url, { place, go, onwaiting }) {
   } else if (holder) {
     /** @type {Route[1]} */
     const create = async ({ documentView }) => {
-      const entrance = await load('entrance');
+      const entrance = await load('signIn');
       const signIn = () => login[1](entrance);
       return documentView({ index: holder, position: Number(position), signIn });
     };
@@ -78,7 +78,7 @@ export function routeOf(url, { place, go, onwaiting }) {
   } else if (list) {
     return me() ? ['lists', module => module.listView({ ...parameters, id: decodeURIComponent(list), place })] : login;
   } else if (code) {
-    return ['entrance', module => module.inviteView({ code, go })];
+    return ['invitation', module => module.inviteView({ code, go })];
   } else if (messages) {
     return me() ? ['talks', module => module.messagesView({ ...parameters, part, go })] : login;
   }
@@ -107,6 +107,8 @@ export function routeOf(url, { place, go, onwaiting }) {
       return ['directory', module => module.groupsView(parameters)];
     case '/people':
       return ['timelines', module => module.peopleView()];
+    case '/welcome':
+      return me() ? ['firstRun', module => module.firstRunView()] : login;
     case '/community':
       return ['community', module => module.communityView(parameters)];
     case '/cluster':
@@ -119,9 +121,9 @@ export function routeOf(url, { place, go, onwaiting }) {
     case '/setup':
       return ['setup', module => module.setupView({ ...parameters, go })];
     case '/login':
-      return ['entrance', module => module.loginView({ ...parameters, go })];
+      return ['signIn', module => module.loginView({ ...parameters, go })];
     case '/signup':
-      return ['entrance', module => module.signupView({ go })];
+      return ['signUp', module => module.signupView({ go })];
     default:
       throw notFound();
   }

@@ -7,25 +7,24 @@ import { rich, t } from '../i18n/translate.js';
 import { pushSettings } from '../notification/push.js';
 import { token } from '../session.js';
 
-const settings = () => /** @type {{name?: string, pushKey?: string, administrators?: string[]}} */ (community);
+const FIRST_RUN = '/welcome';
 
-/** Returns the view that replaces a new member's empty home timeline. Only administrators announce to everybody. */
+/** Returns the view that replaces a new member's empty home timeline. */
 export function landingAddress() {
   const group = myGroups().find(isMember);
-  if (group) {
-    return groupAddress(group.name);
-  }
-  return settings().administrators?.length ? '/announcements' : '/people';
+  return group ? groupAddress(group.name) : FIRST_RUN;
 }
 
 /**
- * Creates the welcome. It offers notifications, unless the view has that switch itself.
+ * Creates the welcome. It offers notifications, unless the view has that switch itself. Above another view than the first
+ * run, it links to that.
  *
  * @param {Element} view
  * @param {() => void} onclose
  */
 export function welcome(view, onclose) {
-  const { name, pushKey } = settings();
+  const { name, pushKey } = community;
+  const isFirstRun = location.pathname === FIRST_RUN;
   const close = () => {
     card.remove();
     onclose();
@@ -35,9 +34,14 @@ export function welcome(view, onclose) {
     'section',
     { class: 'welcome', 'data-welcome': true },
     h('h2', { tabindex: '-1' }, rich('Welcome to {community}!', { community: name || 'Parley' })),
-    h('p', {}, t('Home shows announcements, and posts from your groups and from people you follow.')),
+    !isFirstRun && h('p', {}, t('Home shows announcements, and posts from your groups and from people you follow.')),
     token() && pushKey && !view.querySelector('[data-push]') ? pushSettings() : null,
-    h('div', { class: 'buttons' }, h('button', { 'data-action': 'close-welcome', onclick: close }, t('Got it'))),
+    h(
+      'div',
+      { class: 'buttons' },
+      !isFirstRun && h('a', { class: 'button', href: FIRST_RUN }, t('Find people to follow')),
+      h('button', { 'data-action': 'close-welcome', onclick: close }, t('Got it')),
+    ),
   );
   return card;
 }

@@ -1,0 +1,36 @@
+/** The view of a person who has asked to join. The page leaves it when an administrator has decided. */
+import { isClosed, refreshCommunity } from '../community.js';
+import { ask, h } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { call, path } from '../net.js';
+import { me, setSession } from '../session.js';
+import { entrance, notice, signOutButton } from './parts.js';
+
+const WAITING_POLL_MS = 5_000;
+
+export function waitingView() {
+  const withdraw = () =>
+    ask(
+      t('Withdraw your request?'),
+      [h('p', {}, t('This deletes your account. You can ask again later.'))],
+      t('Delete account'),
+      () => call('DELETE', path`/v1/users/${me()}`).then(() => setSession()),
+    );
+  const view = entrance(
+    t('Waiting for approval'),
+    notice(
+      isClosed()
+        ? t('An administrator will look at your request. You can read and post after that.')
+        : t('An administrator will look at your request. You can post after that.'),
+    ),
+    !isClosed() && h('p', {}, t('To read in the meantime, sign out.')),
+    h(
+      'div',
+      { class: 'buttons start' },
+      signOutButton(),
+      h('button', { class: 'danger', onclick: withdraw }, t('Withdraw request')),
+    ),
+  );
+  const timer = setInterval(() => view.element.isConnected && !document.hidden && refreshCommunity(), WAITING_POLL_MS);
+  return { ...view, end: () => clearInterval(timer) };
+}
