@@ -91,7 +91,11 @@ class SetupIT {
 
     CommandRun.Result result = setup.await(TIMEOUT);
     assertThat(result.errors())
-        .contains("is not this machine", "HTTPS does not work yet", "does not certify " + TYPO);
+        .contains(
+            "Show link previews?",
+            "is not this machine",
+            "HTTPS does not work yet",
+            "does not certify " + TYPO);
     assertThat(result.status()).isOne();
     assertThat(result.output()).isEmpty();
     assertThat(firstSeen.errors()).contains("sign in");

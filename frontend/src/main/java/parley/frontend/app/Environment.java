@@ -14,6 +14,9 @@ import parley.frontend.mail.smtp.MailTransport;
 import parley.frontend.mail.smtp.SmtpClient;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.NimbusSender;
+import parley.frontend.preview.FetchRule;
+import parley.frontend.preview.PageFetcher;
+import parley.frontend.preview.PageSource;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
@@ -28,6 +31,7 @@ import parley.frontend.replicas.ReplicaChannels;
  * @param provider creates the transport to the OpenID provider, if one is configured; the frontend
  *     closes it if it is {@link AutoCloseable}
  * @param mail creates the transport to the mail server; the frontend closes it
+ * @param pages creates the source of link previews, if they are on; the frontend closes it
  */
 public record Environment(
     Platform platform,
@@ -35,7 +39,8 @@ public record Environment(
     ReplicaChannels otherFrontends,
     Function<PushSettings, PushTransport> push,
     Supplier<HTTPRequestSender> provider,
-    Function<MailSettings, MailTransport> mail) {
+    Function<MailSettings, MailTransport> mail,
+    Function<FetchRule, PageSource> pages) {
   /**
    * Uses real time, threads and sockets.
    *
@@ -54,7 +59,8 @@ public record Environment(
         new ReplicaChannels(thread, frontends, Tls.NONE.stores(), Tls.NONE.hostName()),
         PushClient::new,
         () -> new NimbusSender(Network.SYSTEM),
-        SmtpClient::new);
+        SmtpClient::new,
+        PageFetcher::new);
   }
 
   void close() {

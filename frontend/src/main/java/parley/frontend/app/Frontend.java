@@ -49,6 +49,7 @@ import parley.frontend.oidc.SingleSignOn;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
+import parley.frontend.preview.PreviewWorker;
 import parley.frontend.replicas.Availability;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.ClusterWatch;
@@ -306,7 +307,8 @@ public final class Frontend implements AutoCloseable {
             openCalls,
             fairRateLimit,
             settings.historyPosts());
-    integrations = Integrations.create(environment, settings, loop, services, replicas);
+    integrations =
+        Integrations.create(environment, settings, loop, services, replicas, stores.values());
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
     Map<Integer, String> addresses = Maps.transformValues(stores, InetSocketAddress::getHostString);
@@ -314,6 +316,8 @@ public final class Frontend implements AutoCloseable {
         Maps.filterValues(
             Maps.transformValues(addresses, address -> settings.publicPage(address).orElse("")),
             page -> !page.isEmpty());
+    PictureTranscoder transcoder = new PictureTranscoder(platform);
+    PictureSender pictureSender = new PictureSender(loop, replicas);
     parley =
         new ParleyService(
             loop,
@@ -321,17 +325,18 @@ public final class Frontend implements AutoCloseable {
             new ClusterMethods(
                 loop, cluster, access, host, addresses, pages, serviceSockets::notice),
             new PictureUploads(
-                loop,
-                services,
-                new PictureTranscoder(platform),
-                new PictureSender(loop, replicas),
-                (long) settings.picturesDayMb() << 20),
+                loop, services, transcoder, pictureSender, (long) settings.picturesDayMb() << 20),
             pictures,
             integrations.pushSettings(),
             integrations.push(),
             integrations.mail());
-    PostTimer.start(new HostSteps(loop, services), new PrimaryRole(loop, timeline, replicas));
-    RetentionWorker.start(new HostSteps(loop, services), new PrimaryRole(loop, timeline, replicas));
+    HostSteps steps = new HostSteps(loop, services);
+    PrimaryRole role = new PrimaryRole(loop, timeline, replicas);
+    PostTimer.start(steps, role);
+    RetentionWorker.start(steps, role);
+    integrations
+        .pages()
+        .ifPresent(source -> PreviewWorker.start(steps, role, source, transcoder, pictureSender));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());

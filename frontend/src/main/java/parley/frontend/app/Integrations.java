@@ -1,5 +1,7 @@
 package parley.frontend.app;
 
+import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,20 +13,28 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.mail.MailSender;
 import parley.frontend.oidc.SingleSignOn;
+import parley.frontend.outbound.Network;
+import parley.frontend.preview.FetchRule;
+import parley.frontend.preview.PageSource;
 import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.Replicas;
 import parley.frontend.v1.push.PushSender;
 
 /** The parts of a frontend that call servers outside the cluster. */
 record Integrations(
-    PushSettings pushSettings, PushSender push, MailSender mail, Optional<SingleSignOn> signOn) {
+    PushSettings pushSettings,
+    PushSender push,
+    MailSender mail,
+    Optional<SingleSignOn> signOn,
+    Optional<PageSource> pages) {
 
   static Integrations create(
       Environment environment,
       Settings settings,
       FrontendLoop loop,
       FrontendServices services,
-      Replicas replicas) {
+      Replicas replicas,
+      Collection<InetSocketAddress> hosts) {
     PrimaryRole role = new PrimaryRole(loop, services.timeline(), replicas);
     PushSettings push =
         PushSettings.of(
@@ -40,8 +50,26 @@ record Integrations(
         Optional.of(settings.oidc())
             .filter(OidcSettings::isOn)
             .map(
-                oidc ->
-                    new SingleSignOn(loop, services, role, oidc, environment.provider().get())));
+                oidc -> new SingleSignOn(loop, services, role, oidc, environment.provider().get())),
+        settings.linkPreviews()
+            ? Optional.of(environment.pages().apply(fetchRule(settings, hosts)))
+            : Optional.empty());
+  }
+
+  private static FetchRule fetchRule(Settings settings, Collection<InetSocketAddress> hosts) {
+    return new FetchRule(
+        Network.SYSTEM,
+        settings.linkPreviewsLocal(),
+        () ->
+            Stream.concat(
+                    hosts.stream().map(InetSocketAddress::getHostString),
+                    Stream.of(settings.service().address()))
+                .flatMap(
+                    address ->
+                        Stream.of(
+                            "https://" + address,
+                            settings.page(address).orElse(""),
+                            settings.webAddress())));
   }
 
   /** Returns one line for {@code parley status}; empty if nothing is wrong. Call it on the loop. */
@@ -56,5 +84,6 @@ record Integrations(
     push.close();
     mail.close();
     signOn.ifPresent(SingleSignOn::close);
+    pages.ifPresent(PageSource::close);
   }
 }

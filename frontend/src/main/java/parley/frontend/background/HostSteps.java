@@ -17,6 +17,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
@@ -106,6 +107,20 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
       page = ask(UserPage.NONE, then -> readPage.accept(from, then));
       page.names().forEach(action);
     } while (page.more());
+  }
+
+  /** Reads a post with its newest text, unless it is deleted, or for a group or for followers. */
+  public Optional<Command.Post> publicPost(long index) {
+    Lookup.Found found =
+        await(
+            result ->
+                asHost()
+                    .lookup(
+                        new Lookup(asOf()).command(index),
+                        new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+    return found.commands().get(index) instanceof Command.Post post && found.group(index).isNone()
+        ? Optional.of(post)
+        : Optional.empty();
   }
 
   public List<UserRecord> records(String user, RecordKind kind) {

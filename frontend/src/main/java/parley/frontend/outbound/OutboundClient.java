@@ -90,7 +90,13 @@ public final class OutboundClient implements AutoCloseable {
    * @param headers the last value of each header, by its name in lower case
    * @param isComplete false if the body is truncated, because it was too long, too slow or broken
    */
-  public record Response(int status, Map<String, String> headers, String body, boolean isComplete) {
+  public record Response(
+      int status, Map<String, String> headers, byte[] bytes, boolean isComplete) {
+    /** Decodes the body as UTF-8. */
+    public String body() {
+      return new String(bytes, StandardCharsets.UTF_8);
+    }
+
     /** Returns the header with this lower-case name; empty if there is none. */
     public String header(String name) {
       return headers.getOrDefault(name, "");
@@ -184,8 +190,7 @@ public final class OutboundClient implements AutoCloseable {
     }
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     boolean isComplete = response.getEntity() == null || copy(response.getEntity(), body);
-    return new Response(
-        response.getCode(), headers, body.toString(StandardCharsets.UTF_8), isComplete);
+    return new Response(response.getCode(), headers, body.toByteArray(), isComplete);
   }
 
   /** Copies what arrives within the limits, and returns whether that is the whole body. */

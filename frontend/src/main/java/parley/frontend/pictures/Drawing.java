@@ -1,5 +1,6 @@
 package parley.frontend.pictures;
 
+import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.AffineTransform;
 import java.awt.image.BufferedImage;
@@ -15,6 +16,7 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 /** Draws the two pictures that people see, and compresses them. */
 final class Drawing {
   private static final float QUALITY = 0.85f;
+  private static final double PREVIEW_SIDE_MAX = 800;
 
   private Drawing() {}
 
@@ -34,6 +36,18 @@ final class Drawing {
       // A transparent picture full of noise may be too long. Draw it smaller.
       large = Shrinker.shrink(large, size.scaled(0.5));
     }
+  }
+
+  /** Draws on white, because a JPEG is far smaller than a PNG, and logos expect a light page. */
+  static TranscodedPicture transcodePreview(BufferedImage pixels, int orientation) {
+    double factor = PREVIEW_SIDE_MAX / Math.max(pixels.getWidth(), pixels.getHeight());
+    PictureSize size = PictureSize.of(pixels).scaled(factor);
+    BufferedImage opaque =
+        new BufferedImage(size.width(), size.height(), BufferedImage.TYPE_INT_RGB);
+    Graphics2D graphics = opaque.createGraphics();
+    graphics.drawImage(Shrinker.shrink(pixels, size), 0, 0, Color.WHITE, null);
+    graphics.dispose();
+    return transcode(opaque, orientation);
   }
 
   /** Draws and compresses the small picture. */

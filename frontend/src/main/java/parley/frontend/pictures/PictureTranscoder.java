@@ -1,5 +1,6 @@
 package parley.frontend.pictures;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import parley.frontend.loop.Platform;
@@ -27,11 +28,24 @@ public final class PictureTranscoder {
    * @return fails with an {@link UnreadablePictureException} if the file is no readable picture
    */
   public CompletableFuture<TranscodedPicture> transcode(byte[] file) {
+    return inTurn(() -> draw(file));
+  }
+
+  /** Does the same for a link preview, whose picture is small, opaque and still. */
+  public CompletableFuture<TranscodedPicture> transcodePreview(byte[] file) {
+    return inTurn(
+        () -> {
+          BareFile bareFile = BareFile.of(file);
+          return Drawing.transcodePreview(PixelReader.read(bareFile), bareFile.orientation());
+        });
+  }
+
+  private CompletableFuture<TranscodedPicture> inTurn(Callable<TranscodedPicture> drawing) {
     CompletableFuture<TranscodedPicture> result = new CompletableFuture<>();
     thread.execute(
         () -> {
           try {
-            result.complete(draw(file));
+            result.complete(drawing.call());
           } catch (Throwable e) {
             result.completeExceptionally(e);
           }

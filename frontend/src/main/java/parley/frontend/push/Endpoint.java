@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import parley.frontend.outbound.PublicAddresses;
 
 /**
  * An address of a phone at a push service, which Parley may call.

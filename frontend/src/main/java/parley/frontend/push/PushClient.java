@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.OutboundClient;
+import parley.frontend.outbound.PublicAddresses;
 
 /**
  * Sends messages to push services, on threads of its own. It follows no redirect, and gives each

@@ -1,5 +1,5 @@
 /**
- * Keeps shown posts up to date when their authors edit them.
+ * Keeps shown posts up to date when their authors edit them, or a host adds a link preview.
  *
  * The cluster reports only the index of an edited post. The page reads the post again when it shows it. Example:
  *
@@ -12,20 +12,24 @@ import { call, path, query } from './net.js';
 import { bus, me } from './session.js';
 
 const KNOWN_MAX = 5_000;
-const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime', 'filtered'];
+const SPREAD_MS = 3_000;
+const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime', 'filtered', 'linkPreview'];
 
 /** The newest version of each edited post that the page has loaded, by index. */
 const versions = new Map();
 /** The indexes of posts that were edited since the page has loaded them, if it has. */
 const outdated = new Set();
+/** The indexes of posts from the live stream, which may wait behind the button for new posts. */
+const live = new Set();
 
 /** Returns the parts of a post that an edit can change. Those that it lacks are undefined, and so replace older ones. */
 const versionOf = post => Object.fromEntries(CHANGING.map(part => [part, post[part]]));
 
 const isSame = (a, b) => JSON.stringify(versionOf(a)) === JSON.stringify(versionOf(b));
 
-/** An answer may arrive after a later one. */
-const isOlder = (a, b) => Date.parse(a.editTime) < Date.parse(b.editTime);
+/** An answer may arrive after a later one. A link preview follows its post or edit, and does not change the time. */
+const rank = post => 2 * (Date.parse(post.editTime) || 0) + (post.linkPreview ? 1 : 0);
+const isOlder = (a, b) => rank(a) < rank(b);
 
 function trim(known) {
   if (known.size > KNOWN_MAX) {
@@ -72,12 +76,34 @@ export function followEdits(element, post, draw) {
   element.dataset.follows = post.index;
   element.drawEdit = () => {
     update(post);
-    if (!isSame(post, drawn)) {
+    if (isSame(post, drawn)) {
+      return;
+    }
+    // A late card would push aside what the reader looks at. Only its author expects it.
+    const gainsOnlyCard = isSame({ ...post, linkPreview: undefined }, drawn);
+    if (gainsOnlyCard && post.author !== me() && isOnScreen(element)) {
+      drawOffScreen(element);
+    } else {
       drawn = versionOf(post);
       steadily(anchors(), draw);
     }
   };
   return element;
+}
+
+function isOnScreen(element) {
+  const { top, bottom } = (element.closest('article') ?? element).getBoundingClientRect();
+  return bottom > 0 && top < innerHeight;
+}
+
+function drawOffScreen(element) {
+  const observer = new IntersectionObserver(() => {
+    if (!isOnScreen(element)) {
+      observer.disconnect();
+      element.drawEdit();
+    }
+  });
+  observer.observe(element.closest('article') ?? element);
 }
 
 /** Returns the articles that must keep their places: the one with the focus, or else the first whole one. */
@@ -101,4 +127,13 @@ bus.addEventListener('edited', ({ detail: { index } }) => {
   outdated.add(index);
   trim(outdated);
   drawEdits(document, index);
+  if (live.delete(index)) {
+    // The post should have its card before the reader reveals it. All followers get this notice at the same time.
+    setTimeout(() => readAgain(index), Math.random() * SPREAD_MS);
+  }
+});
+
+bus.addEventListener('livePost', ({ detail: { index } }) => {
+  live.add(index);
+  trim(live);
 });

@@ -55,8 +55,8 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
       tell('announced');
     } else if (data.filtersChanged) {
       tell('outdated');
-    } else if (data.edited) {
-      tell('edited', data.edited);
+    } else if (data.edited || data.amended) {
+      tell('edited', data.edited ?? data.amended);
     } else {
       if (data.removed && !Number(data.removed.index)) {
         tell('deletedUser', data.removed.author);

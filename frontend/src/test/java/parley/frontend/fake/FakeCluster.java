@@ -16,6 +16,7 @@ import java.util.function.IntConsumer;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
 import parley.frontend.call.AccessControl;
+import parley.frontend.preview.PageSource;
 
 /**
  * A fake store with real frontends, and clients of theirs. All of it ends with the test, which
@@ -58,6 +59,15 @@ public final class FakeCluster implements AutoCloseable {
   /** Does the same for several settings. */
   public static FakeCluster with(Map<String, Object> settings) {
     return new FakeCluster(new MemoryNetwork(), settings);
+  }
+
+  /** With link previews from this source. */
+  public static FakeCluster withPreviews(PageSource pages, Map<String, Object> settings) {
+    MemoryNetwork network = new MemoryNetwork();
+    network.usePages(pages);
+    Map<String, Object> all = new HashMap<>(Map.of("linkPreviews", true));
+    all.putAll(settings);
+    return new FakeCluster(network, all);
   }
 
   /** The default settings but for one, by the name of its component. */

@@ -31,6 +31,7 @@ import parley.frontend.app.Environment;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.Tls;
 import parley.frontend.call.Connections;
+import parley.frontend.preview.PageSource;
 import parley.frontend.push.MemoryPushTransport;
 import parley.frontend.replicas.OwnHost;
 import parley.frontend.replicas.ReplicaChannels;
@@ -51,6 +52,10 @@ public final class MemoryNetwork implements TestNetwork {
   private final FakePushService pushService;
   private final HTTPRequestSender provider;
   private FakeMailServer mailServer = new FakeMailServer();
+  private PageSource pages =
+      link -> {
+        throw new IOException("this network has no sites");
+      };
 
   public MemoryNetwork() {
     this(FakePushService.inMemory());
@@ -71,6 +76,10 @@ public final class MemoryNetwork implements TestNetwork {
 
   void useMailServer(FakeMailServer server) {
     mailServer = server;
+  }
+
+  void usePages(PageSource source) {
+    pages = source;
   }
 
   /** Starts a store without frontends. It closes this network when it closes. */
@@ -117,7 +126,8 @@ public final class MemoryNetwork implements TestNetwork {
             channels(Map.of()),
             push -> new MemoryPushTransport(push, pushService, platform.timers()),
             () -> provider,
-            mail -> mailServer);
+            mail -> mailServer,
+            rule -> pages);
     Frontend frontend =
         new Frontend(
             environment,

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import parley.frontend.outbound.PublicAddresses;
 
 /** Only addresses of the Internet pass. These tests judge values, and open no connection. */
 class EndpointTest {

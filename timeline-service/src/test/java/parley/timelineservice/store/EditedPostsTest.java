@@ -6,6 +6,7 @@ import static parley.timelineservice.store.TestReplica.eventually;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +165,21 @@ class EditedPostsTest {
     return lists.get(0).stream()
         .filter(index -> !replica.reads.commands(new TreeSet<>(Set.of(index))).isEmpty())
         .toList();
+  }
+
+  @Test
+  void listOfOnlyEditedPostsHasFullPages() {
+    List<Long> posts = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      posts.add(replica.commitProven(post("user0", "#tea")).lastIndex());
+      replica.commitProven(edit("user0", posts.get(i), "green #tea"));
+    }
+    replica.commitProven(edit("user0", posts.get(0), "black #tea"));
+    restart();
+    for (int end : List.of(99, 50, 2)) {
+      assertThat(replica.reads.lists(new Lists(new long[] {TEA}, 0, posts.get(end), 3, false)))
+          .containsExactly(List.of(posts.get(end), posts.get(end - 1), posts.get(end - 2)));
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package parley.timelineservice.store;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import parley.log.Command;
+import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
@@ -103,6 +105,7 @@ final class RandomTexts {
       case 1 -> post(More.NONE.withReplyTo(index, post.author()));
       case 2 ->
           new Command.React(user(), post.author(), index, Command.React.Kind.BOOST, 0, index, 1);
+      case 3 -> withPreview(index, (Command.Post) newest(index).orElse(post));
       default ->
           new Command.EditPost(
                   post.author(),
@@ -111,6 +114,19 @@ final class RandomTexts {
                   more(post.author()).withReplyTo(before.replyTo(), before.replyToAuthor()))
               .at(marks);
     };
+  }
+
+  private Optional<Command> newest(long index) {
+    return timeline.reads().commands(new TreeSet<>(Set.of(index))).stream()
+        .map(found -> found.entry().command())
+        .findFirst();
+  }
+
+  private Command withPreview(long index, Command.Post post) {
+    More more =
+        More.decode(post.more())
+            .withLinkPreview(new LinkPreview(mark(), mark(), mark(), Optional.empty()));
+    return Command.EditPost.amending(index, post, more, timeline.reads().appliedIndex());
   }
 
   private Command post(More answered) {

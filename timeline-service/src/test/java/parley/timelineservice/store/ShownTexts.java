@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.timelineservice.state.TimelineReads;
@@ -66,7 +67,8 @@ final class ShownTexts {
   /** In a copied log, an older edit has the time of the text that came in its place. */
   private static Command settled(Entry entry) {
     return entry.command() instanceof Command.EditPost edit && edit.removed()
-        ? edit.at(0)
+        ? new Command.EditPost(edit.author(), edit.index(), "", More.NONE, edit.readIndex())
+            .withoutText()
         : entry.command();
   }
 

@@ -31,10 +31,10 @@ import picocli.CommandLine.Option;
     name = "setup",
     description = {
       "Starts a closed community with HTTPS on this machine.",
-      "Asks for the domain and the first administrator, and prints a link with which that person"
-          + " finishes the setup in a browser. The domain must point to this machine, and ports 80"
-          + " and 443 must be reachable. Requesting the certificate accepts the terms of Let's"
-          + " Encrypt, or of the https.authority in parley.conf.",
+      "Asks for the domain, the first administrator and link previews. Prints a link with which"
+          + " that person finishes the setup in a browser. The domain must point to this machine,"
+          + " and ports 80 and 443 must be reachable. Requesting the certificate accepts the terms"
+          + " of Let's Encrypt, or of the https.authority in parley.conf.",
       "It is safe to repeat, and never changes a cluster that was configured in another way. Only"
           + " the link goes to standard output."
     },
@@ -51,6 +51,14 @@ public final class SetupCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "The username of the first administrator.")
   private String administrator;
+
+  @Option(
+      names = "--link-previews",
+      negatable = true,
+      description =
+          "Fetches the pages that public posts link to. Setup asks only if it asks for other"
+              + " values.")
+  private Boolean linkPreviews;
 
   @CommandLine.Mixin private FolderOptions folders;
 
@@ -83,6 +91,7 @@ public final class SetupCommand implements Callable<Integer> {
     String newDomain = wanted.settings().httpsName();
     if (!wasPublic) {
       administrator();
+      askForLinkPreviews(files.config().settings().linkPreviews());
     }
     NetworkChecks.resolve(newDomain).ifPresent(this::tell);
 
@@ -90,6 +99,10 @@ public final class SetupCommand implements Callable<Integer> {
       host.stop();
       NetworkChecks.requireFreePorts(wanted);
       files.makePrivate();
+    }
+    if (linkPreviews != null && linkPreviews != files.config().settings().linkPreviews()) {
+      host.stop();
+      files.setLinkPreviews(linkPreviews);
     }
     tell("Starting Parley…");
     host.start();
@@ -181,7 +194,37 @@ public final class SetupCommand implements Callable<Integer> {
     return administrator;
   }
 
+  /**
+   * A script that passes the other values is not asked, and one that pipes them need not answer.
+   */
+  private void askForLinkPreviews(boolean isOn) throws IOException, InterruptedException {
+    if (linkPreviews != null || isOn) {
+      return;
+    }
+    if (answers == null) {
+      tell("Link previews are off. To turn them on, run setup again with --link-previews.");
+      return;
+    }
+    tell(
+        "For a link preview, this machine fetches the linked page, so that site sees its IP"
+            + " address.");
+    String answer = readAnswer("Show link previews? [y/N]");
+    if (!answer.matches("(?i)(y|yes|n|no)?")) {
+      throw wrongUsage("'%s' is neither yes nor no; answer y or n".formatted(answer));
+    }
+    linkPreviews = answer.matches("(?i)y|yes");
+  }
+
   private String ask(String question, String option) throws IOException, InterruptedException {
+    String answer = readAnswer(question);
+    if (answer.isEmpty()) {
+      throw wrongUsage("answer the question, or pass %s NAME".formatted(option));
+    }
+    return answer;
+  }
+
+  /** Returns an empty answer at the end of the input. */
+  private String readAnswer(String question) throws IOException, InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
     err.print(question + " ");
     err.flush();
@@ -192,10 +235,7 @@ public final class SetupCommand implements Callable<Integer> {
     if (answer == null || !Terminals.isIn()) {
       err.println();
     }
-    if (answer == null || answer.isBlank()) {
-      throw wrongUsage("answer the question, or pass %s NAME".formatted(option));
-    }
-    return answer.strip();
+    return answer == null ? "" : answer.strip();
   }
 
   private CommandLine.ParameterException wrongUsage(String message) {

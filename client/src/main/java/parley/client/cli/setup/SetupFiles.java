@@ -141,6 +141,11 @@ record SetupFiles(Path conf, Path data) {
         config().settings().backup().isOn() ? text : with(text, "backup.folder", "backups"));
   }
 
+  /** Takes effect at the next start. */
+  void setLinkPreviews(boolean isOn) throws IOException {
+    replace(settings(), with(Utf8Input.text(settings()), "link.previews", isOn ? "yes" : "no"));
+  }
+
   private String withHttps(String name, String listen) throws IOException {
     String text = with(Utf8Input.text(settings()), "https.port", "0"); // 443 if there is a name
     return with(with(text, "https.name", name), "https.listen", listen);

@@ -42,6 +42,15 @@ class SetupFilesTest {
   }
 
   @Test
+  void linkPreviewsAreWrittenOnlyOnRequest() throws Exception {
+    assertThat(files.settings()).content().doesNotContain("link.previews");
+    files.setLinkPreviews(true);
+    assertThat(files.config().settings().linkPreviews()).isTrue();
+    files.setLinkPreviews(false);
+    assertThat(files.config().settings().linkPreviews()).isFalse();
+  }
+
+  @Test
   void otherSettingsCommentsAndTheModeStay() throws Exception {
     assertThat(files.config().hosts().values()).containsExactly(SetupHost.HOST);
     assertThat(files.config().settings().httpsName()).isEqualTo("talk.test");

@@ -14,6 +14,7 @@ import { filterWarnings, isFilteredOut } from '../personal/matches.js';
 import { pictureGrid } from '../pictures.js';
 import { learnPins } from '../pin/button.js';
 import { pollOf } from '../poll/view.js';
+import { previewCard } from '../preview/card.js';
 import { drawReactions, learn, reactionsTo } from '../reactions.js';
 import { me, tell } from '../session.js';
 import { exactly, moment } from '../text.js';
@@ -60,7 +61,8 @@ export function contentOf(post, context) {
   const { whole, pictures } = filterWarnings(post, context);
   const veil = grid && !post.warning && (pictures || (post.sensitive && t('Sensitive pictures')));
   const shownGrid = veil ? folded(post, veil, grid) : grid;
-  const content = [element, more, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
+  const card = post.linkPreview && previewCard(post.linkPreview, Boolean(pictures || post.sensitive));
+  const content = [element, more, card, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
   const warned = post.warning ? folded(post, post.warning, ...content) : content;
   if (!whole) {
     return warned;

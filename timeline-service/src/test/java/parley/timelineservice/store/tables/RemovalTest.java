@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.ProfileDetails;
@@ -417,6 +418,31 @@ class RemovalTest {
     assertThat(use(owl).isShown()).isFalse();
     replica.awaitNoFileHas("an owl");
     eventually().untilAsserted(() -> assertThat(gone).contains(owl.name()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"post", "link", "user"})
+  void linkPreviewGoesWithIts(String owner) throws IOException {
+    Picture picture = Picture.ofPreview(picture(1, "").file(), 8, 6, 9, "secret blur");
+    Set<String> gone = heardOfPictures();
+    Command.Post post = post("ann", "https://secret.test/");
+    LinkPreview preview =
+        new LinkPreview("https://secret.test/", "secret title", "secret", Optional.of(picture));
+    replica.commit(post, new Command.AddPicture("ann", picture, 0));
+    replica.commit(Command.EditPost.amending(3, post, More.NONE.withLinkPreview(preview), 3));
+    replica.store();
+    assertThat(use(picture).isShown()).isTrue();
+    assertThat(isAnywhereOnDisk("secret title")).isTrue();
+
+    replica.commit(
+        switch (owner) {
+          case "post" -> new Command.RemovePost("ann", 3);
+          case "link" -> new Command.EditPost("ann", 3, "no link", More.NONE);
+          default -> new Command.RemoveUser("ann");
+        });
+
+    replica.awaitNoFileHas("secret");
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(picture.name()));
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package parley.frontend.push;
+package parley.frontend.outbound;
 
 import com.google.common.net.InetAddresses;
 import java.math.BigInteger;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Tells addresses of the Internet from those that may lead into the operator's network. */
-final class PublicAddresses {
+public final class PublicAddresses {
   private static final int IPV4_BYTES = 4;
 
   private static final List<Range> SPECIAL =
@@ -42,7 +42,7 @@ final class PublicAddresses {
   private PublicAddresses() {}
 
   /** Returns whether all addresses of a name are public. Judges by value, and asks nobody. */
-  static boolean arePublic(List<InetAddress> addresses) {
+  public static boolean arePublic(List<InetAddress> addresses) {
     return addresses.stream().map(InetAddress::getAddress).allMatch(PublicAddresses::isPublic);
   }
 

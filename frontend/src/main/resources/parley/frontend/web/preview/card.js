@@ -1,0 +1,33 @@
+/** Shows the preview of a post's first link. The hosts serve its picture, so the reader contacts no site. */
+
+import { h } from '../dom.js';
+import { image } from '../pictures.js';
+
+/**
+ * @typedef {object} LinkPreview a LinkPreview of parley.proto
+ * @property {string} url
+ * @property {string} title
+ * @property {string} [description]
+ * @property {{name: string, width: number, height: number}} [picture]
+ */
+
+/**
+ * Creates the card. Its size does not depend on the picture, so nothing moves while that loads.
+ *
+ * @param {LinkPreview} preview
+ * @param {boolean} hidesPicture
+ */
+export function previewCard({ url, title, description, picture }, hidesPicture) {
+  return h(
+    'a',
+    { class: 'link-preview', href: url, target: '_blank', rel: 'noopener noreferrer nofollow ugc' },
+    picture && !hidesPicture && image(picture, { small: true, alt: '', loading: 'lazy' }),
+    h(
+      'span',
+      {},
+      h('small', { translate: 'no' }, h('bdi', {}, new URL(url).host.replace(/^www\.(?=.*\.)/, ''))),
+      h('strong', { dir: 'auto' }, title),
+      description && h('span', { dir: 'auto' }, description),
+    ),
+  );
+}

@@ -1,0 +1,211 @@
+package parley.frontend.preview;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import parley.frontend.outbound.Network;
+import parley.frontend.preview.PageSource.Page;
+
+/** Fetches from a loopback server of its own, which all names lead to. */
+@Timeout(120)
+@Tag("system")
+class PageFetcherTest {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final String TEA = "<title>Tea</title>";
+  private static final String WITH_PICTURE = TEA + "<meta property=og:image content=tea.jpg>";
+
+  private final HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+  private final String site = "http://site.test:" + server.getAddress().getPort();
+  private final String shortener = site.replace("site", "short");
+  private final List<Headers> requests = new CopyOnWriteArrayList<>();
+  private Network.Resolver names = name -> List.of(LOOPBACK);
+  private final FetchRule rule =
+      new FetchRule(
+          new Network(name -> names.resolve(name), any -> Proxy.NO_PROXY, () -> null),
+          Set.of(site, shortener),
+          Stream::empty);
+  @AutoClose private final PageFetcher fetcher = new PageFetcher(rule, 60_000);
+
+  PageFetcherTest() throws IOException {
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  private interface Body {
+    void write(OutputStream out) throws IOException;
+  }
+
+  /** Each header is a name and a value. */
+  private void serve(String path, int status, Body body, String... headers) {
+    server.createContext(
+        path,
+        exchange -> {
+          begin(exchange, status, headers);
+          body.write(exchange.getResponseBody());
+          exchange.close();
+        });
+  }
+
+  private void begin(HttpExchange exchange, int status, String... headers) throws IOException {
+    requests.add(exchange.getRequestHeaders());
+    exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+    for (int i = 0; i < headers.length; i += 2) {
+      exchange.getResponseHeaders().set(headers[i], headers[i + 1]);
+    }
+    exchange.sendResponseHeaders(status, 0);
+  }
+
+  private void redirect(String path, String location) {
+    serve(path, 302, text(""), "Location", location, "Set-Cookie", "visitor=1");
+  }
+
+  private static Body text(String text) {
+    return out -> out.write(text.getBytes(UTF_8));
+  }
+
+  /** Ends only when the client closes the connection. */
+  private static Body endless(String beginning) {
+    return out -> {
+      text(beginning).write(out);
+      while (true) {
+        text("more ".repeat(1_000)).write(out);
+      }
+    };
+  }
+
+  private void assertRefused(String link, String reason) {
+    assertThatIOException().isThrownBy(() -> fetcher.fetch(link)).withMessageContaining(reason);
+  }
+
+  @Test
+  void previewNamesTheLastHostAndRequestsNameNobody() throws IOException {
+    redirect("/x", site.replace("//", "//bank.test@") + "/old");
+    redirect("/old", "news/");
+    String claim = "<meta property=og:url content=https://bank.test/>";
+    serve("/news/", 200, text(claim + WITH_PICTURE));
+    redirect("/news/tea.jpg", "/file");
+    serve("/file", 200, text("pixels"));
+
+    Page page = fetcher.fetch(shortener + "/x#top");
+
+    assertThat(page.url()).isEqualTo(site + "/news/#top");
+    assertThat(page.title()).isEqualTo("Tea");
+    assertThat(page.picture().orElseThrow()).asString(UTF_8).isEqualTo("pixels");
+    assertThat(requests)
+        .hasSize(5)
+        .flatMap(Headers::keySet)
+        .containsOnly("Host", "User-agent", "Accept", "Accept-encoding", "Connection");
+  }
+
+  @Test
+  void redirectsEnd() {
+    redirect("/loop", "/loop");
+    assertRefused(site + "/loop", "more than 4 redirects");
+    assertThat(requests).hasSize(PageFetcher.REDIRECTS_MAX + 1);
+  }
+
+  @Test
+  void redirectsAndPicturesPassTheRuleToo() throws IOException {
+    String unnamed = site.replace("site", "inner");
+    serve("/secret", 200, text(TEA));
+    redirect("/away", unnamed + "/secret");
+    redirect("/script", "javascript:alert(1)");
+    serve(
+        "/page", 200, text(TEA + "<meta property=og:image content=%s/secret>".formatted(unnamed)));
+
+    assertRefused(site + "/away", "does not name " + unnamed);
+    assertRefused(site + "/script", "not a plain HTTP or HTTPS URL");
+    assertThat(fetcher.fetch(site + "/page").picture()).isEmpty();
+    assertThat(requests).hasSize(3);
+  }
+
+  @Test
+  void addressIsCheckedAfterARedirect() {
+    List<InetAddress> neverConnected =
+        new ArrayList<>(List.of(LOOPBACK)) {
+          @Override
+          public <T> T[] toArray(IntFunction<T[]> generator) {
+            throw new AssertionError("the client got an address that is not public");
+          }
+        };
+    names = name -> name.equals("site.test") ? List.of(LOOPBACK) : neverConnected;
+    redirect("/away", "http://inner.test/");
+    assertRefused(site + "/away", "inner.test has no public address");
+  }
+
+  @Test
+  void pageWithAWrongCharsetAndNoPictureHasAPreview() throws IOException {
+    serve("/", 200, out -> out.write("<title>Grüße</title>".getBytes(ISO_8859_1)));
+    assertThat(fetcher.fetch(site)).isEqualTo(new Page(site + "/", "Grüße", "", Optional.empty()));
+  }
+
+  @Test
+  void errorsFilesAndPagesWithoutATitleHaveNone() {
+    serve("/gone", 404, text(TEA));
+    serve("/file", 200, text(TEA), "Content-Type", "application/pdf");
+    serve("/bare", 200, text("<p>Tea"));
+    serve("/broken", 200, text(TEA), "Content-Encoding", "gzip");
+    assertRefused(site + "/gone", "status 404");
+    assertRefused(site + "/file", "not HTML");
+    assertRefused(site + "/bare", "no title");
+    assertRefused(site + "/broken", "GZIP");
+  }
+
+  @Test
+  void endlessPageIsCutAndEndlessPictureIsLeftOut() throws IOException {
+    serve("/page", 200, endless(WITH_PICTURE));
+    serve("/tea.jpg", 200, endless(""));
+    assertThat(fetcher.fetch(site + "/page"))
+        .isEqualTo(new Page(site + "/page", "Tea", "", Optional.empty()));
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void limitAppliesAfterDecompression() throws IOException {
+    ByteArrayOutputStream small = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(small)) {
+      String late = "<meta property=og:title content=Late>";
+      text(TEA + " ".repeat(PageFetcher.PAGE_BYTES_MAX) + late).write(out);
+    }
+    serve("/", 200, small::writeTo, "Content-Encoding", "gzip");
+    assertThat(fetcher.fetch(site).title()).isEqualTo("Tea");
+  }
+
+  @Test
+  void silentSiteTimesOut() {
+    server.createContext("/", exchange -> {});
+    try (PageFetcher impatient = new PageFetcher(rule, 200)) {
+      assertThatIOException()
+          .isThrownBy(() -> impatient.fetch(site))
+          .withMessageContaining("no answer within 200 ms");
+    }
+  }
+}
