@@ -225,7 +225,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
   private void entrance() throws IOException {
     Map<?, ?> link =
         head.call("POST", "/v1/invitations", "{'forUser': '%s'}".formatted(mother.username()));
-    mother.act("sign-out").says("h1", "Sign in");
+    mother.open("/settings").act("sign-out").says("h1", "Sign in");
     visit(mother, "/signup", "/invite/mistyped");
     mother
         .open("/invite/" + ((List<?>) link.get("codes")).get(0))

@@ -86,7 +86,6 @@ function muteItem(user) {
       isMuted = !isMuted;
       item.lastChild?.replaceWith(label());
       item.removeAttribute('title');
-      tell('outdated');
     }
   }
   const item = menuItem('mute', 'mute', label(), toggle, { 'data-mute': user.name, title: muteEnd(user) });
