@@ -184,6 +184,11 @@ public record More(parley.proto.store.More message) {
     return other.poll().map(placed::withPoll).orElse(placed);
   }
 
+  /** Returns the same additions with another content warning; empty for none. */
+  public More withWarning(String other) {
+    return new More(message.toBuilder().setWarning(other).build());
+  }
+
   /** Returns the same additions with other mentions. */
   public More withMentions(List<String> others) {
     return new More(message.toBuilder().clearMentions().addAllMentions(others).build());

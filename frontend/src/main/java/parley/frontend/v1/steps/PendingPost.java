@@ -61,8 +61,7 @@ public record PendingPost(String author, long key, long index, StoredPost value)
   }
 
   public PendingPost withText(String text, String warning) {
-    More more = new More(more().message().toBuilder().setWarning(warning).build());
-    return with(value.toBuilder().setText(text).setMore(more.encode()));
+    return with(value.toBuilder().setText(text).setMore(more().withWarning(warning).encode()));
   }
 
   public PendingPost failed(Failure failure, long nowMs) {
