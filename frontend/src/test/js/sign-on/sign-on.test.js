@@ -58,11 +58,18 @@ test('a community without a provider has no button', async () => {
 });
 
 test('the settings of a linked account name a provider that is known only later', async () => {
-  const { browser, tab } = open();
-  const text = (await tab.load('sign-on/views.js')).signOnSettings().querySelector('p');
+  const browser = new Browser();
+  const tab = browser.open();
+  tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
+  const { settingsView } = await tab.load('preferences/view.js');
+  const loading = settingsView({ show: 'security' });
   await browser.advance(1_000);
-  assert.equal(text.textContent, '');
-  await browser.take().answer({ signOnProvider: 'id.example.org' });
+  const answer = (path, json) => browser.requests.find(({ url }) => url.pathname === path).answer(json);
+  await answer('/v1/community', { signOnProvider: 'id.example.org', sendsEmail: true, standing: 'MEMBER' });
+  await answer('/v1/users/ann', { name: 'ann', singleSignOn: true });
+  await answer('/v1/users/ann/tokens', {});
+
+  const text = (await loading).element.querySelector('section p');
   assert.equal(text.textContent, 'You sign in with id.example.org. Change your password there.');
 });
 
