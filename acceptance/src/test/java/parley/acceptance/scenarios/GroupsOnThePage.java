@@ -134,7 +134,7 @@ interface GroupsOnThePage extends Operated {
     father.setOffline(false);
     father.goTo("/");
     father.await("[data-audience=class5b]");
-    tutor.awaitRead(List.of("I bring cake", "@tutor With boots?", "We hike on Friday"));
+    tutor.awaitRead(List.of("I bring cake", "We hike on Friday", "@tutor With boots?"));
   }
 
   private static void keepOutOfHomeAndSearch(Reader tutor, Reader father) throws IOException {
@@ -164,7 +164,7 @@ interface GroupsOnThePage extends Operated {
     tutor.choose("[data-author=father] [data-action=moderate]");
     tutor.choose(Communities.CONFIRM);
     tutor.awaitShown("Post deleted");
-    father.awaitRead(List.of("The bus leaves at eight", "@tutor With boots?", "We hike on Friday"));
+    father.awaitRead(List.of("The bus leaves at eight", "We hike on Friday", "@tutor With boots?"));
 
     openTab(tutor, "settings");
     tutor.assertAccessible();

@@ -46,7 +46,7 @@ function copyLink(url) {
 /** @param {Post} post */
 function linkItems(post) {
   const url = location.origin + postAddress(post);
-  const share = () => navigator.share({ url }).catch(error => error.name === 'AbortError' || copyLink(url));
+  const share = () => navigator.share?.({ url }).catch(error => error.name === 'AbortError' || copyLink(url));
   return [
     menuItem('copy-link', 'link', t('Copy link'), () => copyLink(url)),
     'share' in navigator ? menuItem('share', 'share', t('verb|Share'), share) : null,
