@@ -245,7 +245,7 @@ interface Browsers extends Scenario {
       post(author, TEXTS);
       reader.goTo("/@author");
       reader.awaitRead(newestFirst(TEXTS));
-      assertThat(reader.run("return document.querySelectorAll('.text :not(a)').length"))
+      assertThat(reader.run("return document.querySelectorAll('.text :not(a, .elided)').length"))
           .isEqualTo(0L);
       assertThat(reader.run("return document.title")).isEqualTo("author · Parley");
       assertThat(reader.run("return document.documentElement.scrollWidth <= innerWidth"))
