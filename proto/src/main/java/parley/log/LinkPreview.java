@@ -37,7 +37,10 @@ public record LinkPreview(String url, String title, String description, Optional
   }
 
   private static boolean hasRoom(More more) {
-    return more.pictures().isEmpty() && more.documents().isEmpty() && more.poll().isEmpty();
+    return more.pictures().isEmpty()
+        && more.documents().isEmpty()
+        && more.poll().isEmpty()
+        && !more.isQuote();
   }
 
   /** Returns the additions of an author's edit, with the post's preview if its link remains. */

@@ -81,6 +81,26 @@ public record More(parley.proto.store.More message) {
     return replyTo() != 0;
   }
 
+  /** Returns the index of the quoted post; 0 for none. */
+  public long quoteOf() {
+    return message.getQuoteOf();
+  }
+
+  /** Returns the author of the quoted post; empty for none. */
+  public String quotedAuthor() {
+    return message.getQuotedAuthor();
+  }
+
+  /** Tells whether the post quotes another one. */
+  public boolean isQuote() {
+    return quoteOf() != 0;
+  }
+
+  /** Tells whether the post had a quote, which the quoted author has detached. */
+  public boolean isQuoteDetached() {
+    return message.getQuoteDetached();
+  }
+
   /** Returns the users that the text mentions. */
   public List<String> mentions() {
     return message.getMentionsList();
@@ -152,6 +172,9 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (isQuote()) {
+      return EntryCodec.QUOTE_FORMAT;
+    }
     if (message.hasPoll() || message.getDocumentsCount() > 0) {
       return EntryCodec.POLL_FORMAT;
     }
@@ -172,13 +195,29 @@ public record More(parley.proto.store.More message) {
     return new More(message.toBuilder().setReplyTo(post).setReplyToAuthor(author).build());
   }
 
+  /** Returns the same additions with another quoted post. */
+  public More withQuoteOf(long post, String author) {
+    return new More(message.toBuilder().setQuoteOf(post).setQuotedAuthor(author).build());
+  }
+
+  /** Returns the same additions with a mark in place of the quoted post. */
+  public More withQuoteDetached() {
+    return new More(message.toBuilder().setQuoteDetached(true).build()).withQuoteOf(0, "");
+  }
+
   /**
-   * Returns the same additions with what no edit changes: the answered post, who finds it, the
-   * documents and the poll.
+   * Returns the same additions with what no edit changes: the answered and the quoted post, who
+   * finds it, the documents and the poll.
    */
   public More withPlaceOf(More other) {
     More placed =
-        new More(message.toBuilder().setUnlisted(other.unlisted()).clearPoll().build())
+        new More(
+                message.toBuilder()
+                    .setUnlisted(other.unlisted())
+                    .setQuoteDetached(other.isQuoteDetached())
+                    .clearPoll()
+                    .build())
+            .withQuoteOf(other.quoteOf(), other.quotedAuthor())
             .withReplyTo(other.replyTo(), other.replyToAuthor())
             .withDocuments(other.documents());
     return other.poll().map(placed::withPoll).orElse(placed);

@@ -216,7 +216,8 @@ public final class PostingKeys {
 
   private static List<String> addressed(Command.Post post) {
     More more = More.decode(post.more());
-    return Stream.concat(Stream.of(more.replyToAuthor()), more.mentions().stream())
+    return Stream.concat(
+            Stream.of(more.replyToAuthor(), more.quotedAuthor()), more.mentions().stream())
         .filter(name -> !name.isEmpty() && !name.equals(post.author()))
         .distinct()
         .toList();
@@ -240,9 +241,11 @@ public final class PostingKeys {
 
   private static PostingKind noticeKind(Command command, String notified) {
     if (command instanceof Command.Post post) {
-      return More.decode(post.more()).replyToAuthor().equals(notified)
-          ? PostingKind.REPLY_NOTICES
-          : PostingKind.NOTICES;
+      More more = More.decode(post.more());
+      if (more.replyToAuthor().equals(notified)) {
+        return PostingKind.REPLY_NOTICES;
+      }
+      return more.quotedAuthor().equals(notified) ? PostingKind.QUOTE_NOTICES : PostingKind.NOTICES;
     }
     if (command instanceof React react) {
       return react.kind() == React.Kind.LIKE ? PostingKind.LIKE_NOTICES : PostingKind.BOOST_NOTICES;
@@ -266,6 +269,10 @@ public final class PostingKeys {
     Arrays.stream(posts).forEach(keys);
     if (more.isReply()) {
       keys.add(PostingKind.REPLIES.key(more.replyTo()));
+    }
+    if (more.isQuote()) {
+      keys.add(
+          (group.isNone() ? PostingKind.QUOTES : PostingKind.GROUP_QUOTES).key(more.quoteOf()));
     }
     if (more.poll().isPresent()) {
       keys.add(PostingKind.POLLS.key(PostingKind.EVERYBODY));

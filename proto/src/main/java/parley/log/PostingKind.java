@@ -17,8 +17,8 @@ public enum PostingKind {
   /** The replies to the post at an index. */
   REPLIES,
   /**
-   * The posts that mention a user without answering that user. In a frontend's lookup, this key
-   * stands for all {@link #NOTICE_KINDS}.
+   * The posts that mention a user without answering or quoting that user. In a frontend's lookup,
+   * this key stands for all {@link #NOTICE_KINDS}.
    */
   NOTICES,
   /** The likes of the post at an index, ended ones included. */
@@ -110,7 +110,16 @@ public enum PostingKind {
   /** A user's remaining notifications, such as ended polls, moderation, reports and sign-ups. */
   OTHER_NOTICES,
   /** Under {@link #EVERYBODY}: every {@link Command.SetRetentionClock}. */
-  RETENTION_TICKS;
+  RETENTION_TICKS,
+  /**
+   * The public posts that quote the post at an index, detached ones included. In a frontend's
+   * lookup, this key also stands for {@link #GROUP_QUOTES}.
+   */
+  QUOTES,
+  /** The same for the posts in all groups and followers-only threads. */
+  GROUP_QUOTES,
+  /** The posts of others that quote a user without answering that user. */
+  QUOTE_NOTICES;
 
   /**
    * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot
@@ -120,6 +129,7 @@ public enum PostingKind {
       List.of(
           NOTICES,
           REPLY_NOTICES,
+          QUOTE_NOTICES,
           LIKE_NOTICES,
           BOOST_NOTICES,
           FOLLOW_NOTICES,
@@ -184,12 +194,18 @@ public enum PostingKind {
     return VOTES.has(key) || OPTION_VOTES.has(key) || MY_VOTES.has(key);
   }
 
+  /** Tells whether a list has replies or quotes. Its length leaves out the deleted ones. */
+  public static boolean hasResponses(long key) {
+    return REPLIES.has(key) || QUOTES.has(key) || GROUP_QUOTES.has(key);
+  }
+
   /** Tells whether an edit can bring a post into a list, or take it out. */
   public static boolean followsText(long key) {
     return TAG.has(key)
         || GROUP_TAG.has(key)
         || NOTICES.has(key)
         || REPLY_NOTICES.has(key)
+        || QUOTE_NOTICES.has(key)
         || PICTURE.has(key);
   }
 
@@ -240,7 +256,7 @@ public enum PostingKind {
       return (key & (1L << ID_BITS) - 1) >>> OPTION_BITS;
     }
     boolean isOfPost =
-        REPLIES.has(key)
+        hasResponses(key)
             || DELETED_REPLIES.has(key)
             || REPLY_REMOVALS.has(key)
             || LIKES.has(key)

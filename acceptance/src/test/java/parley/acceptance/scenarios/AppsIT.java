@@ -10,6 +10,7 @@ class AppsIT extends SharedHosts
         AppsInTalks,
         AppsInGroups,
         AppsThatEdit,
+        AppsThatQuote,
         AppsWithPolls,
         AppsWithLocks,
         AppsWithProfiles,

@@ -73,7 +73,12 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     mother.has("[data-post]", 2).check("thread");
     mother.tap(".replies [data-menu]").check("post-menu");
     mother.reader().saveDownloadsIn(folder);
-    visit(mother, post + "?show=likes", post + "?show=boosts", "/documents/" + index + "/0");
+    visit(
+        mother,
+        post + "?show=likes",
+        post + "?show=boosts",
+        post + "?show=quotes",
+        "/documents/" + index + "/0");
     mother
         .open("/groups/" + group)
         .act("picture")

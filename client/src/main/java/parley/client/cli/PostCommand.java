@@ -15,6 +15,7 @@ import parley.client.cli.shared.UserError;
 import parley.client.v1.Groups;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
+import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
@@ -77,6 +78,13 @@ final class PostCommand implements Callable<Integer> {
   private Long replyTo;
 
   @Option(
+      names = "--quote",
+      paramLabel = "INDEX",
+      converter = PostIndex.class,
+      description = "Quote the public post with this index.")
+  private Long quoted;
+
+  @Option(
       names = "--group",
       paramLabel = "NAME",
       description =
@@ -129,6 +137,10 @@ final class PostCommand implements Callable<Integer> {
     }
     try (ParleyClient client = cluster.connectAs(author)) {
       requireAuthor(client);
+      if (quoted != null) {
+        // This fails during an upgrade, when an older host would post the text without its quote.
+        ParleyClient.await(client.conversations(author).quotes(quoted, PageRequest.first(1)));
+      }
       if (group == null && cluster.isSignedIn(author)) {
         refuseLateGroupOption(client);
         group = groupOfParent(client).orElse(null);
@@ -259,7 +271,11 @@ final class PostCommand implements Callable<Integer> {
   }
 
   private NewPost content(String text) {
-    NewPost post = draft.content(text).inReplyTo(replyTo == null ? 0 : replyTo);
+    NewPost post =
+        draft
+            .content(text)
+            .inReplyTo(replyTo == null ? 0 : replyTo)
+            .quoting(quoted == null ? 0 : quoted);
     return unlisted ? post.asUnlisted() : post;
   }
 

@@ -156,6 +156,16 @@ public interface Conversations {
   /** Lists the users who like or boost a post, newest reaction first. */
   CompletableFuture<Page<String>> reactors(long index, Reaction reaction, PageRequest page);
 
+  /** Lists the posts that quote a post, newest first. Fails until all hosts know quotes. */
+  default CompletableFuture<Page<PostDetails>> quotes(long index, PageRequest page) {
+    throw new UnsupportedOperationException("this implementation has no quotes");
+  }
+
+  /** Removes the user's post from the quoting post at this index, for good. Returns that post. */
+  default CompletableFuture<PostDetails> detachQuote(long index) {
+    throw new UnsupportedOperationException("this implementation has no quotes");
+  }
+
   /** Lists what others did that concerns the user, newest first. */
   CompletableFuture<Page<Notification>> notifications(PageRequest page);
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
+import parley.proto.v1.DetachQuoteRequest;
 import parley.proto.v1.GetPostRequest;
 import parley.proto.v1.GetThreadRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
@@ -17,6 +18,7 @@ import parley.proto.v1.ListMutedRequest;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListPostsRequest;
 import parley.proto.v1.ListPublicTimelineRequest;
+import parley.proto.v1.ListQuotesRequest;
 import parley.proto.v1.ListReactedPostsRequest;
 import parley.proto.v1.ListReactorsRequest;
 import parley.proto.v1.MarkReadRequest;
@@ -193,6 +195,22 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
                     .setViewer(user))
             .build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
+  }
+
+  @Override
+  public CompletableFuture<Page<PostDetails>> quotes(long index, PageRequest page) {
+    return client.call(
+        ParleyGrpc.getListQuotesMethod(),
+        page.applyTo(ListQuotesRequest.newBuilder().setIndex(index).setViewer(user)).build(),
+        response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
+  }
+
+  @Override
+  public CompletableFuture<PostDetails> detachQuote(long index) {
+    return client.call(
+        ParleyGrpc.getDetachQuoteMethod(),
+        DetachQuoteRequest.newBuilder().setUser(user).setIndex(index).build(),
+        Messages.Received::new);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import parley.client.v1.Conversations.Notification;
 import parley.proto.v1.Document;
 import parley.proto.v1.ListHomeTimelineResponse;
+import parley.proto.v1.Quote;
 import parley.proto.v1.User;
 
 /** Converts between the messages of {@code parley.v1} and the records of this library. */
@@ -67,6 +68,28 @@ final class Messages {
     @Override
     public int boostCount() {
       return message.getBoostCount();
+    }
+
+    @Override
+    public int quoteCount() {
+      return message.getQuoteCount();
+    }
+
+    @Override
+    public long quoteOf() {
+      return message.getQuoteOf();
+    }
+
+    @Override
+    public Optional<PostDetails> quoted() {
+      return message.getQuote().getState() == Quote.State.SHOWN
+          ? Optional.of(new Received(message.getQuote().getPost()))
+          : Optional.empty();
+    }
+
+    @Override
+    public boolean isQuoteHidden() {
+      return message.hasQuote() && quoted().isEmpty();
     }
 
     @Override

@@ -44,6 +44,15 @@ public final class NewPost {
   }
 
   /**
+   * Returns the same post as a quote of the public post at this index; 0 for none. Edits and direct
+   * messages ignore it. So do hosts of release 1.0 or older: once {@link Conversations#quotes} has
+   * succeeded, the cluster has none.
+   */
+  public NewPost quoting(long index) {
+    return with(post -> post.setQuoteOf(index));
+  }
+
+  /**
    * Returns the same post with a warning. Readers see it in place of the text until they ask for
    * the text.
    */

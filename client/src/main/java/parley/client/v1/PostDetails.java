@@ -81,6 +81,28 @@ public interface PostDetails {
     return 0;
   }
 
+  default int quoteCount() {
+    return 0;
+  }
+
+  /** Returns the index of the quoted post; 0 for none, or if its author has detached it. */
+  default long quoteOf() {
+    return 0;
+  }
+
+  /**
+   * Returns the quoted post as it is now. Empty if {@link #isQuoteHidden}, and for posts from a
+   * {@link Subscription}.
+   */
+  default Optional<PostDetails> quoted() {
+    return Optional.empty();
+  }
+
+  /** Returns whether the quoted post is deleted, detached, muted or hidden by a block. */
+  default boolean isQuoteHidden() {
+    return false;
+  }
+
   /** Returns the reactions of the user that this {@link Conversations} belongs to. */
   default Set<Reaction> viewerReactions() {
     return Set.of();

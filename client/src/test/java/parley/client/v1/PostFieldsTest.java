@@ -20,6 +20,7 @@ import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostPrinter;
 import parley.client.cli.shared.Style;
 import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.Quote;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.TalkMessage;
 
@@ -32,6 +33,7 @@ class PostFieldsTest {
           .asSensitive()
           .at(TIME)
           .inReplyTo(9)
+          .quoting(8)
           .withWarning("pets")
           .asUnlisted()
           .withPoll(List.of("yes", "no"), Duration.ofHours(1), true)
@@ -111,6 +113,26 @@ class PostFieldsTest {
             "pictures":[{"id":0,"name":"x","width":0,"height":0}],\
             "boost":{"user":"","index":0,"time":"1970-01-01T00:00:00Z"}\
             """);
+  }
+
+  @Test
+  void aPrintedQuoteShowsTheQuotedPostOrAPlaceholder() {
+    parley.proto.v1.Post.Builder post =
+        parley.proto.v1.Post.newBuilder().setText("No").setQuoteOf(8);
+    PostPrinter printer = new PostPrinter(ZoneOffset.UTC, Style.PLAIN, false);
+    Supplier<String> line = () -> printer.format(new Messages.Received(post.build()));
+    assertThat(line.get()).endsWith("No [quote: post 8]");
+
+    post.getQuoteBuilder()
+        .setState(Quote.State.SHOWN)
+        .getPostBuilder()
+        .setAuthor("bob")
+        .setText("Tea");
+    assertThat(line.get()).endsWith("No [quote: post 8 by bob: Tea]");
+    assertThat(json(post)).contains("\"quoted\":{\"author\":\"bob\",\"text\":\"Tea\"");
+
+    post.getQuoteBuilder().clearPost().setState(Quote.State.UNAVAILABLE);
+    assertThat(line.get()).endsWith("No [quote: not shown]");
   }
 
   @Test

@@ -233,7 +233,9 @@ public final class Frontend implements AutoCloseable {
             platform, ownPictures, Maps.filterKeys(channels.byHost(), id -> id != host).values());
     long producerId = newProducerId();
     int silentMs = settings.primarySilentMs();
-    EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
+    String ownPage = settings.publicPage(stores.get(host).getHostString()).orElse("");
+    EventDecoder decoder =
+        new EventDecoder(new OutgoingMessages(ownPage), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(voters);
 
@@ -294,7 +296,7 @@ public final class Frontend implements AutoCloseable {
             new Gate(timeline, access),
             new ThisHost(
                 host,
-                settings.publicPage(stores.get(host).getHostString()).orElse(""),
+                ownPage,
                 secrecyWarnings(settings, tls),
                 settings.oidc().providerName(),
                 settings.oidc().groups().keySet(),

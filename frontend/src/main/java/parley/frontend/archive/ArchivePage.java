@@ -111,6 +111,9 @@ final class ArchivePage {
     if (!post.getReplyToAuthor().isEmpty()) {
       html(" · %s", Text.of("In reply to {name}", "@" + post.getReplyToAuthor()));
     }
+    if (post.getQuoteOf() != 0) {
+      html(" · %s", Text.of("Quotes {address}", "/posts/" + post.getQuoteOf()));
+    }
     html("</header>");
     paragraph(post.getWarning());
     paragraph(post.getText());

@@ -83,6 +83,7 @@ public record FrontendServices(
           case EntryCodec.STAFF_FORMAT ->
               "there is no staff, and memberships can only be suspended";
           case EntryCodec.RETENTION_FORMAT -> "there is no retention, and the push key stays";
+          case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
           case EntryCodec.MAIL_FORMAT -> "there is no email";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->

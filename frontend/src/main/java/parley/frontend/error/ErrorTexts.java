@@ -96,6 +96,8 @@ public final class ErrorTexts {
                   "@{name} is a group, and has its own list. Add only people.",
                   value.apply("group"));
       case FOLLOWERS_POST_NOT_BOOSTABLE -> Text.of("Followers-only posts can’t be boosted.");
+      case POST_NOT_QUOTABLE ->
+          Text.of("That post can’t be quoted. It was deleted, or not all members can read it.");
       case REPLY_KEEPS_AUDIENCE ->
           Text.of("A reply to this post can’t be followers-only. Choose another visibility.");
       case ACCOUNT_NOT_LOCKED -> Text.of("To post to followers only, lock your account first.");

@@ -284,7 +284,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
   }
 
   private void onHistory(FoundPosts history) {
-    history.posts().forEach(p -> client.send(OutgoingMessages.encodeAsHistory(p.post())));
+    OutgoingMessages messages = new OutgoingMessages(services.thisHost().page());
+    history.posts().forEach(p -> client.send(messages.encodeAsHistory(p.post())));
     become(State.LIVE);
     if (subscription != null) {
       services.timeline().fanout().start(subscription);

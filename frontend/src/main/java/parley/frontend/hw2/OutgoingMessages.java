@@ -7,17 +7,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.replicas.EventDecoder;
 import parley.log.Command;
+import parley.log.More;
 import parley.proto.hw2.Message;
 
-/** Encodes posts for clients of {@code hw2}. It has no state, and any thread may call. */
-public final class OutgoingMessages implements EventDecoder.PostEncoder {
+/**
+ * Encodes posts for clients of {@code hw2}. Any thread may call.
+ *
+ * @param page see {@link parley.frontend.call.ThisHost#page}
+ */
+public record OutgoingMessages(String page) implements EventDecoder.PostEncoder {
   private static final Pattern BREAKS =
       Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069&&[^\\t]]");
 
   /** Encodes a live post, as its author sent it. */
   @Override
   public byte[] encode(Command.Post post) {
-    Message.Builder message = Message.newBuilder().setUsername(post.author()).setMsg(post.text());
+    Message.Builder message = Message.newBuilder().setUsername(post.author()).setMsg(text(post));
     if (post.hasTime()) {
       message.setTimestamp(
           Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
@@ -26,21 +31,29 @@ public final class OutgoingMessages implements EventDecoder.PostEncoder {
   }
 
   @Override
-  public byte[] withText(byte[] post, String text) {
+  public byte[] withText(byte[] post, Command.Post edited) {
     try {
-      return Message.newBuilder().mergeFrom(post).setMsg(text).build().toByteArray();
+      return Message.newBuilder().mergeFrom(post).setMsg(text(edited)).build().toByteArray();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("the post was not encoded by this class", e);
     }
   }
 
   /** Encodes a post as one line of text, for the history at the start of a Chat. */
-  static byte[] encodeAsHistory(Command.Post post) {
+  byte[] encodeAsHistory(Command.Post post) {
     Instant time = Instant.ofEpochSecond(post.seconds(), post.nanos());
     return Message.newBuilder()
-        .setMsg(time + " :: " + post.author() + ":" + asLine(post.text()))
+        .setMsg(time + " :: " + post.author() + ":" + asLine(text(post)))
         .build()
         .toByteArray();
+  }
+
+  /** Ends a quote with a link. All readers get the same one, so it does not name the author. */
+  private String text(Command.Post post) {
+    long quoted = More.decode(post.more()).quoteOf();
+    return quoted == 0
+        ? post.text()
+        : (post.text().stripTrailing() + " RE: " + page + "/posts/" + quoted).stripLeading();
   }
 
   /**

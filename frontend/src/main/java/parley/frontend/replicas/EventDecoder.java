@@ -34,8 +34,8 @@ public final class EventDecoder {
   public interface PostEncoder {
     byte[] encode(Command.Post post);
 
-    /** Returns an encoded post with another text. */
-    byte[] withText(byte[] post, String text);
+    /** Returns an encoded post with the text of its edited version. */
+    byte[] withText(byte[] post, Command.Post edited);
   }
 
   /** Encodes what {@code hw2} lacks. Several threads call it. */
@@ -212,7 +212,7 @@ public final class EventDecoder {
                 before.scope(),
                 before.author(),
                 before.timeMs(),
-                posts.withText(before.message(), edit.text()),
+                posts.withText(before.message(), after),
                 new TimelineEvent.More(before.more().answered(), more, tags),
                 true);
     return new TimelineEvent.Edited(

@@ -46,6 +46,7 @@ public final class Lookup {
    * @param polls by post, without deleted and hidden ones
    * @param threadNext see {@link Lookup#threadAfter}; empty if an older replica has ignored that
    * @param summaries by the keys of {@link Lookup#summaries}; empty from an older replica
+   * @param muted the indexes of {@link Lookup#command} whose users the reader has muted; likewise
    */
   public record Found(
       List<List<Long>> lists,
@@ -58,7 +59,8 @@ public final class Lookup {
       Map<Long, Long> roots,
       Map<Long, PollResults> polls,
       Optional<ThreadCursor> threadNext,
-      Map<String, NoticeSummary> summaries) {
+      Map<String, NoticeSummary> summaries,
+      List<Long> muted) {
     /** Returns the first post of a post's thread, if the question was {@link Lookup#withRoots}. */
     public long root(long post) {
       return roots.getOrDefault(post, post);
@@ -318,6 +320,7 @@ public final class Lookup {
                     group.getNewestIndex(),
                     group.getPageOldestIndex(),
                     group.getPageNewestIndex(),
-                    group.getPageNewestTimeMs())));
+                    group.getPageNewestTimeMs())),
+        reply.getMutedList());
   }
 }

@@ -27,8 +27,8 @@ import parley.log.TextLinks;
 
 /**
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
- * text mentions, and the author of the post that a reply answers. It knows everything that was
- * committed before. Owned by the loop.
+ * text mentions, and the authors of the posts that a post answers and quotes. It knows everything
+ * that was committed before. Owned by the loop.
  */
 public final class PostReferences {
   /** The mentions of this many posts fit into one question. */
@@ -62,8 +62,16 @@ public final class PostReferences {
 
   /** Returns whether a command has references. Few posts do. */
   static boolean areIn(Command command) {
-    return command instanceof Command.Post post && More.decode(post.more()).isReply()
+    return command instanceof Command.Post post && !postsIn(post).isEmpty()
         || !names(command).isEmpty();
+  }
+
+  /** Returns the indexes of the answered and the quoted post, as far as there are any. */
+  private static List<Long> postsIn(Command.Post post) {
+    More more = More.decode(post.more());
+    return more.isReply() || more.isQuote()
+        ? Stream.of(more.replyTo(), more.quoteOf()).filter(index -> index != 0).toList()
+        : List.of();
   }
 
   private static List<String> names(Command command) {
@@ -218,12 +226,7 @@ public final class PostReferences {
     }
 
     private void findAnswered() {
-      List<Long> answered =
-          posts()
-              .map(post -> More.decode(post.more()))
-              .filter(More::isReply)
-              .map(More::replyTo)
-              .toList();
+      List<Long> answered = posts().flatMap(post -> postsIn(post).stream()).toList();
       if (answered.isEmpty()) {
         complete(index -> PostPlace.NONE);
         return;
@@ -264,12 +267,17 @@ public final class PostReferences {
         }
         More more = More.decode(post.more());
         PostPlace place = answered.apply(more.replyTo());
-        // A thread never crosses a group's boundary.
-        if (more.isReply() && (place.isNone() || !place.group().equals(origin.group()))) {
+        PostPlace quoted = answered.apply(more.quoteOf());
+        // A thread never crosses a group's boundary, and only public posts are quoted. A post's
+        // audience never changes, so neither check can race.
+        if (more.isReply() && (place.isNone() || !place.group().equals(origin.group()))
+            || more.isQuote() && (quoted.isNone() || !quoted.group().isNone())) {
           refuse(post, new CommandLane.Found(complete, Optional.of(Outcome.NO_SUCH_POST)));
           return;
         }
-        More placed = more.withReplyTo(place.index(), place.author());
+        More placed =
+            more.withReplyTo(place.index(), place.author())
+                .withQuoteOf(quoted.index(), quoted.author());
         Command.Post linked =
             logFormat.getAsInt() < EntryCodec.SAFEGUARD_FORMAT
                 ? post
@@ -369,15 +377,20 @@ public final class PostReferences {
 
   /**
    * Adds references to a post as far as a submission has room. Mentions without room stay plain
-   * text. Very long names, which operators may allow, can even leave no room for the answered
-   * author.
+   * text. Very long names, which operators may allow, can even leave no room for the answered and
+   * the quoted author.
    */
   private Command.Post fitting(Command.Post post, More more, GroupRef group) {
     return Stream.of(more, more.withMentions(List.of()))
         .map(post::with)
         .filter(complete -> fits(complete, group))
         .findFirst()
-        .orElseGet(() -> post.with(more.withReplyTo(more.replyTo(), "").withMentions(List.of())));
+        .orElseGet(
+            () ->
+                post.with(
+                    more.withReplyTo(more.replyTo(), "")
+                        .withQuoteOf(more.quoteOf(), "")
+                        .withMentions(List.of())));
   }
 
   /** Leaves room for the deed of an announcement. */

@@ -161,7 +161,11 @@ public final class ReaderQuestions {
         GroupRef.of(found.getGroup()),
         found.hasBoost() ? Optional.of(EntryCodec.react(found.getBoost())) : Optional.empty(),
         new PostCounts(
-            found.getReplies(), found.getLikes(), found.getBoosts(), found.getViewerReactions()));
+            found.getReplies(),
+            found.getLikes(),
+            found.getBoosts(),
+            found.getQuotes(),
+            found.getViewerReactions()));
   }
 
   /** Returns the same reader's queries for groups. */

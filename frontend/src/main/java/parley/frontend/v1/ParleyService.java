@@ -54,6 +54,7 @@ import parley.frontend.v1.posts.PinMethods;
 import parley.frontend.v1.posts.PollMethods;
 import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
+import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
 import parley.frontend.v1.posts.ResentPostLookup;
 import parley.frontend.v1.posts.ThreadMethods;
@@ -126,6 +127,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal, s.sender)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
+          new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
           new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
           new Feature<>(
               ReactionMethods.CALLS, s -> new ReactionMethods(s.services, s.readings, s.pages)),

@@ -38,6 +38,7 @@ public final class Web implements AutoCloseable {
           "/",
           "/@{name}",
           "/@{name}/{index}",
+          "/posts/{index}",
           "/public",
           "/search",
           "/settings",

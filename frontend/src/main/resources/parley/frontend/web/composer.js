@@ -50,10 +50,10 @@ function draftOf({ open, inGroup, forFollowers }) {
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
 function keepDraft({ open, inGroup, forFollowers }, draft = {}) {
-  const { text, warning, pictures, documents, poll, announce, group, followersOf } = draft;
-  const whole = { text, warning: warning || undefined, ...filesIn(draft), poll, announce, group, followersOf };
+  const { text, warning, pictures, documents, poll, quoteOf, announce, group, followersOf } = draft;
+  const whole = { text, warning: warning || undefined, ...filesIn(draft), poll, quoteOf, announce, group, followersOf };
   if (open) {
-    const hasMore = warning || pictures?.length || documents || poll || announce;
+    const hasMore = warning || pictures?.length || documents || poll || quoteOf || announce;
     remember(open, isLimited(draft) ? null : hasMore ? whole : text || null);
   }
   if (forFollowers) {
@@ -287,17 +287,30 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const attachments = attachmentsOf(stored);
   const audience = new Audience(group, Boolean(answered), answered?.followersOf);
   const poll = new PollEditor();
+  const quoted = h('div', { class: 'draft-quote' });
+  let quoteOf;
   /** A chosen audience stays chosen, so that the next post is not public by surprise. */
   const emptyDraft = () => (group || answered ? {} : { group: audience.group, followersOf: audience.followersOf });
 
   function keep() {
     const { text, warning } = form.elements;
-    const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft;
+    const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft && !quoteOf;
     const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...filesIn(attachments) };
-    keepDraft(stored, isNew ? emptyDraft() : { ...draft, poll: poll.draft });
+    keepDraft(stored, isNew ? emptyDraft() : { ...draft, poll: poll.draft, quoteOf });
+  }
+
+  const withQuotes = action => load('quote').then(action).catch(error => say(error.message));
+
+  function showQuote(index) {
+    quoteOf = index;
+    quoted.replaceChildren();
+    if (index) {
+      withQuotes(module => quoteOf === index && quoted.replaceChildren(...module.draftQuote(form, index)));
+    }
   }
 
   function show(draft) {
+    showQuote(draft.quoteOf);
     poll.draft = draft.poll;
     form.fill({ text: beginning, ...draft });
     audience.show(draft);
@@ -307,6 +320,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
       ...written,
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
       ...audience.chosen,
+    ...(quoteOf && { quoteOf }),
     });
 
   function post(written) {
@@ -336,7 +350,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     beginning,
     attachments,
     poll,
-    notes: !answered && audience.announceBox,
+    notes: [quoted, !answered && audience.announceBox],
     footer: audience.line,
     onchange: keep,
     validate: () => audience.validate(),
@@ -345,6 +359,16 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
   form.prepend(audience.picker);
+  form.quote = index => {
+    showQuote(index);
+    keep();
+  };
+  form.elements.text.addEventListener('paste', ({ clipboardData }) => {
+    const pasted = clipboardData.getData('text/plain').trim();
+    if (!quoteOf && /^https?:\S+\/\d+$/.test(pasted)) {
+      withQuotes(module => module.quotePasted(form, pasted));
+    }
+  });
   form.refresh = () => show(draftOf(stored));
   // A dialog may have changed the draft and its audience while this form was not in the page.
   form.resume = () => form.contains(attachments.element) || form.refresh();

@@ -13,7 +13,7 @@ import { bus, me } from './session.js';
 
 const KNOWN_MAX = 5_000;
 const SPREAD_MS = 3_000;
-const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime', 'filtered', 'linkPreview'];
+const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime', 'filtered', 'linkPreview', 'quoteOf'];
 
 /** The newest version of each edited post that the page has loaded, by index. */
 const versions = new Map();
@@ -107,7 +107,7 @@ function drawOffScreen(element) {
 }
 
 /** Returns the articles that must keep their places: the one with the focus, or else the first whole one. */
-function anchors() {
+export function anchors() {
   const shown = [...document.querySelectorAll('main article')];
   const beginsOnScreen = article => {
     const { top } = article.getBoundingClientRect();

@@ -18,13 +18,14 @@ const POLL_MS = 10_000;
 const REPLIES_PER_POLL = 100; // longer threads are polled less often
 
 /** Shows when a post was written, and how many people boost and like it. */
-function drawFacts(element, { author, index, createTime }) {
+function drawFacts(element, { author, index, createTime, quoteCount: quotes = 0 }) {
   const { boosts, likes } = numbersOf(index);
   const people = (number, text, show) =>
     number > 0 ? [' · ', h('a', { href: `/@${author}/${index}?show=${show}` }, text)] : [];
   element.replaceChildren(
     createTime ? h('time', { datetime: createTime }, exactly(createTime)) : '',
     ...people(boosts, t('{count, plural, one {# boost} other {# boosts}}', { count: boosts }), 'boosts'),
+    ...people(quotes, t('{count, plural, one {# quote} other {# quotes}}', { count: quotes }), 'quotes'),
     ...people(likes, t('{count, plural, one {# like} other {# likes}}', { count: likes }), 'likes'),
   );
 }
@@ -75,7 +76,7 @@ function deletedReplies(known, { post, replies, next }, written) {
 }
 
 /** The view of one post. */
-export async function threadView({ name, index }) {
+export async function threadView({ index }) {
   const { ancestors, post, ...first } = await load(index);
   const replies = new Replies(post.index);
   let next = first.next;
@@ -190,7 +191,7 @@ export async function threadView({ name, index }) {
       h(
         'li',
         { 'aria-current': 'true' },
-        h('h1', { tabindex: '-1', class: 'unseen' }, rich('Post by {name}', { name: displayName(name) })),
+        h('h1', { tabindex: '-1', class: 'unseen' }, rich('Post by {name}', { name: displayName(post.author) })),
         article,
       ),
     ),
@@ -202,7 +203,7 @@ export async function threadView({ name, index }) {
   replies.append(first.replies);
   draw();
   return {
-    title: t('Post by {name}', { name: displayName(name) }),
+    title: t('Post by {name}', { name: displayName(post.author) }),
     group: post.group,
     element,
     feed: { reveal },

@@ -162,6 +162,8 @@ final class Population {
             List.of("yes", "no"), false, false, store.timeMs() + Duration.ofDays(1).toMillis());
     long viral = name("viral", post("star", "viral #hot", More.NONE.withPoll(poll)));
     fans.forEach(fan -> name("lastReply", reply(fan, viral, "star")));
+    More quote = More.NONE.withQuoteOf(viral, "star");
+    fans.forEach(fan -> name("lastQuote", post(fan, "agreed", quote)));
     fans.forEach(fan -> store.react("ann", Kind.LIKE, post(fan, "common #hot", More.NONE)));
     for (String fan : fans) {
       store.commit(

@@ -533,7 +533,6 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses?status=x&visibility=private    | 422 | lock your account first
           POST /api/v1/statuses?status=x&visibility=direct     | 422 | Begin with the names
           POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | A poll needs 2 to 10 options, not 1.
-          POST /api/v1/statuses?status=x&quoted_status_id=1    | 422 | Posts can't be quoted here.
           POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | The time in scheduled_at must look like
           POST /api/v1/statuses                                | 422 | The post is empty
           POST /api/v1/statuses?status=                        | 422 | The post is empty

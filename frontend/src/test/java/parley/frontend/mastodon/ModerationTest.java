@@ -170,7 +170,7 @@ class ModerationTest extends MastodonTest {
   @Test
   void administratorsGetReportsAndSignUpsAsGroups() throws Exception {
     assertThat(fields(json("", "GET /api/v2/instance"), "api_versions"))
-        .isEqualTo("{\"mastodon\":2}");
+        .isEqualTo("{\"mastodon\":7}");
     String report = fields(json(alice, REPORT, "comment", "Look"), "id");
     setCommunity(false, Joiners.APPROVED);
     http.json("POST /v1/users", "{\"name\": \"dora\", \"password\": \"a long password\"}");

@@ -68,7 +68,7 @@ class PushTest extends MastodonTest {
     assertThat(fields(made, "endpoint", "standard", "policy", "alerts.poll"))
         .isEqualTo(phone.endpoint() + " true followed false");
     assertThat(made.getAsJsonPrimitive("id").isNumber()).isTrue();
-    assertThat(alerts(made)).containsExactly("mention", "admin.report", "quote");
+    assertThat(alerts(made)).containsExactly("mention", "quote", "admin.report");
     assertThat(fields(made, "server_key")).isNotEmpty();
     assertThat(pushKeys()).containsOnly(fields(made, "server_key"));
     assertThat(json(bob, "GET" + SUBSCRIPTION)).isEqualTo(made);

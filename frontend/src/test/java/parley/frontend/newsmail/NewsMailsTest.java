@@ -211,6 +211,16 @@ class NewsMailsTest {
   }
 
   @Test
+  void aQuoteIsMailedLikeAMention() {
+    More more = More.NONE.withQuoteOf(store.post("bob", "Tea"), "bob");
+    store.commit(new Command.Post("cy", "No", 0, 0, false).with(more).at(store.timeMs()));
+
+    assertThat(afterDelay())
+        .extracting(Mail::subject)
+        .containsExactly("[Parley] cy quoted your post");
+  }
+
+  @Test
   void deletedBlockedAndMutedItemsAreNotMailed() {
     store.signUp("dan");
     ann.deletePost("ann", mention("ann", "bob"));

@@ -37,7 +37,7 @@ class TailBacklogTest {
   void start() throws Exception {
     channels = network.channels(store.addresses());
     replicas = new Replicas(loop, 2, channels.byHost(), 1_000);
-    EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
+    EventDecoder decoder = new EventDecoder(new OutgoingMessages(""), new HomeTimelineMessages());
     backlog = new TailBacklog(loop, replicas, decoder);
     replicas.start();
     loop.start();

@@ -162,6 +162,7 @@ class CallErrorTest {
       CreatePost         | author_time          | author: 'ann' request_id: 'id' author_time { nanos: -1 }
       CreatePost         | reply_to             | author: 'ann' request_id: 'id' reply_to: -1
       CreatePost         | warning              | author: 'ann' request_id: 'id' text: 'x{4000}' warning: 'w{97}' | the warning 'w{40}…' and the text are too long: together they have 4097 bytes, and the limit is 4096
+      CreatePost         | quote_of             | author: 'ann' request_id: 'id' quote_of: -1
       CreatePost         | language             | author: 'ann' request_id: 'id' language: 'German' | the language 'German' is no code of ISO 639, such as 'de'
       CreatePost         | request_id           | author: 'ann'                         | the request_id is empty; without one the call cannot be repeated safely
       CreatePost         | request_id           | author: 'ann' request_id: 'i{65}'     | the request_id 'i{40}…' is too long: it has 65 bytes, and the limit is 64
@@ -203,6 +204,7 @@ class CallErrorTest {
       StreamPosts        | post.text            | opening { author: 'ann' writer: 7 } & post { sequence: 1 text: 'x{4097}' } | the post.text 'x{40}…' is too long: it has 4097 bytes, and the limit is 4096
       StreamPosts        | post.author_time     | opening { author: 'ann' writer: 7 } & post { sequence: 1 author_time { seconds: -9000000000000000000 } }
       StreamPosts        | post.reply_to        | opening { author: 'ann' writer: 7 } & post { sequence: 1 reply_to: -1 }
+      StreamPosts        | post.quote_of        | opening { author: 'ann' writer: 7 } & post { sequence: 1 quote_of: -1 }
       StreamPosts        | post.language        | opening { author: 'ann' writer: 7 } & post { sequence: 1 language: 'd' }
       StreamPosts        | post.warning         | opening { author: 'ann' writer: 7 } & post { sequence: 1 warning: 'x{4097}' }
       AddReaction        | user                 | reaction: LIKE index: 1
@@ -356,6 +358,15 @@ class CallErrorTest {
       StreamPosts        | post.poll            | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll {} }
       StreamPosts        | post.poll.options    | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', ''] } }
       StreamPosts        | post.poll.duration_seconds | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', 'b'] } }
+      ListQuotes         | index                | page_size: 1
+      ListQuotes         | page_size            | index: 1 page_size: -1
+      ListQuotes         | page_token           | index: 1 page_token: 'x'
+      ListQuotes         | viewer               | index: 1 viewer: 'x{65}'
+      ListQuotes         | range                | index: 1 range { after: 1 } page_token: 'x'
+      ListQuotes         | range.before         | index: 1 range { before: -1 }
+      ListQuotes         | range.after          | index: 1 range { after: -1 }
+      DetachQuote        | user                 | user: ''
+      DetachQuote        | index                | user: 'ann'
       ListReactors       | index                | reaction: LIKE
       ListReactors       | reaction             | index: 1 reaction: BOOKMARK           | bookmarks are private: ask for LIKE or BOOST
       ListReactors       | page_size            | index: 1 reaction: LIKE page_size: -1

@@ -173,6 +173,8 @@ class GateTest {
       404 401 403 404 404 GET /api/v1/polls/{id}
       401 401 403 404 404 POST /api/v1/polls/{id}/votes {"choices":[0]}
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
+      200 401 403 200 200 GET /v1/posts/{index}/quotes
+      401 401 403 404 404 DELETE /v1/users/{user}/quotes/{index}
       401 401 403 200 200 GET /v1/users/{user}/home
       401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
       401 401 403 200 200 GET /v1/users/{user}/home/events
@@ -234,6 +236,7 @@ class GateTest {
       200 200 200 200 200 GET /
       200 200 200 200 200 GET /@{name}
       200 200 200 200 200 GET /@{name}/{index}
+      200 200 200 200 200 GET /posts/{index}
       200 200 200 200 200 GET /public
       200 200 200 200 200 GET /search
       200 200 200 200 200 GET /settings
@@ -411,6 +414,9 @@ class GateTest {
       401 401 403 200 200 POST /api/v1/statuses/{id}/unreblog
       200 401 403 200 200 GET /api/v1/statuses/{id}/favourited_by
       200 401 403 200 200 GET /api/v1/statuses/{id}/reblogged_by
+      200 401 403 200 200 GET /api/v1/statuses/{id}/quotes
+      401 401 403 404 404 POST /api/v1/statuses/{id}/quotes/{index}/revoke
+      401 401 403 422 422 PUT /api/v1/statuses/{id}/interaction_policy
       401 401 403 200 200 GET /api/v1/favourites
       401 401 403 200 200 GET /api/v1/bookmarks
       200 200 200 200 200 GET /api/v1/tags/{tag}
@@ -462,7 +468,7 @@ class GateTest {
           SetPush GetPush DeletePush
           GetEmail SendEmailCode CancelEmailCode VerifyEmail UpdateEmail DeleteEmail
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
-          PinPost UnpinPost ListPinnedPosts
+          PinPost UnpinPost ListPinnedPosts ListQuotes DetachQuote
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument

@@ -205,6 +205,7 @@ class SecrecyTest {
     private final long carolsPost;
     private final String list;
     private final long post;
+    private final long alicesPost;
     private final long talk;
     private final Picture picture;
     private final Picture document;
@@ -236,7 +237,7 @@ class SecrecyTest {
       carolsPost = store.commitIn(group, Deed.NONE, new Command.Post("carol", "bye", 0, 0, false));
       setRole("alice", "carol", GroupRole.NONE);
       setRole("rita", "rita", GroupRole.REQUESTED);
-      store.post("alice", "#" + WORD);
+      alicesPost = store.post("alice", "#" + WORD);
       list = subscribeFred();
       if (secret == Secret.FOLLOWERS_POSTS) {
         lockAlice();
@@ -317,6 +318,8 @@ class SecrecyTest {
       audience = start.at(index);
       inGroup(vote("bob", index));
       inGroup(reply(index, "alice"));
+      inGroup(quote("bob", alicesPost, "alice"));
+      inGroup(quote("bob", post, "fred"));
 
       inGroup(new Command.EditPost("alice", index, TEXT + "!", more, 0));
       inGroup(new Command.RemovePost("bob", inGroup(reply(index, "alice"))));
@@ -333,6 +336,20 @@ class SecrecyTest {
       }
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
+    }
+
+    private static Command quote(String user, long quoted, String author) {
+      return new Command.Post(user, "Look", 0, 0, false)
+          .with(More.NONE.withQuoteOf(quoted, author));
+    }
+
+    /** Lets Zed quote a public post whose content is the secret. Returns that post's index. */
+    long commitQuotedSecret() {
+      More more = hasSecrets ? More.NONE.withPoll(POLL).withPictures(List.of(picture)) : More.NONE;
+      long quoted =
+          store.commit(new Command.Post("alice", hasSecrets ? WORD : "x", 0, 0, false).with(more));
+      store.commit(quote("zed", quoted, "alice"));
+      return quoted;
     }
 
     private static Command vote(String user, long poll) {
@@ -580,6 +597,48 @@ class SecrecyTest {
         .filter(it -> it.who() == Who.OPERATOR || it.one().has("OK null"))
         .forEach(it -> unknown.remove(it.probe().door()));
     assertThat(unknown).as("methods for which Probes makes no valid request").isEmpty();
+  }
+
+  /** What hides a quoted post from Fred. */
+  private enum Fate {
+    DELETED,
+    AUTHOR_DELETED,
+    AUTHOR_BLOCKS_READER,
+    READER_BLOCKS_AUTHOR;
+
+    Command command(long post) {
+      return switch (this) {
+        case DELETED -> new Command.RemovePost("alice", post);
+        case AUTHOR_DELETED -> new Command.RemoveUser("alice");
+        case AUTHOR_BLOCKS_READER -> new Command.Block("alice", "fred", false);
+        case READER_BLOCKS_AUTHOR -> new Command.Block("fred", "alice", false);
+      };
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aQuoteTellsNothingOfAPostThatItsReaderHasLost(Fate fate) {
+    start(Secret.MESSAGES);
+    long quoted = with.commitQuotedSecret();
+    without.commitQuotedSecret();
+    List<Probe> reads =
+        probes(Who.FOLLOWER, quoted + 1).stream()
+            .filter(probe -> turn(probe) == 0 && !isLive(probe))
+            .toList();
+    // These reads also fill the caches.
+    assertThat(reads.stream().filter(probe -> ask(Who.FOLLOWER, probe).differs()).map(Probe::door))
+        .contains("GetPost", "GetThread", "ListHomeTimeline", "GET /api/v1/statuses/{id}");
+
+    both(side -> side.store.commit(fate.command(quoted)));
+
+    awaitEqual(
+        reads.stream().map(probe -> ask(Who.FOLLOWER, probe)).filter(Asked::differs).toList());
+    assertThat(reads.stream().filter(probe -> probe.door().matches("GetPost|.*/statuses/\\{id}")))
+        .map(probe -> String.join("", ask(Who.FOLLOWER, probe).one().lines()))
+        .filteredOn(answer -> answer.contains("Look"))
+        .isNotEmpty()
+        .noneMatch(answer -> answer.contains("alice"));
   }
 
   @Test

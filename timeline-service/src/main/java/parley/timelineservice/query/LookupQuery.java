@@ -121,13 +121,20 @@ final class LookupQuery {
       lists.add(alertedPosts());
     }
     int start = request.hasThreadCursor() ? 0 : request.getThreadStart();
-    for (List<Long> list : lists) {
+    for (int i = 0; i < lists.size(); i++) {
+      List<Long> list = lists.get(i);
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
-      listed.addAll(list.subList(Math.min(start, list.size()), list.size()));
+      listed.addAll(
+          i < request.getKeysCount() && PostingKind.QUOTES.has(request.getKeys(i))
+              ? visible.quotes().counted(list)
+              : list.subList(Math.min(start, list.size()), list.size()));
     }
 
     Arrays.stream(visible.lengths(request.getCountedKeysList())).forEach(reply::addLengths);
     addSingleCommands();
+    if (visibility.hasMutes()) {
+      request.getIndexesList().stream().filter(this::isMuted).forEach(reply::addMuted);
+    }
     if (request.getWithMessages() && request.hasTalks()) {
       addTalks(reply);
     }
@@ -267,6 +274,11 @@ final class LookupQuery {
       level.removeAll(commands.keySet());
       answered.addAll(threads.aboveDeleted(level));
     }
+  }
+
+  private boolean isMuted(long index) {
+    IndexedEntry found = commands.get(index);
+    return found != null && !visibility.shows(index, EntryCodec.entry(found.getEntry()));
   }
 
   static long answered(Command command) {

@@ -28,7 +28,7 @@ final class PageEncoder {
   /**
    * @param viewerReactions as in {@code store.proto}
    */
-  record Counts(int replies, int likes, int boosts, int viewerReactions) {}
+  record Counts(int replies, int likes, int boosts, int quotes, int viewerReactions) {}
 
   /**
    * @param authors the ids of the author, and of the user who boosts
@@ -77,6 +77,7 @@ final class PageEncoder {
             .setReplies(counts.replies)
             .setLikes(counts.likes)
             .setBoosts(counts.boosts)
+            .setQuotes(counts.quotes)
             .setViewerReactions(counts.viewerReactions)
             .build()
             .toByteString();

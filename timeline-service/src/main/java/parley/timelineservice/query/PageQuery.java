@@ -75,6 +75,7 @@ final class PageQuery {
     int[] replies = lengths(REPLIES, indexes);
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
+    int[] quotes = new QuoteQuery(reads, visibility, request.getAppliedIndex()).counts(indexes);
     Map<Long, Integer> reactions =
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
     HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
@@ -85,7 +86,11 @@ final class PageQuery {
           encoder.post(
               posts.get(i),
               new PageEncoder.Counts(
-                  replies[i], likes[i], boosts[i], reactions.getOrDefault(indexes[i], 0)));
+                  replies[i],
+                  likes[i],
+                  boosts[i],
+                  quotes[i],
+                  reactions.getOrDefault(indexes[i], 0)));
       bytes += post.bytes().size();
       if (bytes > BYTES_MAX) {
         return Optional.empty();

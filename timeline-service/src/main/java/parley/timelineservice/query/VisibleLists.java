@@ -39,6 +39,9 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
             i,
             new NoticeQuery(request, reads, visibility, user)
                 .list(LongStream.concat(LongStream.of(key), Arrays.stream(counterparts))));
+      } else if (PostingKind.QUOTES.has(key)) {
+        lists.set(
+            i, quotes().list(PostingKind.behind(key), IndexRange.of(request), request.getLimit()));
       } else if (counterparts.length > 0) {
         lists.set(
             i,
@@ -63,11 +66,17 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
       long[] counterparts = counterparts(keys.get(i));
       if (counterparts.length > 0) {
         lengths[i] += Arrays.stream(reads.lengths(counterparts, request.getUpToIndex())).sum();
+      } else if (PostingKind.QUOTES.has(keys.get(i))) {
+        lengths[i] = quotes().counts(new long[] {PostingKind.behind(keys.get(i))})[0];
       } else if (lengths[i] > 0 && !mayRead(keys.get(i))) {
         lengths[i] = 0;
       }
     }
     return lengths;
+  }
+
+  QuoteQuery quotes() {
+    return new QuoteQuery(reads, visibility, request.getAppliedIndex());
   }
 
   /**
@@ -122,8 +131,8 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     if (PostingKind.EDITED.has(key)) {
       return false;
     }
-    // The key does not reveal its group. Members read the list through the public tag.
-    if (PostingKind.GROUP_TAG.has(key)) {
+    // The key does not reveal its groups. Members read the list through its public counterpart.
+    if (PostingKind.GROUP_TAG.has(key) || PostingKind.GROUP_QUOTES.has(key)) {
       return false;
     }
     if (PostingKind.POLLS.has(key)) {

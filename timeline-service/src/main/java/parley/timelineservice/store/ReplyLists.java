@@ -17,8 +17,9 @@ import parley.timelineservice.store.postings.ChangeJournal;
 import parley.timelineservice.store.postings.PostingIndex;
 
 /**
- * Reads and counts lists of replies, which mix present and deleted ones. Long lists are cached with
- * a bit for each deleted reply, so a read checks only what has changed since the previous one.
+ * Reads and counts lists of replies and quotes, which mix present and deleted ones. Long lists are
+ * cached with a bit for each deleted reply, so a read checks only what has changed since the
+ * previous one.
  *
  * <p>Any thread may call it. It may block on the disk.
  */
@@ -43,7 +44,7 @@ final class ReplyLists {
   }
 
   static boolean handles(long key) {
-    return PostingKind.REPLIES.has(key) || PostingKind.DELETED_REPLIES.has(key);
+    return PostingKind.hasResponses(key) || PostingKind.DELETED_REPLIES.has(key);
   }
 
   /**

@@ -368,7 +368,7 @@ public final class StoredTimeline implements TimelineReads {
   public int[] lengths(long[] keys, long upToIndex) {
     int[] lengths = postings.parts().count(keys, upToIndex);
     for (int i = 0; i < keys.length; i++) {
-      if (lengths[i] > 0 && PostingKind.REPLIES.has(keys[i])) {
+      if (lengths[i] > 0 && PostingKind.hasResponses(keys[i])) {
         lengths[i] = replies.count(keys[i], lengths[i], Math.min(upToIndex, appliedIndex));
       }
     }

@@ -305,16 +305,16 @@ public final class MemoryTimeline {
                 PostingKind.DELETED_REPLIES.has(key)
                     ? !lasts(index)
                     : PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
-        .filter(index -> !PostingKind.REPLIES.has(key) || lasts(index))
+        .filter(index -> !PostingKind.hasResponses(key) || lasts(index))
         .limit(wanted.limit())
         .toList();
   }
 
   private synchronized int length(long key, long upToIndex) {
-    boolean areReplies = PostingKind.REPLIES.has(key);
+    boolean areResponses = PostingKind.hasResponses(key);
     return (int)
         postings.getOrDefault(key, new TreeSet<>()).stream()
-            .filter(index -> index <= upToIndex && (!areReplies || lasts(index)))
+            .filter(index -> index <= upToIndex && (!areResponses || lasts(index)))
             .count();
   }
 

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -139,6 +140,27 @@ class ExactCountsTest {
                             .allMatch(week -> week.progress() == TagWeek.Progress.COMPLETE))
                 .findFirst())
         .contains(model.reads().tagWeeks(TAGS, firstDay, hidden));
+  }
+
+  @Test
+  void quotesOutlastEditsAndMergesButNotTheirDeletion() {
+    More more = More.NONE.withQuoteOf(root, "user0");
+    Command.Post quote = new Command.Post("user1", "No", 0, 0, false).with(more);
+    long last = commit(Collections.nCopies(50, quote));
+    commit(
+        List.of(
+            new Command.RemovePost("user1", last),
+            Command.EditPost.amending(last - 1, quote, more.withQuoteDetached(), last),
+            new Command.EditPost("user1", last - 2, "Yes", more)));
+    long upTo = replyOften(2, 30);
+    long[] keys = {PostingKind.QUOTES.key(root), PostingKind.QUOTE_NOTICES.key(0)};
+
+    assertThat(replica.reads.lengths(keys, upTo)[0]).isEqualTo(49);
+    assertThat(replica.reads.lists(new Lists(keys, 0, upTo, 2, false)))
+        .containsExactly(List.of(last - 1, last - 2), List.of(last - 2, last - 3));
+    assertThat(replica.reads.commands(new TreeSet<>(List.of(last - 1))))
+        .map(found -> More.decode(((Command.Post) found.entry().command()).more()))
+        .containsExactly(More.NONE.withQuoteDetached());
   }
 
   @Test

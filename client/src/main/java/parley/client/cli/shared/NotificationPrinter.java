@@ -65,6 +65,15 @@ public record NotificationPrinter(PostPrinter posts) {
         });
   }
 
+  /** The library reports a quote as a mention, by a post that mentions nobody. */
+  private static boolean isQuote(NotificationDetails mention) {
+    return mention
+        .notification()
+        .post()
+        .filter(post -> post.quoteOf() != 0 && post.mentions().isEmpty() && !post.isAnnouncement())
+        .isPresent();
+  }
+
   private static String words(List<NotificationDetails> same) {
     Set<String> users = new LinkedHashSet<>();
     same.forEach(each -> users.add(Printable.of(each.notification().user())));
@@ -72,7 +81,7 @@ public record NotificationPrinter(PostPrinter posts) {
     String what =
         switch (same.get(0).notification().kind()) {
           case REPLY -> "replies to you";
-          case MENTION -> "mentions you";
+          case MENTION -> isQuote(same.get(0)) ? "quotes your post" : "mentions you";
           case LIKED -> "like%s your post".formatted(s);
           case BOOSTED -> "boost%s your post".formatted(s);
           case FOLLOWED -> "follow%s you".formatted(s);

@@ -59,6 +59,7 @@ final class PostFields {
         fields.put(detail.name(), value);
       }
     }
+    details.quoted().ifPresent(quoted -> fields.put("quoted", of(quoted)));
     return fields;
   }
 

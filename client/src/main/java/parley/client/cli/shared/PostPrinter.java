@@ -182,7 +182,7 @@ public final class PostPrinter {
     return post.group().isEmpty() ? "" : ", in " + Printable.of(post.group());
   }
 
-  /** Returns the text, followed by the pictures, the documents and the poll in brackets. */
+  /** Returns the text, followed by the pictures, documents, poll and quote in brackets. */
   private static String content(PostDetails post) {
     StringJoiner content = new StringJoiner(" ");
     if (!post.post().text().isEmpty()) {
@@ -196,7 +196,20 @@ public final class PostPrinter {
     }
     post.documents().forEach(document -> content.add("[document: " + document.name() + "]"));
     post.poll().map(PostPrinter::poll).ifPresent(content::add);
+    if (post.isQuoteHidden()) {
+      content.add("[quote: not shown]");
+    } else if (post.quoteOf() != 0) {
+      content.add(
+          "[quote: post "
+              + post.quoteOf()
+              + post.quoted().map(PostPrinter::quoted).orElse("")
+              + "]");
+    }
     return content.toString();
+  }
+
+  private static String quoted(PostDetails post) {
+    return " by " + post.post().author() + ": " + teaser(post);
   }
 
   private static String poll(PostDetails.Poll poll) {

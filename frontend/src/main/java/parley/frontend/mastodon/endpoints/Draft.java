@@ -24,6 +24,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   private static final Text EMPTY_POST =
       Text.of("The post is empty. Write something, or add a picture.");
 
+  private static final String QUOTED = "quoted_status_id";
   private static final int KEY_BYTES_MAX = 64;
 
   /** Reads a new post. */
@@ -31,6 +32,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
     CreatePostRequest.Builder post = RedraftText.parse(text);
     Post.Builder kept = Post.newBuilder();
     post.getDocumentsList().forEach(document -> kept.addDocumentsBuilder().setId(document.getId()));
+    if (!request.value(QUOTED).isEmpty()) {
+      post.setQuoteOf(AppRequest.id(request.value(QUOTED)));
+      kept.setQuoteOf(post.getQuoteOf());
+    }
     Draft draft = of(request, EMPTY_POST, post.getText(), kept.build());
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
@@ -49,7 +54,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
 
   /**
    * Reads an edit. As in Mastodon, the post loses what the app leaves out. It keeps only its
-   * language, its poll, and the descriptions of the pictures that stay.
+   * language, its poll, its quote, and the descriptions of the pictures that stay.
    */
   static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
     ScheduleEndpoints.refuseTime(request);
@@ -75,6 +80,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
       throw AppErrors.impossible(
           Text.of("A direct message can't have a poll. Ask in a post or in a group."));
     }
+    if (!request.value(QUOTED).isEmpty()) {
+      throw AppErrors.impossible(
+          Text.of("A direct message can't quote a post. Write the post's address into it."));
+    }
     Draft draft =
         of(
             request,
@@ -95,7 +104,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   private static Draft of(AppRequest request, Text ifEmpty, String text, Post old) {
     String warning = request.value("spoiler_text");
     List<ShownPicture> pictures = pictures(request, old.getPicturesList());
-    if (!isBlank(text) || !pictures.isEmpty() || old.getDocumentsCount() > 0) {
+    if (!isBlank(text)
+        || !pictures.isEmpty()
+        || old.getDocumentsCount() > 0
+        || old.getQuoteOf() != 0) {
       return new Draft(request, text, isBlank(warning) ? "" : warning, pictures);
     }
     if (isBlank(warning)) {

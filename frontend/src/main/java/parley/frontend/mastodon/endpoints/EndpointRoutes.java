@@ -144,6 +144,9 @@ public final class EndpointRoutes {
     add("POST /api/v1/statuses/{id}/unmute", StatusEndpoints::unmute);
     add("POST /api/v1/statuses/{id}/pin", StatusEndpoints::pin);
     add("POST /api/v1/statuses/{id}/unpin", StatusEndpoints::unpin);
+    add("GET /api/v1/statuses/{id}/quotes", QuoteEndpoints::list);
+    add("POST /api/v1/statuses/{id}/quotes/{index}/revoke", QuoteEndpoints::revoke);
+    add("PUT /api/v1/statuses/{id}/interaction_policy", QuoteEndpoints::setPolicy);
     add("GET /api/v1/polls/{id}", PollEndpoints::one);
     add("POST /api/v1/polls/{id}/votes", PollEndpoints::vote);
     routes.addUpload("POST /api/v1/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);

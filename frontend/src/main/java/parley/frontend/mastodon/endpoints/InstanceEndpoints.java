@@ -55,9 +55,9 @@ final class InstanceEndpoints {
 
   /**
    * From 2 on, apps read grouped notifications. The official Android app needs that, because it
-   * crashes on a report in the older form. Higher numbers promise features that Parley lacks.
+   * crashes on a report in the older form. From 7 on, apps offer quotes.
    */
-  private static final int API_VERSION = 2;
+  private static final int API_VERSION = 7;
 
   private static final Text LINK_NEEDED = Text.of("You need a link from an administrator to join.");
 

@@ -164,14 +164,6 @@ final class MissingFeatures {
     refuse(ALWAYS_EMPTY, request::has);
   }
 
-  /** Refuses a status with a quote, because its text would be published without its context. */
-  static void refuseQuote(AppRequest request) {
-    if (request.has("quoted_status_id")) {
-      throw AppErrors.impossible(
-          Text.of("Posts can't be quoted here. Write the post's address into yours."));
-    }
-  }
-
   private static void refuse(Map<String, Text> settings, Predicate<String> isWanted) {
     settings.forEach(
         (setting, why) -> {

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon.endpoints;
 
+import com.google.common.base.Strings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,12 +18,13 @@ import parley.proto.v1.User;
  * address, too.
  *
  * @param host the host with its port; without a port it stands for all ports
+ * @param name empty in {@code /posts/4700}, which a quote links to
  * @param index the index of a post; 0 for the user
  */
 record PageAddress(String host, String name, long index) {
   private static final Pattern FORM =
       Pattern.compile(
-          "https?://(?<host>[^/?#]+)/@(?<name>[\\w.-]+)(/(?<index>[1-9]\\d{0,17}))?/?([?#].*)?",
+          "https?://(?<host>[^/?#]+)/(@(?<name>[\\w.-]+)|posts(?=/[1-9]))(/(?<index>[1-9]\\d{0,17}))?/?([?#].*)?",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern HANDLE = Pattern.compile("@?(?<name>[\\w.-]+)@(?<host>[^\\s/@]+)");
@@ -47,7 +49,9 @@ record PageAddress(String host, String name, long index) {
     String index = form.group("index");
     return Optional.of(
         new PageAddress(
-            host(address), form.group("name"), index == null ? 0 : Long.parseLong(index)));
+            host(address),
+            Strings.nullToEmpty(form.group("name")),
+            index == null ? 0 : Long.parseLong(index)));
   }
 
   /**
@@ -80,7 +84,7 @@ record PageAddress(String host, String name, long index) {
       return List.of();
     }
     return request.findPosts(List.of(index)).stream()
-        .filter(post -> Entities.bringer(post).equalsIgnoreCase(name))
+        .filter(post -> name.isEmpty() || Entities.bringer(post).equalsIgnoreCase(name))
         .toList();
   }
 }

@@ -9,6 +9,7 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AccountEntities;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.web.Response;
 import parley.log.More;
@@ -39,6 +40,8 @@ final class PreferenceEndpoints {
             false,
             "posting:default:language",
             Strings.emptyToNull(own.getLanguage()),
+            "posting:default:quote_policy",
+            QuoteEntities.POLICY,
             "reading:expand:media",
             "default",
             "reading:expand:spoilers",

@@ -22,6 +22,8 @@ final class PushEndpoints {
           "mention",
           "favourite",
           "reblog",
+          "quote",
+          "quoted_update",
           "follow",
           "follow_request",
           "poll",

@@ -16,6 +16,7 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
@@ -157,6 +158,10 @@ final class ScheduleEndpoints {
         Entities.visibility(post),
         "in_reply_to_id",
         post.getReplyTo() == 0 ? null : Json.id(post.getReplyTo()),
+        "quoted_status_id",
+        post.getQuoteOf() == 0 ? null : Json.id(post.getQuoteOf()),
+        "quote_approval_policy",
+        QuoteEntities.POLICY,
         "language",
         post.getLanguage().isEmpty() ? null : post.getLanguage(),
         "application_id",

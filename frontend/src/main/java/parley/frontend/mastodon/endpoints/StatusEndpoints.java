@@ -91,9 +91,13 @@ final class StatusEndpoints {
     return Response.json(request.statuses(request.findPosts(ids)));
   }
 
-  /** Answers with one post. */
+  /** Answers with one post. A new quote is read again, because it lacks the quoted post. */
   static Response answer(AppRequest request, Post post) {
-    return Response.json(status(request, post));
+    List<Post> whole =
+        post.getQuoteOf() == 0 || post.hasQuote()
+            ? List.of()
+            : request.findPosts(List.of(post.getIndex()));
+    return Response.json(status(request, whole.isEmpty() ? post : whole.get(0)));
   }
 
   private static JsonObject status(AppRequest request, Post post) {
@@ -146,7 +150,6 @@ final class StatusEndpoints {
   /** Edits a post of the app's user. Other users find no such post of their own. */
   static Response edit(AppRequest request) {
     request.self();
-    MissingFeatures.refuseQuote(request);
     long index = request.id();
     Post old =
         MessageEndpoints.refusingMessage(
@@ -167,7 +170,6 @@ final class StatusEndpoints {
    */
   static Response create(AppRequest request) {
     request.self();
-    MissingFeatures.refuseQuote(request);
     StatusAudience.refuseUnknownLimits(request);
     String answered = request.value("in_reply_to_id");
     if (answered.isEmpty()) {

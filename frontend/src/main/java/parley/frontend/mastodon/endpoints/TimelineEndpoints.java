@@ -339,13 +339,14 @@ final class TimelineEndpoints {
   /**
    * Renders a page.
    *
-   * @param users the users whom the posts name; empty if they must still be read
+   * @param users the users whom the posts name, without those in quoted posts; empty if they must
+   *     still be read
    */
   private static CompletionStage<Response> render(
       PageLinks pageLinks, List<Post> posts, List<User> users, boolean more) {
     AppRequest request = pageLinks.request();
     CompletionStage<Entities> named =
-        users.isEmpty()
+        users.isEmpty() || posts.stream().anyMatch(post -> post.getQuote().hasPost())
             ? request.namingAsync(Entities.names(posts))
             : CompletableFuture.completedStage(request.entities(users));
     return named.thenApply(

@@ -169,6 +169,8 @@ public record AccountEntities(String origin) {
         object(
             "privacy",
             defaultVisibility(defaults),
+            "quote_policy",
+            QuoteEntities.POLICY,
             "sensitive",
             false,
             "language",

@@ -45,9 +45,10 @@ public record Entities(String origin, Map<String, User> users) {
     return new MessageEntities(this);
   }
 
-  /** Returns the names of all users in some posts. */
+  /** Returns the names of all users in some posts, and in those that they quote. */
   public static Stream<String> names(List<Post> posts) {
     return posts.stream()
+        .flatMap(post -> Stream.of(post, post.getQuote().getPost()))
         .flatMap(
             post ->
                 Stream.concat(
@@ -101,6 +102,10 @@ public record Entities(String origin, Map<String, User> users) {
         .build();
   }
 
+  String url(Post post) {
+    return origin + "/@" + post.getAuthor() + "/" + post.getIndex();
+  }
+
   private JsonObject status(Post post, JsonObject boosted) {
     JsonObject status = object(statusFields(post));
     status.add("account", accounts().account(users.get(post.getAuthor())));
@@ -109,11 +114,12 @@ public record Entities(String origin, Map<String, User> users) {
   }
 
   /**
-   * Returns the names and values of a Status, without {@code account} and {@code reblog}. They
-   * depend only on the post, the origin, and the ids of the answered and mentioned users.
+   * Returns the names and values of a Status, without {@code account} and {@code reblog}. Except
+   * for a quote, they depend only on the post, the origin, and the ids of the answered and
+   * mentioned users.
    */
   Object[] statusFields(Post post) {
-    String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
+    String url = url(post);
     String text = AddressPrefix.withGroup(post, post.getText());
     List<User> group =
         post.getGroup().isEmpty()
@@ -131,13 +137,15 @@ public record Entities(String origin, Map<String, User> users) {
     }
     toldOf.addAll(mentioned);
     DocumentLinks documents = new DocumentLinks(origin, post);
+    QuoteEntities quote = new QuoteEntities(this, post);
     return new Object[] {
       "id",
       id(post.getIndex()),
       "created_at",
       time(post.getCreateTime()),
       "content",
-      Html.of(
+      quote.fallbackHtml()
+          + Html.of(
               text,
               origin,
               name ->
@@ -169,6 +177,12 @@ public record Entities(String origin, Map<String, User> users) {
       post.getLikeCount(),
       "replies_count",
       post.getReplyCount(),
+      "quotes_count",
+      post.getQuoteCount(),
+      "quote",
+      quote.quote(),
+      "quote_approval",
+      QuoteEntities.approval(!visibility(post).equals(PRIVATE)),
       "in_reply_to_id",
       post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
       "in_reply_to_account_id",
@@ -264,6 +278,9 @@ public record Entities(String origin, Map<String, User> users) {
     version.add("created_at", status.get(isEdited ? "edited_at" : "created_at"));
     if (status.get("poll") instanceof JsonObject poll) {
       version.add("poll", poll);
+    }
+    if (status.get("quote") instanceof JsonObject quote) {
+      version.add("quote", quote);
     }
     return version;
   }

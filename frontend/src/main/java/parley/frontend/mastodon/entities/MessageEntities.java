@@ -70,6 +70,7 @@ public record MessageEntities(Entities entities) {
     status.addProperty("url", url);
     status.addProperty("uri", url);
     status.addProperty("visibility", DIRECT);
+    status.add("quote_approval", QuoteEntities.approval(false));
     // The author of a post that it refers to may be none of its people.
     status.add(
         "mentions",

@@ -120,6 +120,7 @@ public record NotificationEntities(Entities entities) {
   public static String type(Notification.Kind kind) {
     return switch (kind) {
       case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED -> "mention";
+      case QUOTED -> "quote";
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";
       case POSTED -> "status";

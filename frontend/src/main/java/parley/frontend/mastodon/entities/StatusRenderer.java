@@ -77,8 +77,9 @@ public final class StatusRenderer {
   private void addUpToReblog(Entities entities, Post post, List<byte[]> parts) {
     User author = entities.users().get(post.getAuthor());
     // A poll differs with each vote and each voter, so its fragments would only evict useful ones.
+    // A quote depends on the quoted author's profile, which its key lacks.
     parts.add(
-        post.hasPoll()
+        post.hasPoll() || post.hasQuote()
             ? unclosed(entities.statusFields(post))
             : fragment(
                 new Key(entities.origin(), post, named(entities, post)),

@@ -33,6 +33,7 @@ public final class NotificationLookup {
       List.of(
           Notification.Kind.REPLY,
           Notification.Kind.MENTION,
+          Notification.Kind.QUOTED,
           Notification.Kind.MESSAGE,
           Notification.Kind.LIKED,
           Notification.Kind.POLL_CLOSED,
@@ -92,6 +93,7 @@ public final class NotificationLookup {
         .setWithTimedEvents(
             kinds.contains(Notification.Kind.POLL_CLOSED)
                 || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
+        .setWithQuotes(true)
         .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
         .setWithMessages(kinds.contains(Notification.Kind.MESSAGE))
         .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))

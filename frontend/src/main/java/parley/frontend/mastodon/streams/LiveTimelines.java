@@ -366,10 +366,10 @@ final class LiveTimelines {
 
   /**
    * Reads a boosted poll again, because a stream has no results, and the user may have voted long
-   * ago.
+   * ago. Reads a quote again, because each reader sees the quoted post by their own rights.
    */
   private CompletionStage<Optional<String>> render(Post post) {
-    if (!post.hasBoost() || !post.hasPoll()) {
+    if (!(post.hasBoost() && post.hasPoll()) && (post.getQuoteOf() == 0 || post.hasQuote())) {
       return statuses.json(request, post);
     }
     return request
@@ -441,8 +441,7 @@ final class LiveTimelines {
     if (one.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return statuses
-        .json(request, one.get(0))
+    return render(one.get(0))
         .thenAccept(
             found ->
                 found.ifPresent(

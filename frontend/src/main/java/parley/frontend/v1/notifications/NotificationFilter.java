@@ -1,5 +1,6 @@
 package parley.frontend.v1.notifications;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.GroupRole;
+import parley.log.More;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
 import parley.log.ScheduledPosts;
@@ -29,6 +31,7 @@ final class NotificationFilter {
 
   private final String user;
   private final Collection<Kind> kinds;
+  private final boolean withQuotes;
   private final List<PostingKind> grouped;
   private final Optional<NoticeGroup> onlyGroup;
   private final Set<NoticeGroup> seen = new HashSet<>();
@@ -36,16 +39,18 @@ final class NotificationFilter {
 
   /** Selects some kinds, or all if none is named. */
   NotificationFilter(String user, Collection<Kind> kinds) {
-    this(user, kinds, List.of(), Optional.empty());
+    this(user, kinds, true, List.of(), Optional.empty());
   }
 
   private NotificationFilter(
       String user,
       Collection<Kind> kinds,
+      boolean withQuotes,
       List<PostingKind> grouped,
       Optional<NoticeGroup> onlyGroup) {
     this.user = user;
     this.kinds = kinds;
+    this.withQuotes = withQuotes;
     this.grouped = grouped;
     this.onlyGroup = onlyGroup;
   }
@@ -55,9 +60,9 @@ final class NotificationFilter {
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED, REPORT_CLOSED,"
-              + " GROUP_REQUEST and GROUP_JOINED");
+          "the kinds can be REPLY, MENTION, QUOTED, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED,"
+              + " MODERATED, FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED,"
+              + " REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
     }
     if (!GROUPABLE.containsAll(request.getGroupedKindsList())) {
       throw new InvalidInput(
@@ -70,7 +75,8 @@ final class NotificationFilter {
           "the group_key %s is not valid: use one from a response"
               .formatted(ApiError.quote(request.getGroupKey())));
     }
-    return new NotificationFilter(user, kinds, lists(request.getGroupedKindsList()), group);
+    return new NotificationFilter(
+        user, kinds, request.getWithQuotes(), lists(request.getGroupedKindsList()), group);
   }
 
   boolean wants(Kind kind) {
@@ -83,14 +89,18 @@ final class NotificationFilter {
 
   /** Tells the replica which lists it can skip. */
   Lookup narrow(Lookup lookup) {
+    List<Kind> stored = new ArrayList<>(kinds);
+    if (!withQuotes && kinds.contains(Kind.MENTION)) {
+      stored.add(Kind.QUOTED);
+    }
     return lookup.notices(
-        kinds.isEmpty() ? PostingKind.NOTICE_KINDS : lists(kinds),
+        kinds.isEmpty() ? PostingKind.NOTICE_KINDS : lists(stored),
         grouped,
         onlyGroup.map(NoticeGroup::key).orElse(""));
   }
 
   boolean matches(Posting posting) {
-    return wants(kind(posting, user))
+    return wants(kind(posting))
         && (onlyGroup.isEmpty()
             || onlyGroup.equals(NoticeGroup.of(posting.command())) && !posting.user().equals(user));
   }
@@ -124,6 +134,7 @@ final class NotificationFilter {
                 switch (kind) {
                   case MENTION -> PostingKind.NOTICES;
                   case REPLY -> PostingKind.REPLY_NOTICES;
+                  case QUOTED -> PostingKind.QUOTE_NOTICES;
                   case LIKED -> PostingKind.LIKE_NOTICES;
                   case BOOSTED -> PostingKind.BOOST_NOTICES;
                   case FOLLOWED -> PostingKind.FOLLOW_NOTICES;
@@ -134,7 +145,7 @@ final class NotificationFilter {
         .toList();
   }
 
-  static Kind kind(Posting posting, String user) {
+  Kind kind(Posting posting) {
     if (posting.command() instanceof React react) {
       return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
     } else if (posting.command() instanceof Command.CreateUser) {
@@ -155,6 +166,8 @@ final class NotificationFilter {
       return Kind.SCHEDULE_FAILED;
     } else if (posting.command() instanceof Command.TalkMessage) {
       return Kind.MESSAGE;
+    } else if (posting.command() instanceof Command.Post post && isQuoted(post)) {
+      return withQuotes ? Kind.QUOTED : Kind.MENTION;
     } else if (posting.source() == PostingPage.Source.POST_ALERTS
         && posting.post().filter(post -> addresses(post, user)).isEmpty()) {
       return Kind.POSTED;
@@ -163,6 +176,11 @@ final class NotificationFilter {
         .post()
         .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
         .orElse(Kind.FOLLOWED);
+  }
+
+  private boolean isQuoted(Command.Post post) {
+    More more = More.decode(post.more());
+    return more.quotedAuthor().equals(user) && !more.replyToAuthor().equals(user);
   }
 
   private static boolean addresses(Post post, String user) {

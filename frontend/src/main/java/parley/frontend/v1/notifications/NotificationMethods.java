@@ -112,7 +112,7 @@ public record NotificationMethods(
                 call,
                 reader,
                 page.entries().stream()
-                    .map(one -> encode(one, user.name(), detailed, news))
+                    .map(one -> encode(one, filter, detailed, news))
                     .filter(rules::keeps)
                     .map(one -> withSummary(one, summaries.get()))
                     .toList()))
@@ -156,14 +156,10 @@ public record NotificationMethods(
       ObjLongConsumer<List<Notification>> then) {
     BiConsumer<TalkNews.Page, NotificationRules> read =
         (news, rules) -> {
+          NotificationFilter filter = new NotificationFilter(user, kinds);
           PostingPage.Selection all =
-              rules.select(
-                  account.id(),
-                  call.reader(),
-                  new NotificationFilter(user, kinds),
-                  news.size(),
-                  PageSize.BYTES_MAX);
-          Function<Posting, Notification> plain = one -> encode(one, user, post -> post, news);
+              rules.select(account.id(), call.reader(), filter, news.size(), PageSize.BYTES_MAX);
+          Function<Posting, Notification> plain = one -> encode(one, filter, post -> post, news);
           PostingPage.Receiver found =
               (postings, next) ->
                   then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
@@ -189,11 +185,14 @@ public record NotificationMethods(
   }
 
   private static Notification encode(
-      Posting posting, String user, UnaryOperator<Post> detailed, TalkNews.Page news) {
+      Posting posting,
+      NotificationFilter filter,
+      UnaryOperator<Post> detailed,
+      TalkNews.Page news) {
     Notification.Builder notification =
         Notification.newBuilder()
             .setIndex(posting.index())
-            .setKind(NotificationFilter.kind(posting, user))
+            .setKind(filter.kind(posting))
             .setGroup(posting.group().name());
     if (notification.getKind() == Kind.MODERATED) {
       notification.setRule(posting.deed().rule());

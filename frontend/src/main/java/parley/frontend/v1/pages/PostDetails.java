@@ -4,6 +4,7 @@ import static parley.log.PostingKind.BOOSTS;
 import static parley.log.PostingKind.BOOSTS_ENDED;
 import static parley.log.PostingKind.LIKES;
 import static parley.log.PostingKind.LIKES_ENDED;
+import static parley.log.PostingKind.QUOTES;
 import static parley.log.PostingKind.REPLIES;
 
 import com.google.common.collect.Lists;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
@@ -30,9 +30,9 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 
 /**
- * Adds details to posts that are no part of them. These are the numbers of replies, likes and
- * boosts, poll results, and the viewer's own reactions. One question to a replica serves all posts
- * of a page. Owned by the loop.
+ * Adds details to posts that are no part of them. These are the numbers of replies, likes, boosts
+ * and quotes, poll results, quoted posts, and the viewer's own reactions. One question to a replica
+ * serves all posts of a page. Owned by the loop.
  *
  * <p>A timeline page usually arrives with its counts from the replica's {@code PageQuery}, which
  * saves a call. This class counts for all other posts, and must agree with it. It cannot leave that
@@ -42,7 +42,7 @@ import parley.proto.v1.Reaction;
 public final class PostDetails {
   /** The lists whose lengths are needed for each post. */
   static final List<PostingKind> COUNTED =
-      List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED);
+      List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED, QUOTES);
 
   private static final int ROOTS_AT_ONCE = 1_024;
 
@@ -65,6 +65,19 @@ public final class PostDetails {
       then.accept(UnaryOperator.identity());
       return;
     }
+    readCounts(
+        call,
+        viewer,
+        posts,
+        counted -> readMarks(call, viewer, posts, marked -> then.accept(both(counted, marked))));
+  }
+
+  private static UnaryOperator<Post> both(UnaryOperator<Post> first, UnaryOperator<Post> second) {
+    return post -> second.apply(first.apply(post));
+  }
+
+  private void readCounts(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
     long[] indexes = posts.stream().mapToLong(Post::getIndex).distinct().toArray();
     long asOf = services.timeline().appliedIndex();
     // Nobody can react to a post before it exists, so older parts of the lists do not matter.
@@ -78,15 +91,7 @@ public final class PostDetails {
     }
     posts.stream().filter(Post::hasPoll).forEach(post -> lookup.poll(post.getIndex()));
     Consumer<Lookup.Found> answer =
-        found -> {
-          Function<Post, Post> counted =
-              details(viewer, found).andThen(results(call, viewer, found.polls()));
-          readMarks(
-              call,
-              viewer,
-              posts,
-              marked -> then.accept(post -> marked.apply(counted.apply(post))));
-        };
+        found -> then.accept(both(details(viewer, found), results(call, viewer, found.polls())));
     services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
   }
 
@@ -111,10 +116,28 @@ public final class PostDetails {
   }
 
   /**
-   * Continues with a function that adds the viewer's pins, filter matches and thread mutes to any
-   * of these posts.
+   * Continues with a function that adds the quoted post, and the viewer's pins, filter matches and
+   * thread mutes, to any of these posts.
    */
   void readMarks(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
+    QuotedPosts.Details withoutQuotes =
+        (quoted, done) ->
+            readCounts(
+                call,
+                viewer,
+                quoted,
+                counted ->
+                    readOwnMarks(call, viewer, quoted, own -> done.accept(both(counted, own))));
+    new QuotedPosts(services, withoutQuotes)
+        .read(
+            call,
+            viewer,
+            posts,
+            quotes -> readOwnMarks(call, viewer, posts, own -> then.accept(both(quotes, own))));
+  }
+
+  private void readOwnMarks(
       PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
     if (!viewer.mayActAs()) {
       then.accept(UnaryOperator.identity());
@@ -231,6 +254,7 @@ public final class PostDetails {
           post.toBuilder()
               .clearViewerReactions()
               .setReplyCount(count.applyAsInt(REPLIES))
+              .setQuoteCount(count.applyAsInt(QUOTES))
               .setLikeCount(count.applyAsInt(LIKES) - count.applyAsInt(LIKES_ENDED))
               .setBoostCount(count.applyAsInt(BOOSTS) - count.applyAsInt(BOOSTS_ENDED));
       for (React.Kind kind : kinds) {

@@ -18,6 +18,7 @@ import parley.proto.v1.Boost;
 import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
+import parley.proto.v1.Quote;
 
 /** Converts posts between {@code parley.v1} and the log. */
 public final class PostMapping {
@@ -67,6 +68,7 @@ public final class PostMapping {
   public static More readMore(String path, MessageOrBuilder request) {
     More more = More.NONE.withPlainFieldsOf(request);
     InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
+    InputRules.checkIndexIfAny(path + "quote_of", more.quoteOf());
     More.Flaw flaw = more.flaw().orElse(null);
     if (flaw != null) {
       String field = path + flaw.field();
@@ -109,6 +111,9 @@ public final class PostMapping {
     if (post.editedMs() != 0) {
       encoded.setEditTime(time(post.editedMs()));
     }
+    if (more.isQuoteDetached()) {
+      encoded.getQuoteBuilder().setState(Quote.State.DETACHED);
+    }
     more.poll().map(PollMapping::encode).ifPresent(encoded::setPoll);
     more.linkPreview().map(PostMapping::encode).ifPresent(encoded::setLinkPreview);
     return encoded.build();
@@ -136,7 +141,8 @@ public final class PostMapping {
             .setIndex(placed.postIndex())
             .setReplyCount(placed.counts().replies())
             .setLikeCount(placed.counts().likes())
-            .setBoostCount(placed.counts().boosts());
+            .setBoostCount(placed.counts().boosts())
+            .setQuoteCount(placed.counts().quotes());
     addReactions(placed.counts().viewerReactions(), encoded);
     setAudience(placed.group(), encoded);
     if (post.timeMs() != 0) {

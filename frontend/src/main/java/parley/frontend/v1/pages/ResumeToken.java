@@ -49,6 +49,8 @@ public enum ResumeToken {
   REACTED_POSTS("l1", 1, true),
   /** For ListReactors: see {@link #REACTED_POSTS}. */
   REACTORS("b1", 1, true),
+  /** For ListQuotes: see {@link #POSTS}. */
+  QUOTES("qu1", 1, true),
   /** For SearchPosts with a tag: see {@link #POSTS}. */
   TAG("t1", 1, true),
   /** For ListInvitations: the next page has invitations before this index. */

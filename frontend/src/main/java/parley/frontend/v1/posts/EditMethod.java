@@ -101,7 +101,8 @@ public record EditMethod(Pages pages, PostSender sender) {
       checkVersion(request, post);
       if (CharMatcher.whitespace().matchesAllOf(text)
           && shown.isEmpty()
-          && more.documents().isEmpty()) {
+          && more.documents().isEmpty()
+          && !more.isQuote()) {
         String why = "the post would be empty: write something, add a picture, or delete the post";
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }

@@ -184,7 +184,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       case INVALID_USER -> refuse(CallError.noUser(new NamedUser("opening.author", author)));
       case NOT_PROVEN -> refuse(CallError.mayNotActAs(caller(), author));
       case NOT_STAFF -> refuse(Refusals.postReserved());
-      case NO_SUCH_POST -> refuse(CallError.noPostToAnswer("post.reply_to", post));
+      case NO_SUCH_POST -> refuse(CallError.noReferredPost("post.", post));
       case OUT_OF_SEQUENCE -> refuse(CallError.outOfSequence(SEQUENCE, post.key().sequence()));
       default -> refuse(CallError.unexpected(outcome));
     }

@@ -39,7 +39,11 @@ record NewsReader(
 
   static final Set<Notification.Kind> ALL_KINDS = Set.of();
   static final Set<Notification.Kind> URGENT_KINDS =
-      Set.of(Notification.Kind.REPLY, Notification.Kind.MENTION, Notification.Kind.MESSAGE);
+      Set.of(
+          Notification.Kind.REPLY,
+          Notification.Kind.MENTION,
+          Notification.Kind.QUOTED,
+          Notification.Kind.MESSAGE);
 
   /** An announcement or a notification with its wording. */
   record Entry<T>(T source, Ring ring) {}

@@ -23,9 +23,11 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   private static final int BODY_CHARS_MAX = 140;
   private static final int DISPLAY_NAME_CHARS_MAX = 20;
   private static final String MENTION = "mention";
+  private static final String QUOTE = "quote";
   private static final String FAVOURITE = "favourite";
   private static final String REBLOG = "reblog";
   private static final String FOLLOW = "follow";
+  private static final String REPORT_CLOSED = "report_closed";
   private static final String GROUP_JOINED = "group_joined";
 
   long index() {
@@ -47,10 +49,11 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
 
   /**
    * Apps know only Mastodon's alerts, so a join counts as a mention unless the subscription decides
-   * about it.
+   * about it. Only the web UI asks for closed reports, in one switch with mentions and quotes.
    */
   private boolean isAmong(List<String> alerts) {
     return alerts.contains(alert)
+        || alert.equals(QUOTE) && alerts.contains(REPORT_CLOSED)
         || alert.equals(GROUP_JOINED)
             && alerts.contains(MENTION)
             && !alerts.contains("no_group_joined");
@@ -80,6 +83,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
                   ? Text.of("{name} mentioned you", name)
                   : Text.of("{name} mentioned you in {group}", name, group),
               post);
+      case QUOTED ->
+          words.ring(QUOTE, Text.of("{name} quoted your post", name), body(post), url(post), "");
       case MESSAGE -> words.message(notification.getMessage());
       case LIKED ->
           words.reaction(
@@ -114,7 +119,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
           words.official(
               "admin.report", Text.of("{name} reported {other}", name, notification.getAbout()));
       // Apps could not load this notification, so it has an alert that they do not subscribe to.
-      case REPORT_CLOSED -> words.official("report_closed", Text.of("Your report was reviewed"));
+      case REPORT_CLOSED -> words.official(REPORT_CLOSED, Text.of("Your report was reviewed"));
       case MODERATED ->
           words.official(
               MENTION,
@@ -233,7 +238,15 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     private Ring ring(String type, Text title, Text body, String url, String topic) {
 
       return new Ring(
-          new PushMessage(index, type, title, body, icon(actor), url, topic, type.equals(MENTION)),
+          new PushMessage(
+              index,
+              type,
+              title,
+              body,
+              icon(actor),
+              url,
+              topic,
+              type.equals(MENTION) || type.equals(QUOTE)),
           type,
           Optional.of(actor));
     }

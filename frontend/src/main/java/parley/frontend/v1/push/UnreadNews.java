@@ -142,7 +142,9 @@ public record UnreadNews(
       long timeMs = Timestamps.toMillis(one.getTime());
       if (kind == Notification.Kind.MESSAGE && unreadTalks.contains(one.getMessage().getTalk())) {
         add(Kind.MESSAGE, ring, timeMs, "");
-      } else if ((kind == Notification.Kind.MENTION || kind == Notification.Kind.REPLY)
+      } else if ((kind == Notification.Kind.MENTION
+              || kind == Notification.Kind.REPLY
+              || kind == Notification.Kind.QUOTED)
           && one.getIndex() > seenIndex
           && !dismissed.contains(one.getIndex())) {
         add(Kind.MENTION, ring, timeMs, "");

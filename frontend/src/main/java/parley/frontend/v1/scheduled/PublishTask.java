@@ -64,7 +64,8 @@ record PublishTask(String author) implements TimedTask {
                     .add(pending.post(host.nowMs())));
     if (outcome != Outcome.DONE) {
       // This has no effect if the cause is that the record has changed.
-      Failure failure = outcome == Outcome.NO_SUCH_POST ? Failure.PARENT_GONE : Failure.NOT_ALLOWED;
+      Failure gone = pending.more().isQuote() ? Failure.QUOTED_GONE : Failure.PARENT_GONE;
+      Failure failure = outcome == Outcome.NO_SUCH_POST ? gone : Failure.NOT_ALLOWED;
       host.submit(pending.failed(failure, host.nowMs()).put());
     }
   }

@@ -151,6 +151,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   }
 
   private long create(Call call, PendingPost pending) {
+    call.requireFormat(pending.more().format());
     pending.checkSize(call, "text");
     checkPublishable(call, pending);
     call.requireRoom("scheduled posts");
@@ -197,7 +198,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
       throw GroupAccess.namedInText("text", found.namedGroup());
     }
     if (found.refusal().equals(Optional.of(Outcome.NO_SUCH_POST))) {
-      throw CallError.noPostToAnswer("reply_to", post);
+      throw CallError.noReferredPost("", post);
     }
   }
 

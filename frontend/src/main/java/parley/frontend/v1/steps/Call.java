@@ -332,6 +332,16 @@ public final class Call implements PendingCall {
         .get(0);
   }
 
+  /** Sends a command that needs no sender's rights. The handler has checked those of the caller. */
+  public CommandResult submitAsFrontend(GroupRef group, Command command) {
+    return outcomes(
+            1,
+            listener ->
+                FrontendServices.submit(
+                    unary, services.backgroundCommands(group, listener), List.of(command)))
+        .get(0);
+  }
+
   /** Sends commands in order, and waits for all outcomes. */
   public List<CommandResult> submitAll(List<? extends Command> commands, int rule) {
     return submitAll(Destination.COMMUNITY, commands, rule);

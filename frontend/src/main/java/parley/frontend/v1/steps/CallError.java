@@ -49,9 +49,22 @@ public final class CallError {
         .at(field);
   }
 
-  /** The post that a reply answers was removed, or never existed. */
-  public static ApiError noPostToAnswer(String field, Command.Post reply) {
-    return noPost(field, More.decode(reply.more()).replyTo());
+  /**
+   * A new post cannot answer or quote the post that it names.
+   *
+   * @param path the path of the request's fields, such as "post."
+   */
+  public static ApiError noReferredPost(String path, Command.Post post) {
+    More more = More.decode(post.more());
+    if (!more.isQuote()) {
+      return noPost(path + "reply_to", more.replyTo());
+    }
+    String why = "post {index} can't be quoted: it was deleted, or not all members may read it";
+    return new ApiError(
+            ErrorReason.POST_NOT_QUOTABLE,
+            more.isReply() ? why + "; or the answered post is gone" : why,
+            more.quoteOf())
+        .at(path + "quote_of");
   }
 
   /** Nothing of this kind, such as "open report", is at the request's index. */

@@ -56,7 +56,7 @@ public final class PostingRights {
               ? mayNotAnnounce(caller, post.author())
               : CallError.mayNotActAs(caller, post.author());
       case NOT_STAFF -> Refusals.postReserved();
-      case NO_SUCH_POST -> CallError.noPostToAnswer("reply_to", post);
+      case NO_SUCH_POST -> CallError.noReferredPost("", post);
       default ->
           GroupAccess.refusal(to.group(), outcome).orElseGet(() -> CallError.unexpected(outcome));
     };

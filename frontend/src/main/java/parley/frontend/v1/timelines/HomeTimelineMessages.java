@@ -1,8 +1,10 @@
 package parley.frontend.v1.timelines;
 
 import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Timestamp;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.List;
@@ -135,13 +137,25 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
   @Override
   public byte[] more(Command.Post post, GroupRef group) {
-    byte[] more = PostMapping.more(post).toByteArray();
+    Post fields = PostMapping.more(post);
+    byte[] more =
+        fields.getQuoteOf() == 0
+            ? fields.toByteArray()
+            : Bytes.concat(fields.toByteArray(), textField(post.text()));
     if (group.isNone()) {
       return more;
     }
     Post.Builder audience = Post.newBuilder();
     PostMapping.setAudience(group, audience);
     return Bytes.concat(more, audience.build().toByteArray());
+  }
+
+  /** Overrides the text of a quote's hw2.Message, which has a link, even with an empty one. */
+  private static byte[] textField(String text) {
+    return UnknownFieldSet.newBuilder()
+        .mergeLengthDelimitedField(Post.TEXT_FIELD_NUMBER, ByteString.copyFromUtf8(text))
+        .build()
+        .toByteArray();
   }
 
   /**

@@ -91,6 +91,8 @@ export function explain(reason, metadata) {
       );
     case 'FOLLOWERS_POST_NOT_BOOSTABLE':
       return t('Followers-only posts can’t be boosted.');
+    case 'POST_NOT_QUOTABLE':
+      return t('That post can’t be quoted. It was deleted, or not all members can read it.');
     case 'REPLY_KEEPS_AUDIENCE':
       return t('A reply to this post can’t be followers-only. Choose another visibility.');
     case 'ACCOUNT_NOT_LOCKED':

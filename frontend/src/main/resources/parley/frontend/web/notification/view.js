@@ -26,6 +26,7 @@ import { requestsElement } from './follow-requests.js';
  * @property {string} [text]
  * @property {string} [warning]
  * @property {boolean} [announcement]
+ * @property {{post?: {author: string}}} [quote]
  * @property {string[]} [viewerReactions]
  * @property {number} [likeCount]
  * @property {number} [boostCount]
@@ -204,6 +205,9 @@ function reasonFor({ kind, index, user: name, post }) {
   }
   if (kind === 'POSTED') {
     return ['write', rich('{user} wrote a new post.', { user })];
+  }
+  if (kind === 'MENTION' && post.quote?.post?.author === me()) {
+    return ['quote', rich('{user} quoted your post', { user })];
   }
   return ['reply', kind === 'REPLY' ? rich('{user} replied to you', { user }) : rich('{user} mentioned you', { user })];
 }

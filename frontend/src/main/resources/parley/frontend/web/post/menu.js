@@ -1,4 +1,5 @@
 /** The menu with the rare actions on a post. */
+import { write } from '../composer.js';
 import { h, say, sure } from '../dom.js';
 import { edit } from '../editor.js';
 import { forManagers } from '../group/labels.js';
@@ -9,6 +10,7 @@ import { blockPerson, mutePerson } from '../people.js';
 import { pinButton } from '../pin/button.js';
 import { me, tell } from '../session.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
+import { load } from '../shell/modules.js';
 import { postAddress } from './labels.js';
 
 /** @typedef {import('./post.js').Post} Post */
@@ -65,6 +67,20 @@ async function hideAuthor(author, action) {
   }
 }
 
+/** A style hides "Detach" unless the post quotes the reader. @param {Post} post */
+function quoteItems(post) {
+  const detach = () =>
+    load('quote')
+      .then(module => module.detach(post))
+      .catch(error => say(error.message));
+  return [
+    post.group || post.followersOf
+      ? null
+      : menuItem('quote', 'quote', t('verb|Quote'), () => write().quote(post.index)),
+    Number(post.quoteOf) > 0 && post.author !== me() ? menuItem('detach', 'close', t('Detach my post'), detach) : null,
+  ];
+}
+
 /** @param {Post} post @param {() => void} correct */
 const authorItems = (post, correct) => [
   menuItem('edit', 'write', t('Edit post'), correct, { 'aria-keyshortcuts': 'e' }),
@@ -103,6 +119,7 @@ export function postMenu(post, article, viewItems) {
   }
   const correct = () => edit(article, post, menu.firstChild);
   const menu = actionMenu(
+    ...quoteItems(post),
     ...linkItems(post),
     pinButton(post),
     ...viewItems,

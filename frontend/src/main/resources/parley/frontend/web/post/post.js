@@ -17,6 +17,7 @@ import { pollOf } from '../poll/view.js';
 import { previewCard } from '../preview/card.js';
 import { drawReactions, learn, reactionsTo } from '../reactions.js';
 import { me, tell } from '../session.js';
+import { load } from '../shell/modules.js';
 import { exactly, moment } from '../text.js';
 import { byline, labels, postAddress } from './labels.js';
 import { postMenu } from './menu.js';
@@ -30,8 +31,23 @@ const LONG_BYTES = 1_500;
 const LONG_LINES = 16;
 const NUMBERS_MS = 20_000;
 
+/** Loaded with the first quote. @type {typeof import('../quote/embed.js') | undefined} */
+let quotes;
+const loadQuotes = async () => (quotes ??= await load('quoted'));
+
+/** @param {Content} post */
+const hasQuote = post => Number(post.quoteOf) > 0 || Boolean(post.quote);
+
+/** @param {Content} post @param {string} [context] */
+function quoteIn(post, context) {
+  const box = h('div', { class: 'quote' });
+  const draw = () => quotes?.drawQuote(box, post, context);
+  quotes ? draw() : loadQuotes().then(draw, error => box.append(error.message));
+  return box;
+}
+
 /**
- * Creates the text, files and poll of a post. A long text shows its beginning and a button, so that it cannot fill
+ * Creates the text, files, poll and quote of a post. A long text shows its beginning and a button, so that it cannot fill
  * others' pages.
  *
  * @param {Content} post
@@ -63,6 +79,9 @@ export function contentOf(post, context) {
   const shownGrid = veil ? folded(post, veil, grid) : grid;
   const card = post.linkPreview && previewCard(post.linkPreview, Boolean(pictures || post.sensitive));
   const content = [element, more, card, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
+  if (hasQuote(post)) {
+    content.push(quoteIn(post, context));
+  }
   const warned = post.warning ? folded(post, post.warning, ...content) : content;
   if (!whole) {
     return warned;
@@ -274,9 +293,17 @@ export function refreshNumbers(feed, load) {
 }
 
 /** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. @param {Post[]} posts */
-export function meetPosts(posts) {
+export async function meetPosts(posts) {
   learn(posts);
   learnPins(posts);
   posts.filter(post => post.editTime).forEach(learnEdit);
-  return introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author])));
+  await Promise.all([
+    introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author]))),
+    // If the module does not load, each quote says so.
+    posts.some(hasQuote) &&
+      loadQuotes().then(
+        module => module.meetQuotes(posts),
+        () => {},
+      ),
+  ]);
 }

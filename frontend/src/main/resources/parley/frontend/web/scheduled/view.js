@@ -11,6 +11,7 @@ import { edit } from './dialog.js';
  * @typedef {object} Preview
  * @property {string} [text]
  * @property {string} [warning]
+ * @property {string} [quoteOf]
  * @property {string} [group]
  * @property {string} [followersOf]
  * @property {{description?: string}[]} [pictures]
@@ -25,6 +26,7 @@ const DRAFT_YEAR = 5000;
 const FAILURES = {
   NOT_ALLOWED: t('Not published: you weren’t allowed to post this at that time.'),
   PARENT_GONE: t('Not published: the post that you replied to is no longer available.'),
+  QUOTED_GONE: t('Not published: the post that you quoted is no longer available.'),
   RESTORED: t('Not published: the server was restored from a backup. Choose a new time if you still want it.'),
 };
 
@@ -32,13 +34,14 @@ const FAILURES = {
 const detail = (symbol, text) => h('p', {}, icon(symbol), ' ', h('bdi', {}, text));
 
 /** @param {Preview} post */
-const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll }) => [
+const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll, quoteOf }) => [
   detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everyone')),
   warning && detail('warning', warning),
   h('p', { class: 'text' }, text),
   ...pictures.map(picture => detail('picture', picture.description || t('Picture'))),
   ...documents.map(file => detail('document', file.name)),
   ...(poll?.options ?? []).map(option => detail('poll', option.text)),
+  Number(quoteOf) > 0 && h('p', {}, icon('quote'), ' ', h('a', { href: `/posts/${quoteOf}` }, t('Quoted post'))),
 ];
 
 /** @param {{id: string, publishTime: string, post: Preview, failure?: string}} scheduled */

@@ -28,6 +28,8 @@ const MODULES = {
   notifications: () => import('../notification/view.js'),
   offline: () => import('../offline/save.js'),
   profile: () => import('../profile/view.js'),
+  quote: () => import('../quote/actions.js'),
+  quoted: () => import('../quote/embed.js'),
   reading: () => {
     // Requests all imports at once, unless `startup/boot.js` has done so.
     document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);

@@ -52,8 +52,14 @@ export function routeOf(url, { place, go, onwaiting }) {
   const [, list] = url.pathname.match(/^\/lists\/([^/]+)$/) ?? [];
   const [, group] = url.pathname.match(/^\/groups\/([^/]+)$/) ?? [];
   const [, holder, position] = url.pathname.match(DOCUMENT) ?? [];
-  if (index) {
+  const [, quoted] = url.pathname.match(/^\/posts\/(\d+)$/) ?? [];
+  if (quoted) {
+    return ['thread', module => module.threadView({ index: quoted })];
+  } else if (index) {
     const asked = { ...parameters, name: decodeURIComponent(name), index };
+    if (parameters.show === 'quotes') {
+      return ['quote', module => module.quotesView(asked)];
+    }
     return parameters.show
       ? ['timelines', module => module.reactorsView(asked)]
       : ['thread', module => module.threadView(asked)];

@@ -51,6 +51,8 @@ class PostFieldsTest {
             "{ seconds: 5 }",
             "reply_to",
             Long.toString(store.post("bob", "Anybody here?")),
+            "quote_of",
+            Long.toString(store.post("bob", "Quote me")),
             "pictures",
             "{ id: %d }".formatted(store.addPicture("ann", "a cat")),
             "documents",

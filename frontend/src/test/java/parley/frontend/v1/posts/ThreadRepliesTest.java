@@ -41,7 +41,8 @@ class ThreadRepliesTest {
             Map.of(),
             Map.of(),
             Optional.empty(),
-            Map.of()),
+            Map.of(),
+            List.of()),
         Set.of());
   }
 
@@ -86,7 +87,8 @@ class ThreadRepliesTest {
             Map.of(),
             Map.of(),
             Optional.empty(),
-            Map.of());
+            Map.of(),
+            List.of());
     assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
         .as("all are direct")
         .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1, 0));

@@ -45,7 +45,7 @@ class HomeTimelineMessagesTest {
                 Scope.PUBLIC,
                 0,
                 post.timeMs(),
-                new OutgoingMessages().encode(post),
+                new OutgoingMessages("").encode(post),
                 new TimelineEvent.More(1, new HomeTimelineMessages().more(post, GroupRef.NONE)),
                 false)));
   }
@@ -109,8 +109,8 @@ class HomeTimelineMessagesTest {
   @Test
   void existingClientsAreNotToldWhenAPostCameNorWhatItAnswers() {
     Command.Post post = new Command.Post("a", "b", 3, 4, true);
-    assertThat(new OutgoingMessages().encode((Command.Post) post.with(REPLY).at(5)))
-        .isEqualTo(new OutgoingMessages().encode(post));
+    assertThat(new OutgoingMessages("").encode((Command.Post) post.with(REPLY).at(5)))
+        .isEqualTo(new OutgoingMessages("").encode(post));
   }
 
   @Test

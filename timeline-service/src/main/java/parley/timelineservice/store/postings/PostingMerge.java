@@ -24,6 +24,9 @@ final class PostingMerge implements PostingPart.Cursor {
           PostingKind.REPLIES,
           PostingKind.NOTICES,
           PostingKind.REPLY_NOTICES,
+          PostingKind.QUOTES,
+          PostingKind.GROUP_QUOTES,
+          PostingKind.QUOTE_NOTICES,
           PostingKind.OTHER_NOTICES,
           PostingKind.TAG,
           PostingKind.GROUP_TAG,
@@ -93,9 +96,9 @@ final class PostingMerge implements PostingPart.Cursor {
     if (isByRemovedUser) {
       removed.set(position);
     }
-    // An edit does not change which post is answered.
+    // An edit does not change which post is answered or quoted.
     return isForgetful
-        && (removed.get(position) || replaced.get(position) && !PostingKind.REPLIES.has(key));
+        && (removed.get(position) || replaced.get(position) && !PostingKind.hasResponses(key));
   }
 
   @Override

@@ -1,0 +1,65 @@
+package parley.frontend.mastodon.entities;
+
+import static parley.frontend.mastodon.entities.Json.id;
+import static parley.frontend.mastodon.entities.Json.object;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import parley.proto.v1.Post;
+import parley.proto.v1.Quote;
+
+/** Converts what one post quotes into the fields of its Status. */
+public record QuoteEntities(Entities entities, Post post) {
+  /** The only quote policy: anybody who may read a public post may quote it. */
+  public static final String POLICY = "public";
+
+  /** Returns a QuoteApproval. */
+  static JsonObject approval(boolean isQuotable) {
+    return object(
+        "automatic",
+        isQuotable ? List.of(POLICY) : List.of(),
+        "manual",
+        List.of(),
+        "current_user",
+        isQuotable ? "automatic" : "denied");
+  }
+
+  /**
+   * Returns a Quote; a ShallowQuote if the quoted post was not read; or null for no quote. A hidden
+   * post counts as deleted, so that the state does not reveal a block.
+   */
+  JsonObject quote() {
+    if (!post.hasQuote()) {
+      return post.getQuoteOf() == 0
+          ? null
+          : object("state", "accepted", "quoted_status_id", id(post.getQuoteOf()));
+    }
+    String state =
+        switch (post.getQuote().getState()) {
+          case DETACHED -> "revoked";
+          case MUTED -> quoted().isPresent() ? "muted_account" : "deleted";
+          default -> quoted().isPresent() ? "accepted" : "deleted";
+        };
+    return object("state", state, "quoted_status", quoted().map(entities::status).orElse(null));
+  }
+
+  /** Returns a paragraph with a link, which apps hide if they show quotes; or an empty text. */
+  String fallbackHtml() {
+    if (post.getQuoteOf() == 0) {
+      return "";
+    }
+    String url =
+        quoted().map(entities::url).orElse(entities.origin() + "/posts/" + post.getQuoteOf());
+    return post.getText().contains(url)
+        ? ""
+        : "<p class=\"quote-inline\">RE: " + Html.link(url, url) + "</p>";
+  }
+
+  private Optional<Post> quoted() {
+    return Optional.of(post.getQuote())
+        .filter(Quote::hasPost)
+        .map(Quote::getPost)
+        .filter(entities::isKnown);
+  }
+}

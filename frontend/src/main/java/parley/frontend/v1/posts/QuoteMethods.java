@@ -1,0 +1,110 @@
+package parley.frontend.v1.posts;
+
+import java.util.List;
+import parley.frontend.call.InputRules;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.log.PostingKind;
+import parley.proto.v1.DetachQuoteRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListQuotesRequest;
+import parley.proto.v1.ListQuotesResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+
+/** Lists the quotes of a post, and detaches one. */
+public record QuoteMethods(Pages pages) {
+  public static final List<Rpc<QuoteMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getListQuotesMethod(),
+                  "GET /v1/posts/{index}/quotes",
+                  QuoteMethods::list)
+              .since(EntryCodec.QUOTE_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getDetachQuoteMethod(),
+                  "DELETE /v1/users/{user}/quotes/{index}",
+                  QuoteMethods::detach)
+              .since(EntryCodec.QUOTE_FORMAT));
+
+  private ListQuotesResponse list(Call call, ListQuotesRequest request) {
+    long index = request.getIndex();
+    InputRules.checkIndex("index", index);
+    Viewer.check(call.rules(), request.getViewer());
+    int size = PageSize.of(request.getPageSize());
+    Stretch stretch =
+        pages.range(call, ResumeToken.QUOTES, request.getPageToken(), request.getRange());
+    Viewer viewer = Viewer.find(call, request.getViewer());
+    Reader reader = viewer.reader(call);
+    if (!(call.commands(reader, List.of(index)).get(index) instanceof Command.Post)) {
+      return ListQuotesResponse.getDefaultInstance();
+    }
+    Pages.Postings page =
+        pages.postings(call, reader, PostingKind.QUOTES.key(index), stretch, size);
+    return ListQuotesResponse.newBuilder()
+        .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(page.entries())))
+        .setNextPageToken(page.nextPageToken())
+        .build();
+  }
+
+  private Post detach(Call call, DetachQuoteRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    InputRules.checkIndex("index", request.getIndex());
+    call.sync();
+    Viewer viewer = new Viewer(user.name(), call.actAs(user).id(), true);
+    Post detached = PostMapping.encode(amend(call, user.name(), request.getIndex()));
+    return pages.detailed(call, viewer, List.of(detached)).get(0);
+  }
+
+  /**
+   * Amends the quoting post, which erases the quoted index like any earlier text. The log refuses
+   * the amendment after a newer edit, and an edit that has not seen it, so neither undoes the
+   * other.
+   */
+  private static IndexedPost amend(Call call, String user, long index) {
+    ApiError noQuote =
+        new ApiError(
+                ErrorReason.POST_NOT_FOUND,
+                "there is no post at index {index} that quotes '{name}'",
+                index,
+                user)
+            .at("index");
+    while (true) {
+      long readIndex = call.asOf();
+      Lookup.Found found = call.lookUp(call.readerAs(user), new Lookup(readIndex).command(index));
+      if (!(found.commands().get(index) instanceof Command.Post post)) {
+        throw noQuote;
+      }
+      More more = More.decode(post.more());
+      if (more.isQuoteDetached()) {
+        return new IndexedPost(index, post, found.group(index));
+      }
+      if (!more.quotedAuthor().equals(user)) {
+        throw noQuote;
+      }
+      // The amendment erases a correction, so an announcement returns to its first version.
+      More detached = more.withQuoteDetached().withAnnouncement(more.isAnnouncement(), false);
+      call.submitAsFrontend(
+              found.group(index), Command.EditPost.amending(index, post, detached, readIndex))
+          .failWith(noQuote, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
+          .check(Outcome.OUT_OF_SEQUENCE);
+      call.sync();
+    }
+  }
+}

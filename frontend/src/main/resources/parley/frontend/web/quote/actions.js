@@ -1,0 +1,102 @@
+/** Quotes a post from a pasted address, shows the quote of a draft, detaches a quote, and lists a post's quotes. */
+import { h, icon, say, sure } from '../dom.js';
+import { learnEdit } from '../edits.js';
+import { Feed } from '../feed.js';
+import { rich, t } from '../i18n/translate.js';
+import { call, cluster, path, query } from '../net.js';
+import { nameLabel } from '../people.js';
+import { meetPosts, postElement } from '../post/post.js';
+import { me, tell } from '../session.js';
+import { drawQuote, readPost } from './embed.js';
+
+/** @typedef {import('../post/post.js').Post} Post */
+/** @typedef {HTMLFormElement & {quote: (index?: string) => void}} Composer */
+
+const POST_ADDRESS = /^(https?:\/\/[^/]+)\/(?:@[^/]+|posts)\/([1-9]\d*)$/;
+
+/** The post whose quote the writer has last removed from a form. Its address then stays a link. @type {WeakMap<Composer, string>} */
+const declined = new WeakMap();
+
+/** @param {Composer} form */
+const textOf = form => /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('text'));
+
+/** Creates the quoted post of a draft, with a button that removes it. @param {Composer} form @param {string} quoteOf */
+export function draftQuote(form, quoteOf) {
+  const box = h('div', { class: 'quote' });
+  box.inert = true; // a link would leave the form
+  drawQuote(box, { quoteOf });
+  const onclick = () => {
+    declined.set(form, quoteOf);
+    form.quote();
+    textOf(form).focus();
+  };
+  const label = t('Remove quote');
+  const button = { type: 'button', class: 'quiet', 'data-action': 'remove-quote', 'aria-label': label, title: label };
+  return [box, h('button', { ...button, onclick }, icon('close'))];
+}
+
+/** @param {string} origin */
+async function isOwnOrigin(origin) {
+  /** @param {{webAddress?: string}} host */
+  const hasOrigin = host => host.webAddress === origin;
+  return origin === location.origin || ((await cluster()).hosts ?? []).some(hasOrigin);
+}
+
+/** Returns the public post at an address; undefined for any other address, or if the cluster cannot quote yet. @param {string} address */
+async function quotableAt(address) {
+  const [, origin, index] = address.match(POST_ADDRESS) ?? [];
+  if (!index || !(await isOwnOrigin(origin))) {
+    return undefined;
+  }
+  try {
+    const [post] = await Promise.all([
+      readPost(index),
+      call('GET', path`/v1/posts/${index}/quotes` + query({ pageSize: 1 }), { optional: true }),
+    ]);
+    return post.group || post.followersOf ? undefined : post;
+  } catch (error) {
+    return /** @type {{status?: number}} */ (error).status ? undefined : Promise.reject(error);
+  }
+}
+
+/** Replaces a pasted address of a post with a quote, unless the text has lost it meanwhile. @param {Composer} form @param {string} address */
+export async function quotePasted(form, address) {
+  const post = await quotableAt(address);
+  const text = textOf(form);
+  const start = text.value.indexOf(address);
+  if (post && start >= 0 && post.index !== declined.get(form)) {
+    text.setRangeText('', start, start + address.length, 'preserve');
+    form.quote(post.index);
+    text.dispatchEvent(new Event('input', { bubbles: true }));
+    say(t('Quote added'), true);
+  }
+}
+
+/** Removes the reader's post from a post that quotes it. @param {Post} post the quoting one */
+export async function detach(post) {
+  const explanation = t('This post will no longer show yours, for anyone. It can’t be undone.');
+  if (await sure(t('Detach your post?'), explanation, t('Detach'))) {
+    learnEdit(await call('DELETE', path`/v1/users/${me()}/quotes/${post.index}`));
+    tell('outdated');
+    say(t('Post detached'));
+  }
+}
+
+/** The view of the posts that quote one post. @param {{name: string, index: string}} parameters */
+export function quotesView({ name, index }) {
+  const title = t('Quotes');
+  const feed = new Feed({
+    label: title,
+    nothing: t('No quotes yet.'),
+    render: (/** @type {Post} */ post) => postElement(post, { context: 'PUBLIC' }),
+    load: async (/** @type {{token?: string}} */ { token }) => {
+      const address = path`/v1/posts/${index}/quotes` + query({ viewer: me(), pageSize: 30, pageToken: token });
+      const { posts = [], nextPageToken } = await call('GET', address, { patience: Infinity });
+      await meetPosts(posts);
+      return { items: posts, next: nextPageToken };
+    },
+  });
+  feed.start();
+  const back = h('a', { href: `/@${name}/${index}` }, rich('Back to the post by {user}', { user: nameLabel(name) }));
+  return { title, feed, element: h('div', {}, h('h1', { tabindex: '-1' }, title), h('p', {}, back), feed.element) };
+}
