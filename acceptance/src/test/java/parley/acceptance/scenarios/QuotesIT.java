@@ -52,8 +52,8 @@ class QuotesIT extends SingleHost {
         .checkBothWidths("quote-notification");
     ann.act("detach").confirm().has(article(reaction) + ".quote[data-state=DETACHED]");
 
-    ann.open("/public").has(".quote", 2);
     operate("DELETE", "/v1/users/bob/posts/" + tea, "");
+    ann.load("/public").has(".quote", 2);
     ann.shows(article(own) + ".quote", "This post isn’t available.");
     ann.checkBothWidths("quote-placeholders");
     ann.load("/posts/" + coffee).shows(".large", "Coffee is overrated.");
