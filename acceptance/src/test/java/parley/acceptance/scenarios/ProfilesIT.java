@@ -169,7 +169,7 @@ class ProfilesIT extends SingleHost {
     }
     ann.open("/messages").has(".talk-row", 2).checkDocument("conversations");
     assertThat(ann.strings("[...document.querySelectorAll('.others')].map(a => a.textContent)"))
-        .containsExactly("Ben, Carla Diaz@mallory", "Ben, Carla");
+        .containsExactly("Ben, Carla@mallory", "Ben, Carla");
   }
 
   private void signOutWithADraft() {

@@ -28,6 +28,7 @@ class QuotesIT extends SingleHost {
     String tea = post("bob", "'text': 'Green tea needs water at 80 °C, and two minutes at most.'");
     String coffee = post("bob", "'text': 'Coffee is overrated.'");
     Phone ann = member("ann");
+    ann.call("PUT", "/v1/users/ann/followees/bob", "{}");
 
     ann.open("/@bob/" + tea).act("quote").shows(DRAFT, "Green tea");
     ann.fill("dialog [name=text]", "This changed my mornings.")
@@ -39,7 +40,10 @@ class QuotesIT extends SingleHost {
     ann.write("Disagree. ").lacks(DRAFT).reader().run(PASTE, "/@bob/" + coffee);
     ann.shows(DRAFT, "Coffee")
         .until("document.querySelector('dialog [name=text]').value === 'Disagree. '");
-    ann.act("remove-quote").lacks(DRAFT).fill("dialog [name=text]", "").act("close");
+    ann.act("remove-quote")
+        .lacks(DRAFT)
+        .until("/^Disagree. http.*bob/.test(document.querySelector('dialog [name=text]').value)");
+    ann.fill("dialog [name=text]", "").act("close");
 
     operate("PUT", "/v1/users/bob/posts/" + tea, "{'text': 'Green tea needs water at 70 °C.'}");
     ann.shows(".post .quote", "70 °C").tap(".post .quote .text").shows(".large .facts", "1 quote");
@@ -52,9 +56,10 @@ class QuotesIT extends SingleHost {
         .checkBothWidths("quote-notification");
     ann.act("detach").confirm().has(article(reaction) + ".quote[data-state=DETACHED]");
 
+    ann.open("/").shows(article(own) + ".quote", "70 °C");
     operate("DELETE", "/v1/users/bob/posts/" + tea, "");
-    ann.load("/public").has(".quote", 2);
     ann.shows(article(own) + ".quote", "This post isn’t available.");
+    ann.load("/public").has(".quote", 2);
     ann.checkBothWidths("quote-placeholders");
     ann.load("/posts/" + coffee).shows(".large", "Coffee is overrated.");
   }

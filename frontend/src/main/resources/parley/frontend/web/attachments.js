@@ -3,13 +3,10 @@ import { DocumentUploads, isDocument } from './document/uploads.js';
 import { h, icon, say } from './dom.js';
 import { t } from './i18n/translate.js';
 import { image } from './pictures.js';
-import { isExpired, readPicture, uploadPicture } from './upload.js';
+import { isExpired, isVideo, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
-
-/** Not every system knows the types of these files. */
-const isVideo = file => file.type.startsWith('video/') || /\.(mp4|m4v|mov|webm|mkv|avi|wmv|mpe?g|3gp)$/i.test(file.name);
 
 export class Attachments {
   #items = [];

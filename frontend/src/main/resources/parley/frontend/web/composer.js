@@ -305,6 +305,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     quoteOf = index;
     quoted.replaceChildren();
     if (index) {
+      audience.announceBox.firstChild.checked = false;
       withQuotes(module => quoteOf === index && quoted.replaceChildren(...module.draftQuote(form, index)));
     }
   }
@@ -365,7 +366,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   };
   form.elements.text.addEventListener('paste', ({ clipboardData }) => {
     const pasted = clipboardData.getData('text/plain').trim();
-    if (!quoteOf && /^https?:\S+\/\d+$/.test(pasted)) {
+    if (!quoteOf && !audience.chosen.announce && /^https?:\S+\/\d+$/.test(pasted)) {
       withQuotes(module => module.quotePasted(form, pasted));
     }
   });

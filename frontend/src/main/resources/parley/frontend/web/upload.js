@@ -84,6 +84,10 @@ function givesTrueColours() {
   return pixels(canvas).every(pixel => pixel === 0xffffffff);
 }
 
+/** Not every system knows the types of these files. */
+export const isVideo = file =>
+  file.type.startsWith('video/') || /\.(mp4|m4v|mov|webm|mkv|avi|wmv|mpe?g|3gp)$/i.test(file.name);
+
 /**
  * Reads a file of any format that this browser can show.
  *
@@ -94,6 +98,9 @@ function givesTrueColours() {
  *     `isStill` says that the file moves, and the upload does not. Null if the crop was cancelled
  */
 export async function readPicture(file, crop = undefined) {
+  if (isVideo(file)) {
+    throw new Error(t('Videos aren’t supported. Choose a picture.'));
+  }
   const image = h('img', { src: await dataAddress(file) });
   try {
     await image.decode();

@@ -2,21 +2,19 @@
 import { h } from '../dom.js';
 import { list, locale } from '../i18n/translate.js';
 import { inOrder } from '../message.js';
-import { called, displayName, handle } from '../people.js';
+import { displayName, handle } from '../people.js';
 
 const NAMED_MAX = 3;
 
 /**
- * Creates "Ben" for Ben Okafor @ben. A display name proves nothing, so a word of it stands alone only if it is also the
- * username.
+ * Creates "Ben" for Ben Okafor @ben. A display name proves nothing, so any other username follows it.
  *
  * @param {string} name
  */
 function shortName(name) {
-  const word = displayName(name)
-    .split(/\s+/)
-    .find(one => one.toLowerCase() === name.toLowerCase());
-  return word ? h('bdi', {}, word) : h('span', { class: 'person-link' }, called(name), handle(name));
+  const words = displayName(name).split(/\s+/);
+  const proven = words.find(word => word.toLowerCase() === name.toLowerCase());
+  return proven ? h('bdi', {}, proven) : h('span', { class: 'person-link' }, h('bdi', {}, words[0]), handle(name));
 }
 
 /** Creates "Ben, Carla", or "Ben, Carla, Dan +2". @param {{people: string[], hiddenPeople?: number}} conversation */

@@ -60,8 +60,10 @@ async function hideAuthor(author, action) {
   if (!(await action(author))) {
     return;
   }
-  if (location.pathname === `/@${author}`) {
-    tell('redraw'); // a profile shows the new state, and keeps a muted person's posts
+  // A profile and a thread keep a muted person's posts, and search results follow no removals.
+  const isThread = /^\/(@[^/]+|posts)\/\d/.test(location.pathname);
+  if ([`/@${author}`, '/search'].includes(location.pathname) || (isThread && action === mutePerson)) {
+    tell('redraw');
   } else {
     tell('removed', { author, index: 0 });
   }

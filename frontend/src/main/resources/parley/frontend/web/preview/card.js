@@ -24,9 +24,9 @@ export function previewCard({ url, title, description, picture }, hidesPicture) 
     picture && !hidesPicture && image(picture, { small: true, alt: '', loading: 'lazy' }),
     h(
       'span',
-      {},
+      { dir: 'auto' },
       h('small', { translate: 'no' }, h('bdi', {}, new URL(url).host.replace(/^www\.(?=.*\.)/, ''))),
-      h('strong', { dir: 'auto' }, title),
+      h('strong', {}, title),
       description && h('span', { dir: 'auto' }, description),
     ),
   );

@@ -17,6 +17,9 @@ const POST_ADDRESS = /^(https?:\/\/[^/]+)\/(?:@[^/]+|posts)\/([1-9]\d*)$/;
 /** The post whose quote the writer has last removed from a form. Its address then stays a link. @type {WeakMap<Composer, string>} */
 const declined = new WeakMap();
 
+/** The address that a form's quote has replaced. Removing the quote restores it. @type {WeakMap<Composer, string>} */
+const replaced = new WeakMap();
+
 /** @param {Composer} form */
 const textOf = form => /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('text'));
 
@@ -27,8 +30,15 @@ export function draftQuote(form, quoteOf) {
   drawQuote(box, { quoteOf });
   const onclick = () => {
     declined.set(form, quoteOf);
+    const text = textOf(form);
+    const address = replaced.get(form);
+    if (address?.endsWith(`/${quoteOf}`)) {
+      text.value += /\S$/.test(text.value) ? ` ${address}` : address;
+    }
+    replaced.delete(form);
     form.quote();
-    textOf(form).focus();
+    text.dispatchEvent(new Event('input', { bubbles: true }));
+    text.focus();
   };
   const label = t('Remove quote');
   const button = { type: 'button', class: 'quiet', 'data-action': 'remove-quote', 'aria-label': label, title: label };
@@ -66,6 +76,7 @@ export async function quotePasted(form, address) {
   const start = text.value.indexOf(address);
   if (post && start >= 0 && post.index !== declined.get(form)) {
     text.setRangeText('', start, start + address.length, 'preserve');
+    replaced.set(form, address);
     form.quote(post.index);
     text.dispatchEvent(new Event('input', { bubbles: true }));
     say(t('Quote added'), true);

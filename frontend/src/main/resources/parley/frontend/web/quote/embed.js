@@ -168,12 +168,15 @@ export function drawQuote(element, post, context) {
   draw(current());
 }
 
-/** @param {string} type @param {(place: {author: string, index: string}) => void} listener */
-const onNotice = (type, listener) =>
-  bus.addEventListener(type, event => {
-    const { author, index } = /** @type {CustomEvent} */ (event).detail;
-    listener({ author, index: String(index ?? 0) });
-  });
+/** @param {string[]} types @param {(place: {author: string, index: string}) => void} listener */
+function onNotice(types, listener) {
+  for (const type of types) {
+    bus.addEventListener(type, event => {
+      const { author, index } = /** @type {CustomEvent} */ (event).detail;
+      listener({ author, index: String(index ?? 0) });
+    });
+  }
+}
 
 /** @param {string} index @param {Quote} quote */
 function outdate(index, quote) {
@@ -181,14 +184,14 @@ function outdate(index, quote) {
   drawEdits(document, index);
 }
 
-onNotice('edited', ({ index }) => {
+onNotice(['edited'], ({ index }) => {
   const quote = known.get(index);
   if (quote) {
     outdate(index, quote);
   }
 });
 // Index 0 stands for an author who was deleted, blocked or muted.
-onNotice('removed', ({ author, index }) => {
+onNotice(['removed', 'withdrawn'], ({ author, index }) => {
   for (const [quoted, quote] of [...known]) {
     if (quoted === index) {
       learn(quoted, { state: 'UNAVAILABLE' });
