@@ -91,6 +91,16 @@ public record More(parley.proto.store.More message) {
     return message.getQuotedAuthor();
   }
 
+  /**
+   * Returns whether a user is notified of a quote. A reply or a mention takes precedence, because
+   * older apps know only those.
+   */
+  public boolean onlyQuotes(String user) {
+    return quotedAuthor().equals(user)
+        && !replyToAuthor().equals(user)
+        && !mentions().contains(user);
+  }
+
   /** Tells whether the post quotes another one. */
   public boolean isQuote() {
     return quoteOf() != 0;

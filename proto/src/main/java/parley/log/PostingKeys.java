@@ -245,7 +245,7 @@ public final class PostingKeys {
       if (more.replyToAuthor().equals(notified)) {
         return PostingKind.REPLY_NOTICES;
       }
-      return more.quotedAuthor().equals(notified) ? PostingKind.QUOTE_NOTICES : PostingKind.NOTICES;
+      return more.onlyQuotes(notified) ? PostingKind.QUOTE_NOTICES : PostingKind.NOTICES;
     }
     if (command instanceof React react) {
       return react.kind() == React.Kind.LIKE ? PostingKind.LIKE_NOTICES : PostingKind.BOOST_NOTICES;

@@ -150,7 +150,7 @@ class QuotesTest extends MastodonTest {
 
   @Test
   void theAuthorIsNotifiedOnceAndCanRevoke() throws Exception {
-    String id = quote(bob, "No, @alice", original);
+    String id = quote(bob, "Not so", original);
     String own = quote(alice, "Indeed", original);
     json(bob, "PUT" + STATUS + id, "status", "No");
     assertThat(notifications(alice, "")).containsExactly("quote " + id);
@@ -172,6 +172,14 @@ class QuotesTest extends MastodonTest {
   }
 
   @Test
+  void aQuoteWithAMentionReachesOlderApps() throws Exception {
+    String id = quote(bob, "No, @alice", original);
+
+    assertThat(notifications(alice, "")).containsExactly("mention " + id);
+    assertThat(notifications(alice, "?types[]=mention")).containsExactly("mention " + id);
+  }
+
+  @Test
   void aQuoteCountsOnlyIfTheAuthorMayReadIt() throws Exception {
     store.createGroup("choir", "bob", "carol");
     GroupRef class5b = store.createGroup("class5b", "bob", "alice");
@@ -190,23 +198,6 @@ class QuotesTest extends MastodonTest {
     store.commit(new Command.Block("alice", "carol", false));
     assertThat(notifications(alice, "")).isEmpty();
     assertQuotes(bob);
-  }
-
-  @Test
-  void aCorrectedAnnouncementOutlastsItsQuote() throws Exception {
-    store.setStanding("bob", Standing.ADMINISTRATOR);
-    String request = "author: 'bob' text: 'Tae' announce: true request_id: '1' quote_of: ";
-    long id =
-        cluster
-            .parleyClient(1, "Bearer " + bob)
-            .call(ParleyGrpc.getCreatePostMethod(), request + original)
-            .getIndex();
-    json(bob, "PUT" + STATUS + id, "status", "Tea");
-
-    json(alice, revoke("" + id));
-
-    assertThat(fieldsOfEach(json(carol, "GET /api/v1/announcements"), "content"))
-        .containsExactly("<p>Tea</p>");
   }
 
   @Test
@@ -278,6 +269,21 @@ class QuotesTest extends MastodonTest {
     assertThat(store.posts("bob")).hasSize(1);
     assertThat(fieldsOfEach(json(alice, "GET /api/v1/notifications"), "type"))
         .containsExactly("quote");
+  }
+
+  @Test
+  void aScheduledQuoteNeedsNoText() throws Exception {
+    String noon = "2027-01-16T12:00:00Z";
+    String id =
+        fields(json(bob, CREATE, "status", "No", QUOTED, original, "scheduled_at", noon), "id");
+    String edit =
+        "user: 'bob' id: %s publish_time { seconds: %d }"
+            .formatted(id, Instant.parse(noon).getEpochSecond());
+
+    cluster.parleyClient(1, "Bearer " + bob).call(ParleyGrpc.getEditScheduledPostMethod(), edit);
+
+    assertThat(fieldsOfEach(json(bob, "GET /api/v1/scheduled_statuses"), "params.text"))
+        .containsExactly("");
   }
 
   @Test

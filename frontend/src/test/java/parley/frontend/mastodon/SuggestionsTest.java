@@ -40,7 +40,7 @@ class SuggestionsTest extends MastodonTest {
 
   @Test
   void nobodyIsSuggestedWhomTheReaderFollowsOrCannotSee() throws Exception {
-    for (String name : List.of("followed", "muted", "blocked", "blocker", "suspended", "gone")) {
+    for (String name : List.of("followed", "muted", "blocked", "blocker", "gone")) {
       post(newUser(name), "hello");
     }
     post(alice, "hello");
@@ -48,13 +48,22 @@ class SuggestionsTest extends MastodonTest {
     store.commit(new Command.Mute("alice", "muted", false));
     store.commit(new Command.Block("alice", "blocked", false));
     store.commit(new Command.Block("blocker", "alice", false));
-    store.setStanding("suspended", Standing.SUSPENDED);
     store.commit(new Command.RemoveUser("gone"));
     store.createGroup("club", "bob");
     store.setCommunity(false, Joiners.APPROVED);
     store.signUpWaiting("waiting");
 
     assertThat(people(alice, "")).containsExactly("bob");
+  }
+
+  @Test
+  void suggestionsRevealASuspensionOnlyToAdministrators() throws Exception {
+    post(newUser("cy"), "hello");
+    store.setStanding("cy", Standing.SUSPENDED);
+    store.setStanding("bob", Standing.ADMINISTRATOR);
+
+    assertThat(people(alice, "")).containsExactly("cy", "bob");
+    assertThat(people(bob, "")).containsExactly("alice");
   }
 
   @Test

@@ -163,6 +163,7 @@ class CallErrorTest {
       CreatePost         | reply_to             | author: 'ann' request_id: 'id' reply_to: -1
       CreatePost         | warning              | author: 'ann' request_id: 'id' text: 'x{4000}' warning: 'w{97}' | the warning 'w{40}…' and the text are too long: together they have 4097 bytes, and the limit is 4096
       CreatePost         | quote_of             | author: 'ann' request_id: 'id' quote_of: -1
+      CreatePost         | quote_of             | author: 'ann' request_id: 'id' quote_of: 1 announce: true | an announcement can't quote: write the post's address into its text
       CreatePost         | language             | author: 'ann' request_id: 'id' language: 'German' | the language 'German' is no code of ISO 639, such as 'de'
       CreatePost         | request_id           | author: 'ann'                         | the request_id is empty; without one the call cannot be repeated safely
       CreatePost         | request_id           | author: 'ann' request_id: 'i{65}'     | the request_id 'i{40}…' is too long: it has 65 bytes, and the limit is 64

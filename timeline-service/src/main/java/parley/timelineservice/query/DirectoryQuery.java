@@ -20,12 +20,13 @@ import parley.proto.store.UsersRequest;
 import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
 
 /**
  * Finds a page of the member directory by its offset. Recent authors may come first, and all other
  * users follow, the newest account first. For one thread and one request.
  */
-record DirectoryQuery(UsersRequest request, TimelineReads reads) {
+record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visibility) {
 
   /** With more users than this, only the authors of so many of the newest posts are ranked. */
   static final int RANKED_MAX = 2_000;
@@ -61,7 +62,7 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads) {
         id ->
             id != caller
                 && listed.contains(id)
-                && graph.community().standing(graph.name(id)).isMember()
+                && visibility.standing(id).isMember()
                 && (caller == SocialGraph.UNKNOWN || !graph.follows(caller, id));
     int end = (int) Math.min(2L * RANKED_MAX, (long) request.getFrom() + request.getLimit());
     Set<Integer> found = new LinkedHashSet<>(recentAuthors(isSuggested, end + 1));

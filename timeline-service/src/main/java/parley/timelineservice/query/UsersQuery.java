@@ -69,7 +69,8 @@ final class UsersQuery {
         .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
       return UsersReply.newBuilder().setUnknownUser(true).build();
     }
-    Page page = request.hasDirectory() ? new DirectoryQuery(request, reads).page() : page();
+    Page page =
+        request.hasDirectory() ? new DirectoryQuery(request, reads, visibility).page() : page();
     UsersReply.Builder reply =
         UsersReply.newBuilder()
             .setNext(page.next())

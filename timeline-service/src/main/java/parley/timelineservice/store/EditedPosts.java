@@ -1,5 +1,7 @@
 package parley.timelineservice.store;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.collect.Iterables;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -40,6 +42,10 @@ final class EditedPosts {
   private final ReplacedTexts replaced;
   private final SocialGraph graph;
   private final Removals removals;
+
+  /** Each older page of a list passes all of the list's newer edits. */
+  private final Cache<Long, Long> postByEdit =
+      Caffeine.newBuilder().executor(Runnable::run).maximumSize(3 * NEWEST_MAX).build();
 
   /** By post, its newest edit, unless the tables have it. The oldest comes first. */
   private final Map<Long, Change.PostEdited> unstored = new LinkedHashMap<>();
@@ -169,7 +175,7 @@ final class EditedPosts {
       if (!into.isLowest() && !into.wants(some.get(0))) {
         return;
       }
-      database.editedPosts(some).stream()
+      postByEdit.getAll(some, database::editedPosts).values().stream()
           .filter(post -> !newest.containsKey(post))
           .forEach(offer::accept);
     }

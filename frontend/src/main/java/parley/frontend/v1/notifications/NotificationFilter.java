@@ -166,7 +166,8 @@ final class NotificationFilter {
       return Kind.SCHEDULE_FAILED;
     } else if (posting.command() instanceof Command.TalkMessage) {
       return Kind.MESSAGE;
-    } else if (posting.command() instanceof Command.Post post && isQuoted(post)) {
+    } else if (posting.command() instanceof Command.Post post
+        && More.decode(post.more()).onlyQuotes(user)) {
       return withQuotes ? Kind.QUOTED : Kind.MENTION;
     } else if (posting.source() == PostingPage.Source.POST_ALERTS
         && posting.post().filter(post -> addresses(post, user)).isEmpty()) {
@@ -176,11 +177,6 @@ final class NotificationFilter {
         .post()
         .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
         .orElse(Kind.FOLLOWED);
-  }
-
-  private boolean isQuoted(Command.Post post) {
-    More more = More.decode(post.more());
-    return more.quotedAuthor().equals(user) && !more.replyToAuthor().equals(user);
   }
 
   private static boolean addresses(Post post, String user) {

@@ -38,7 +38,7 @@ record ParentPosts(FrontendServices services, PostDetails details) {
                 detailed -> then.accept(posts.stream().map(detailed).toList()));
     Consumer<Lookup.Found> onAnswer =
         found -> withoutMuted(call, viewer, posts(indexes, found), addDetails);
-    services.replicas().as(call.reader()).lookup(lookup, call.callback(onAnswer));
+    services.replicas().as(viewer.reader(call)).lookup(lookup, call.callback(onAnswer));
   }
 
   private static List<Long> missingParents(List<Post> page) {

@@ -15,6 +15,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.v1.Boost;
+import parley.proto.v1.CreatePostRequestOrBuilder;
 import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
@@ -69,6 +70,13 @@ public final class PostMapping {
     More more = More.NONE.withPlainFieldsOf(request);
     InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
     InputRules.checkIndexIfAny(path + "quote_of", more.quoteOf());
+    // Detaching would erase the announcement's correction, and with it the newer read receipts.
+    if (more.isQuote()
+        && request instanceof CreatePostRequestOrBuilder post
+        && post.getAnnounce()) {
+      throw new InvalidInput(
+          path + "quote_of", "an announcement can't quote: write the post's address into its text");
+    }
     More.Flaw flaw = more.flaw().orElse(null);
     if (flaw != null) {
       String field = path + flaw.field();

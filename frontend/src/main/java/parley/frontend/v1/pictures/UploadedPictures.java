@@ -275,7 +275,7 @@ public final class UploadedPictures {
 
   /**
    * Adds up the sizes of a user's uploads of the last day. Each upload counts at least a thousandth
-   * of the limit, and so does each new description. So the newest thousand suffice.
+   * of the limit, and so does each new description or link preview. So the newest thousand suffice.
    */
   static void readDaysBytes(
       FrontendServices services, PendingCall call, int user, long limit, LongConsumer then) {
@@ -291,8 +291,11 @@ public final class UploadedPictures {
                 found.commands().values().stream()
                     .filter(command -> command instanceof AddPicture add && add.timeMs() > since)
                     .map(AddPicture.class::cast)
-                    .filter(add -> !add.picture().preview())
-                    .mapToLong(add -> add.again() == 0 ? add.picture().bytes() : 0)
+                    .mapToLong(
+                        add ->
+                            add.again() == 0 && !add.picture().preview()
+                                ? add.picture().bytes()
+                                : 0)
                     .map(bytes -> Math.max(least, bytes))
                     .sum()));
   }

@@ -98,8 +98,7 @@ public record QuoteMethods(Pages pages) {
       if (!more.quotedAuthor().equals(user)) {
         throw noQuote;
       }
-      // The amendment erases a correction, so an announcement returns to its first version.
-      More detached = more.withQuoteDetached().withAnnouncement(more.isAnnouncement(), false);
+      More detached = more.withQuoteDetached();
       call.submitAsFrontend(
               found.group(index), Command.EditPost.amending(index, post, detached, readIndex))
           .failWith(noQuote, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)

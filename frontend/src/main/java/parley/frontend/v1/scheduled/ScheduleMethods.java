@@ -223,7 +223,10 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
 
   private static PendingPost edited(Call call, PendingPost old, EditScheduledPostRequest request) {
     More more = old.more();
-    if (request.getText().isBlank() && more.pictures().isEmpty() && more.documents().isEmpty()) {
+    if (request.getText().isBlank()
+        && more.pictures().isEmpty()
+        && more.documents().isEmpty()
+        && !more.isQuote()) {
       throw new InvalidInput(
           "text",
           ErrorReason.FIELD_EMPTY,

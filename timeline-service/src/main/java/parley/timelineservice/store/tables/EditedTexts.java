@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.Entry;
@@ -111,16 +112,16 @@ public final class EditedTexts {
     return Optional.ofNullable(edit);
   }
 
-  /** Returns the posts of those edits that are stored. */
-  List<Long> posts(List<Long> edits) throws SQLException {
-    List<Long> posts = new ArrayList<>();
+  /** Returns the post of each of those edits that is stored. */
+  Map<Long, Long> posts(Set<? extends Long> edits) throws SQLException {
+    Map<Long, Long> posts = new HashMap<>();
     try (PreparedStatement select =
         connection.prepareStatement("SELECT idx FROM edits WHERE edit_idx = ?")) {
       for (long edit : edits) {
         select.setLong(1, edit);
         try (ResultSet row = select.executeQuery()) {
           if (row.next()) {
-            posts.add(row.getLong(1));
+            posts.put(edit, row.getLong(1));
           }
         }
       }

@@ -374,8 +374,8 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> new EditedTexts(c, entries).newest(post));
   }
 
-  /** Returns the posts of those edits that are stored. */
-  public List<Long> editedPosts(List<Long> edits) {
+  /** Returns the post of each of those edits that is stored. */
+  public Map<Long, Long> editedPosts(Set<? extends Long> edits) {
     return readConnections.read(c -> new EditedTexts(c, entries).posts(edits));
   }
 
