@@ -11,6 +11,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
+import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -62,6 +63,20 @@ class ParentPostsTest {
     other.call(ParleyGrpc.getBlockUserMethod(), "user: 'blocker' blocked: 'reader'");
 
     assertThat(parents("with_parents: true")).extracting(Post::getText).containsExactly("bob");
+  }
+
+  @Test
+  void theBlocksOfAReaderWithoutAPasswordCount() {
+    store.follow("bob", "ann");
+    store.reply("ann", "Yes", store.post("blocker", "Who?"));
+    store.commit(new Command.Block("blocker", "bob", false));
+
+    assertThat(
+            cluster
+                .parleyClient(1)
+                .call(ParleyGrpc.getListHomeTimelineMethod(), "user: 'bob' with_parents: true"))
+        .returns(1, ListHomeTimelineResponse::getPostsCount)
+        .returns(0, ListHomeTimelineResponse::getParentsCount);
   }
 
   @Test
