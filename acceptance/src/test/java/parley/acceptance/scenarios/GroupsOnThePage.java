@@ -321,7 +321,7 @@ interface GroupsOnThePage extends Operated {
     reader.prepare(
         "const set = setInterval; window.setInterval = (act, ms) => ms < 60_000 && set(act, ms);");
     reader.signUp(name, Communities.PASSWORD);
-    reader.await("[aria-label=Everyone]");
+    reader.awaitShown("Get started");
     return reader;
   }
 
