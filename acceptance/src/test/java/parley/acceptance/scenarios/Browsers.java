@@ -689,6 +689,7 @@ interface Browsers extends Scenario {
       List<String> texts = List.of("A new #vidéo from the café", "Another #video");
       post(director, texts);
       reader.goTo("/search");
+      reader.click(".search-tips summary");
       reader.awaitShown("has:media");
       // A host without its index answers like this.
       reader.run(
