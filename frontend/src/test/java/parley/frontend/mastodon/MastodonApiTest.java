@@ -47,7 +47,8 @@ class MastodonApiTest extends MastodonTest {
        "media_attachments": [], "mentions": [], "tags": [], "emojis": [], "reblogs_count": 0, "favourites_count": 0,
        "replies_count": 0, "reblog": null, "in_reply_to_id": null, "in_reply_to_account_id": null, "poll": null,
        "card": null, "application": null, "language": null, "edited_at": null, "favourited": false, "reblogged": false,
-       "bookmarked": false, "pinned": false, "muted": false, "filtered": []}
+       "bookmarked": false, "pinned": false, "muted": false, "filtered": [], "quotes_count": 0, "quote": null,
+       "quote_approval": {"automatic": ["public"], "manual": [], "current_user": "automatic"}}
       """;
 
   /** Typed apps refuse whole pages over one field that is missing. */
