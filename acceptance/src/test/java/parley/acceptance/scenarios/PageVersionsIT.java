@@ -126,7 +126,7 @@ class PageVersionsIT {
 
   private static void openSettings(Reader reader) {
     open(reader, "/settings");
-    reader.await(".preferences");
+    reader.await(".preferences, [name=theme]"); // release 0.4 has no subpages
   }
 
   private static boolean hasVersionedFiles(Reader reader) {
