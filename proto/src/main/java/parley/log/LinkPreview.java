@@ -3,8 +3,8 @@ package parley.log;
 import java.util.Optional;
 
 /**
- * What a host has found at the first link of a post. It is a part of the post's {@link More}, so it
- * is read and erased with the post. Immutable.
+ * The preview of the page behind a post's first link. It is a part of the post's {@link More}, so
+ * it is read and erased with the post. Immutable.
  *
  * @param url the page's URL after all redirects, in ASCII
  * @param description may be empty

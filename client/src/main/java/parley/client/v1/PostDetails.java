@@ -26,8 +26,8 @@ public interface PostDetails {
   record Document(String name, int sizeBytes) {}
 
   /**
-   * What a host has found at the post's first link. The site chooses the title and the description,
-   * so show them as plain text, with the host of the URL.
+   * Describes the page behind the post's first link. The site chooses the title and the
+   * description, so show them as plain text, with the host of the URL.
    */
   record LinkPreview(String url, String title, String description, Optional<Picture> picture) {}
 

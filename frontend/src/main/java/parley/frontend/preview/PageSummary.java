@@ -17,7 +17,7 @@ import org.jsoup.parser.StreamParser;
 import parley.log.LinkPreview;
 
 /**
- * What an HTML page says about itself, as plain text on one line. Missing parts are empty. It
+ * The metadata of an HTML page, as plain text on one line. Missing parts are empty. The parser
  * ignores the URL and the name that a page claims to have.
  *
  * @param picture a reference that may be relative
