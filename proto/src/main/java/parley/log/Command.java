@@ -55,6 +55,12 @@ public sealed interface Command {
 
     R of(RemoveToken remove);
 
+    R of(SetSecondFactors set);
+
+    R of(RemoveSecondFactors remove);
+
+    R of(SetSigningKey set);
+
     R of(MarkRead read);
 
     R of(React react);
@@ -641,7 +647,13 @@ public sealed interface Command {
     public Command at(long newTimeMs) {
       return new AddToken(
           name,
-          new Token(token.digest(), token.device(), newTimeMs, token.expiresMs(), token.session()));
+          new Token(
+              token.digest(),
+              token.device(),
+              newTimeMs,
+              token.expiresMs(),
+              token.session(),
+              token.secondFactor()));
     }
 
     @Override
@@ -669,6 +681,49 @@ public sealed interface Command {
     /** Tells whether this token of the user ends. */
     public boolean includes(Token token) {
       return isForAll() || digest.equals(token.digest());
+    }
+  }
+
+  /**
+   * Replaces all second factors of a user. The state machine reads neither the factors nor the
+   * secret.
+   *
+   * @param factors an encoded {@code StoredFactors}
+   * @param codeSecret the key of the one-time codes; empty for none, and zeros after a restore
+   * @param operatorOnly whether no administrator can remove the factors
+   * @param replaces the index of the user's last such command; 0 without a second factor
+   */
+  record SetSecondFactors(
+      String name, ByteString factors, ByteString codeSecret, boolean operatorOnly, long replaces)
+      implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Ends all second factors of a user.
+   *
+   * @param replaces as in {@link SetSecondFactors}; 0 for any
+   */
+  record RemoveSecondFactors(String name, long replaces) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Replaces the key that signs passkey challenges and sign-in tickets.
+   *
+   * @param key zeros after a restore
+   * @param replaces the index of the key in force; 0 for none
+   */
+  record SetSigningKey(ByteString key, long replaces) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
     }
   }
 
@@ -1685,9 +1740,20 @@ public sealed interface Command {
    *     token
    */
   record Token(
-      ByteString digest, String device, long createdMs, long expiresMs, ByteString session) {
+      ByteString digest,
+      String device,
+      long createdMs,
+      long expiresMs,
+      ByteString session,
+      boolean secondFactor) {
     /** A placeholder that no client's token matches. */
     public static final Token NONE = new Token(ByteString.EMPTY, "", 0, 0);
+
+    /** Creates the token of a sign-in without a second factor. */
+    public Token(
+        ByteString digest, String device, long createdMs, long expiresMs, ByteString session) {
+      this(digest, device, createdMs, expiresMs, session, false);
+    }
 
     /** Creates a token without a session. */
     public Token(ByteString digest, String device, long createdMs, long expiresMs) {

@@ -83,7 +83,8 @@ final class CommandCodec {
                   message.getAddToken().getDevice(),
                   message.getAddToken().getTimeMs(),
                   message.getAddToken().getExpiresMs(),
-                  message.getAddToken().getSession()));
+                  message.getAddToken().getSession(),
+                  message.getAddToken().getSecondFactor()));
       case REACT -> EntryCodec.react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -290,6 +291,7 @@ final class CommandCodec {
             .setDigest(add.token().digest())
             .setDevice(add.token().device())
             .setSession(add.token().session())
+            .setSecondFactor(add.token().secondFactor())
             .setTimeMs(add.token().createdMs())
             .setExpiresMs(add.token().expiresMs()));
   }

@@ -11,6 +11,7 @@ import parley.proto.store.SetCommunity;
  * @param contact how people reach the administrators
  * @param onlyStaffCreateGroups whether creating a group needs staff or an administrator
  * @param onlyStaffStartPosts the same for a post outside groups that is no reply
+ * @param staffNeedSecondFactor whether administrators and staff need a second factor
  */
 public record CommunitySettings(
     boolean closed,
@@ -20,7 +21,8 @@ public record CommunitySettings(
     List<String> rules,
     String contact,
     boolean onlyStaffCreateGroups,
-    boolean onlyStaffStartPosts) {
+    boolean onlyStaffStartPosts,
+    boolean staffNeedSecondFactor) {
 
   /** The settings until somebody changes them: everybody reads, and anybody joins. */
   public static final CommunitySettings OPEN =
@@ -60,13 +62,21 @@ public record CommunitySettings(
       String about,
       List<String> rules,
       String contact) {
-    this(closed, joiners, name, about, rules, contact, false, false);
+    this(closed, joiners, name, about, rules, contact, false, false, false);
   }
 
   /** Returns the same settings with other readers and joiners. */
   public CommunitySettings with(boolean isClosed, Joiners others) {
     return new CommunitySettings(
-        isClosed, others, name, about, rules, contact, onlyStaffCreateGroups, onlyStaffStartPosts);
+        isClosed,
+        others,
+        name,
+        about,
+        rules,
+        contact,
+        onlyStaffCreateGroups,
+        onlyStaffStartPosts,
+        staffNeedSecondFactor);
   }
 
   /** Returns the text of the rule with this number; empty if there is none, or no longer. */
@@ -89,6 +99,7 @@ public record CommunitySettings(
         .setContact(contact)
         .setOnlyStaffCreateGroups(onlyStaffCreateGroups)
         .setOnlyStaffStartPosts(onlyStaffStartPosts)
+        .setStaffNeedSecondFactor(staffNeedSecondFactor)
         .setReplaces(replaces)
         .build();
   }
@@ -113,6 +124,7 @@ public record CommunitySettings(
         message.getRulesList(),
         message.getContact(),
         message.getOnlyStaffCreateGroups(),
-        message.getOnlyStaffStartPosts());
+        message.getOnlyStaffStartPosts(),
+        message.getStaffNeedSecondFactor());
   }
 }

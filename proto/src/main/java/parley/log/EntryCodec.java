@@ -13,6 +13,7 @@ import parley.proto.store.Mark;
 import parley.proto.store.Post;
 import parley.proto.store.React;
 import parley.proto.store.SetPush;
+import parley.proto.store.SetSecondFactors;
 
 /**
  * Encodes and decodes entries as the log and the wire hold them ({@code parley/store/log.proto}),
@@ -27,7 +28,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 20;
+  public static final int FORMAT = 21;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -102,6 +103,9 @@ public final class EntryCodec {
 
   /** The first format with quotes and link previews. */
   public static final int QUOTE_FORMAT = 20;
+
+  /** The first format with passkeys and one-time codes. */
+  public static final int SECOND_FACTOR_FORMAT = 21;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;
@@ -396,6 +400,11 @@ public final class EntryCodec {
   /** Converts a push subscription to a message. */
   public static SetPush message(Command.SetPush set) {
     return message(new Entry(0, 0, set)).getSetPush();
+  }
+
+  /** Converts a user's second factors to a message. */
+  public static SetSecondFactors message(Command.SetSecondFactors set) {
+    return message(new Entry(0, 0, set)).getSetSecondFactors();
   }
 
   /** Converts a reaction to a message. */

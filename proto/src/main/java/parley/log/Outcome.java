@@ -73,7 +73,9 @@ public enum Outcome {
   /** Post, CreateGroup: the community reserves this for staff. */
   NOT_STAFF,
   /** Follow, RequestFollow: the followee needs a request by a user with a password. */
-  ACCOUNT_LOCKED;
+  ACCOUNT_LOCKED,
+  /** AddToken, SetPassword: the command would bypass the user's second factor. */
+  NEEDS_SECOND_FACTOR;
 
   private static final Outcome[] ALL = values();
 

@@ -318,6 +318,16 @@ public record Settings(
     return page(address).map(own -> webAddress.isEmpty() ? own : webAddress);
   }
 
+  /**
+   * Returns the domain name that all hosts share, if browsers allow passkeys there; otherwise an
+   * empty text. They need HTTPS or {@code localhost}, and accept no IP address.
+   */
+  public String passkeyDomain() {
+    String name = webAddress.isEmpty() ? httpsName : webAddress.replaceAll("^\\w+://|:\\d+$", "");
+    boolean isSecure = !webAddress.startsWith("http:") || name.equals("localhost");
+    return isSecure && !name.matches("[\\d.]*|\\[.*") ? name : "";
+  }
+
   /** Returns the HTTPS address to which other ports of this address redirect. */
   public String httpsAddress(String address) {
     return httpsOrigin(httpsName.isEmpty() ? address : httpsName, httpsPort);

@@ -107,6 +107,7 @@ final class ReplyCodec {
               .setDigest(token.digest())
               .setDevice(token.device())
               .setSession(token.session())
+              .setSecondFactor(token.secondFactor())
               .setCreatedMs(token.createdMs())
               .setExpiresMs(token.expiresMs()));
     }

@@ -214,7 +214,17 @@ public final class TimelineQueries {
                     token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
       }
     }
+    graph
+        .community()
+        .secondFactors()
+        .of(name)
+        .ifPresent(
+            factors ->
+                reply
+                    .setSecondFactors(EntryCodec.message(factors.command()))
+                    .setSecondFactorsIndex(factors.index()));
     return reply
+        .setStaff(graph.community().isStaff(name))
         .setMembershipEnded(status.membershipEnded())
         .setUser(user)
         .setStanding(status.standing().message())
@@ -312,6 +322,11 @@ public final class TimelineQueries {
     if (Deed.isHost(request.getCaller())) {
       phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPrivateKey(key.privateKey()));
       reply.setPushedIndex(phones.pushedIndex());
+      community
+          .secondFactors()
+          .signingKey()
+          .ifPresent(
+              key -> reply.setSigningKey(key.command().key()).setSigningKeyIndex(key.index()));
     }
     if (visibility.admits()) {
       community.users(Standing.ADMINISTRATOR).stream()

@@ -140,6 +140,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.addAll(follows.endRequestsTo(name));
     changes.addAll(ended(community.locks().changedAt(name)));
     changes.addAll(withoutRecords(name));
+    changes.addAll(withoutSecondFactors(name));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
     changes.addAll(
         withoutInvitations(name, one -> one.isFor(name) || one.deed().by().equals(name)));
@@ -288,6 +289,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .of(set.name(), RecordKind.REFRESH_TOKEN.number())
           .forEach(stored -> changes.addAll(erased(stored.index())));
     }
+    if (after.isLinked()) {
+      // A passkey would outlast the provider's decision that somebody has left.
+      changes.addAll(withoutSecondFactors(set.name()));
+    }
     if (after.isLinked() && community.standing(set.name()) == Standing.WAITING) {
       changes.addAll(withoutStanding(set.name()));
     }
@@ -304,6 +309,26 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   public List<Change> of(Command.RemoveToken remove) {
     int user = graph.id(remove.name());
     return account(user, graph.account(user).without(remove));
+  }
+
+  @Override
+  public List<Change> of(Command.SetSecondFactors set) {
+    return join(List.of(inForce()), withoutSecondFactors(set.name()));
+  }
+
+  @Override
+  public List<Change> of(Command.RemoveSecondFactors remove) {
+    return withoutSecondFactors(remove.name());
+  }
+
+  private List<Change> withoutSecondFactors(String user) {
+    long present = community.secondFactors().indexOf(user);
+    return present == 0 ? List.of() : erased(present);
+  }
+
+  @Override
+  public List<Change> of(Command.SetSigningKey set) {
+    return join(List.of(inForce()), set.replaces() == 0 ? List.of() : erased(set.replaces()));
   }
 
   @Override

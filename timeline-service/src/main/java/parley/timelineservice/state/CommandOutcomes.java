@@ -415,13 +415,51 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
         && (!account.isProtected() || account.passwordIndex() > set.checkedIndex())) {
       return Outcome.OUT_OF_SEQUENCE;
     }
+    long factors = community.secondFactors().indexOf(set.name());
+    if (factors != 0
+        && (set.password().isEmpty() || !set.identity().isNone() && set.checkedIndex() < factors)) {
+      return Outcome.NEEDS_SECOND_FACTOR;
+    }
     boolean isAdministrator = community.standing(set.name()) == Standing.ADMINISTRATOR;
     return ofUser(set.name(), !isAdministrator || !set.password().isEmpty(), Outcome.NOT_PROVEN);
   }
 
   @Override
   public Outcome of(Command.AddToken add) {
-    return ofUser(add.name(), true, Outcome.DONE);
+    boolean isProven =
+        add.token().secondFactor() || community.secondFactors().indexOf(add.name()) == 0;
+    return ofUser(add.name(), isProven, Outcome.NEEDS_SECOND_FACTOR);
+  }
+
+  @Override
+  public Outcome of(Command.SetSecondFactors set) {
+    if (!isProtected(set.name())) {
+      return ofUser(set.name(), false, Outcome.NOT_PROVEN);
+    }
+    if (graph.account(graph.id(set.name())).isLinked()) {
+      return Outcome.ALREADY_LINKED;
+    }
+    return set.replaces() == community.secondFactors().indexOf(set.name())
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
+  public Outcome of(Command.RemoveSecondFactors remove) {
+    long present = community.secondFactors().indexOf(remove.name());
+    if (present == 0) {
+      return ofUser(remove.name(), false, Outcome.NOT_FOLLOWING);
+    }
+    return remove.replaces() == 0 || remove.replaces() == present
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
+  public Outcome of(Command.SetSigningKey set) {
+    return set.replaces() == community.secondFactors().signingKeyIndex()
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
   }
 
   @Override

@@ -25,9 +25,10 @@ import parley.log.Standing;
 
 /**
  * The settings of the community, standings, staff, reasons to join, freed names, blocks, locks,
- * invitations, open reports, phones, records and the settings of groups. All of it follows from the
- * entries that are <em>in force</em>: the last {@code SetCommunity}, each block that has not ended,
- * and so on. So storage keeps only their indexes, and a start reads these entries again, in order.
+ * invitations, open reports, phones, second factors, records and the settings of groups. All of it
+ * follows from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block
+ * that has not ended, and so on. So storage keeps only their indexes, and a start reads these
+ * entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -86,6 +87,7 @@ public final class Community {
 
   private final Invitations invitations = new Invitations();
   private final Phones phones = new Phones();
+  private final SecondFactors secondFactors = new SecondFactors();
   private final Records records = new Records();
   private final AccountLocks locks = new AccountLocks();
   private final Retention retention = new Retention();
@@ -121,6 +123,10 @@ public final class Community {
 
   public Phones phones() {
     return phones;
+  }
+
+  public SecondFactors secondFactors() {
+    return secondFactors;
   }
 
   public AccountLocks locks() {
@@ -310,6 +316,9 @@ public final class Community {
     if (command instanceof Command.Put put) {
       return RECORD_BYTES + put.bytes();
     }
+    if (command instanceof Command.SetSecondFactors set) {
+      return RECORD_BYTES + set.factors().size() + set.codeSecret().size();
+    }
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
     }
@@ -384,6 +393,10 @@ public final class Community {
     } else if (command instanceof Command.SetPush set) {
       phones.add(index, set);
       return () -> phones.remove(index, set);
+    } else if (command instanceof Command.SetSecondFactors set) {
+      return secondFactors.begin(index, set);
+    } else if (command instanceof Command.SetSigningKey set) {
+      return secondFactors.begin(index, set);
     } else if (command instanceof Command.Put put) {
       records.add(index, entry.group(), put);
       return () -> records.remove(index, entry.group(), put);

@@ -100,7 +100,23 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.AddToken add) {
-    return of(15, add.name(), add.token().expiresMs());
+    return withIfSet(
+        of(15, add.name(), add.token().expiresMs()), add.token().secondFactor() ? 1 : 0);
+  }
+
+  @Override
+  public Long of(Command.SetSecondFactors set) {
+    return withIfSet(of(600, set.name(), set.replaces()), set.operatorOnly() ? 1 : 0);
+  }
+
+  @Override
+  public Long of(Command.RemoveSecondFactors remove) {
+    return of(601, remove.name(), remove.replaces());
+  }
+
+  @Override
+  public Long of(Command.SetSigningKey set) {
+    return of(602, "", set.replaces());
   }
 
   @Override
@@ -151,7 +167,9 @@ final class EntryHash implements Command.Cases<Long> {
     CommunitySettings settings = set.settings();
     return withIfSet(
         hash(sender, 26, settings.closed() ? 1 : 0, settings.joiners().ordinal()),
-        (settings.onlyStaffCreateGroups() ? 1 : 0) + (settings.onlyStaffStartPosts() ? 2 : 0));
+        (settings.onlyStaffCreateGroups() ? 1 : 0)
+            + (settings.onlyStaffStartPosts() ? 2 : 0)
+            + (settings.staffNeedSecondFactor() ? 4 : 0));
   }
 
   @Override

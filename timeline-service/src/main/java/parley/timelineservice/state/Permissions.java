@@ -115,14 +115,18 @@ final class Permissions {
   /**
    * Returns whether a command is too much for one administrator. Opening publishes what people
    * wrote for members. A link for an administrator's password would let its maker act in that name.
-   * Settings that replace older ones open nothing, and their outcome says so.
+   * So would the removal of the second factors, after a demotion. Settings that replace older ones
+   * open nothing, and their outcome says so.
    */
   private boolean needsHost(Command command) {
     return command instanceof Command.SetCommunity set
             && community.isClosed()
             && !set.settings().closed()
             && set.replaces() == community.settings().index()
-        || command instanceof Command.AddLinks add && isAdministrator(add.forUser());
+        || command instanceof Command.AddLinks add && isAdministrator(add.forUser())
+        || command instanceof Command.RemoveSecondFactors remove
+            && (isAdministrator(remove.name())
+                || community.secondFactors().isOperatorOnly(remove.name()));
   }
 
   private boolean isAdministrator(String user) {

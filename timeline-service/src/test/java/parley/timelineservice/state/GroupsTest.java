@@ -202,7 +202,15 @@ class GroupsTest extends TimelineTest {
         "root",
         new Command.SetCommunity(
             new CommunitySettings(
-                false, CommunitySettings.Joiners.ANYBODY, "", "", List.of(), "", false, true),
+                false,
+                CommunitySettings.Joiners.ANYBODY,
+                "",
+                "",
+                List.of(),
+                "",
+                false,
+                true,
+                false),
             0));
 
     expectProven(
