@@ -56,6 +56,7 @@
     <jsoup.version>1.24.1</jsoup.version>
     <angusMail.version>2.0.5</angusMail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version>
@@ -277,6 +278,11 @@
         <groupId>at.favre.lib</groupId>
         <artifactId>bcrypt</artifactId>
         <version>${bcrypt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.webauthn4j</groupId>
+        <artifactId>webauthn4j-core</artifactId>
+        <version>${webauthn4j.version}</version>
       </dependency>
       <dependency>
         <groupId>io.nayuki</groupId>

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param signOnProvider the name of the single sign-on provider; empty if there is none
  * @param signOnGroups the groups of {@code oidc.groups}, in lower case
  * @param mail whether a mail server is configured
+ * @param passkeyDomain the domain name to which passkeys belong; empty if they can't be used
  */
 public record ThisHost(
     int id,
@@ -19,4 +20,5 @@ public record ThisHost(
     List<String> warnings,
     String signOnProvider,
     Set<String> signOnGroups,
-    boolean mail) {}
+    boolean mail,
+    String passkeyDomain) {}

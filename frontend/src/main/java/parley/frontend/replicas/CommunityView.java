@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import parley.log.Command;
@@ -22,6 +23,8 @@ import parley.proto.store.CommunityReply;
  * @param suspended how many users are suspended
  * @param pushKey only hosts get its private part
  * @param pushedIndex phones have got all news up to here; only for hosts
+ * @param signingKey see {@link Command.SetSigningKey}; only for hosts
+ * @param signingKeyIndex that of its command; 0 if there is none
  */
 public record CommunityView(
     CommunitySettings settings,
@@ -38,7 +41,9 @@ public record CommunityView(
     int waiting,
     int suspended,
     Optional<Command.SetPushKey> pushKey,
-    long pushedIndex) {
+    long pushedIndex,
+    ByteString signingKey,
+    long signingKeyIndex) {
 
   /** The community of a log whose format has none. */
   static final CommunityView OPEN = of(CommunityReply.getDefaultInstance());
@@ -110,7 +115,9 @@ public record CommunityView(
         Optional.of(reply.getPushKey())
             .filter(key -> reply.hasPushKey())
             .map(key -> new Command.SetPushKey(key.getPrivateKey(), key.getPublicKey())),
-        reply.getPushedIndex());
+        reply.getPushedIndex(),
+        reply.getSigningKey(),
+        reply.getSigningKeyIndex());
   }
 
   private static Invitation invitation(CommunityReply.Invitation told) {

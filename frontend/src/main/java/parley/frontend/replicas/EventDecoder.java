@@ -143,6 +143,8 @@ public final class EventDecoder {
               command.user(), !((Command.SetPassword) command).password().isEmpty());
       // A new token may have replaced an older one.
       case ADD_TOKEN, REMOVE_TOKEN -> new TimelineEvent.AccountChanged(command.user(), false);
+      case SET_SECOND_FACTORS, REMOVE_SECOND_FACTORS ->
+          new TimelineEvent.AccountChanged(command.user(), false);
       case SET_STANDING ->
           new TimelineEvent.StandingChanged(
               command.user(), ((Command.SetStanding) command).standing());
@@ -172,6 +174,7 @@ public final class EventDecoder {
           SET_PUSH,
           MARK_PUSHED,
           SET_PUSH_KEY,
+          SET_SIGNING_KEY,
           END_POLL,
           SET_JOIN_REASON,
           SET_STAFF,

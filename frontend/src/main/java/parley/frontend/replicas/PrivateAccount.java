@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.log.Command;
 import parley.log.Identity;
@@ -26,10 +27,36 @@ public record PrivateAccount(
     long clearedIndex,
     boolean membershipEnded,
     Standing standing,
-    int rule) {
+    int rule,
+    boolean staff,
+    SecondFactors secondFactors) {
+  /**
+   * The fields of the user's last {@link Command.SetSecondFactors}.
+   *
+   * @param index that of the command; 0 if the user has no second factor
+   */
+  public record SecondFactors(
+      long index, ByteString factors, ByteString codeSecret, boolean operatorOnly) {
+    /** Those of a user who has none. */
+    public static final SecondFactors NONE =
+        new SecondFactors(0, ByteString.EMPTY, ByteString.EMPTY, false);
+  }
+
   /** Stands for a user who does not exist. */
   public static final PrivateAccount NOBODYS =
-      new PrivateAccount(-1, "", Identity.NONE, List.of(), 0, 0, 0, false, Standing.MEMBER, 0);
+      new PrivateAccount(
+          -1,
+          "",
+          Identity.NONE,
+          List.of(),
+          0,
+          0,
+          0,
+          false,
+          Standing.MEMBER,
+          0,
+          false,
+          SecondFactors.NONE);
 
   /**
    * Returns whether the user has a password or uses single sign-on. Otherwise anybody can act in
@@ -42,6 +69,16 @@ public record PrivateAccount(
   /** Returns the index up to which notifications are read or cleared. */
   public long seenIndex() {
     return Math.max(notificationsIndex, clearedIndex);
+  }
+
+  /** Returns whether the user is staff or an administrator. */
+  public boolean isOfficial() {
+    return staff || standing == Standing.ADMINISTRATOR;
+  }
+
+  /** Returns whether the password alone gives no token. */
+  public boolean hasSecondFactor() {
+    return secondFactors.index() != 0;
   }
 
   /** Returns whether the user uses single sign-on. */

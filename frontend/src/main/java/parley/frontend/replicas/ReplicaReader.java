@@ -146,7 +146,13 @@ public final class ReplicaReader {
         reply.getClearedIndex(),
         reply.getMembershipEnded(),
         Standing.of(reply.getStandingValue()),
-        reply.getRule());
+        reply.getRule(),
+        reply.getStaff(),
+        new PrivateAccount.SecondFactors(
+            reply.getSecondFactorsIndex(),
+            reply.getSecondFactors().getFactors(),
+            reply.getSecondFactors().getCodeSecret(),
+            reply.getSecondFactors().getOperatorOnly()));
   }
 
   private static PushAccount.Subscribed subscribed(AccountReply.Token token) {
@@ -162,7 +168,8 @@ public final class ReplicaReader {
         token.getDevice(),
         token.getCreatedMs(),
         token.getExpiresMs(),
-        token.getSession());
+        token.getSession(),
+        token.getSecondFactor());
   }
 
   /** Implements {@link parley.frontend.delivery.NoticeRouter.Source}. */

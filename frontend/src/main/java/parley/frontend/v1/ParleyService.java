@@ -30,6 +30,8 @@ import parley.frontend.v1.community.ReportMethods;
 import parley.frontend.v1.email.AccountMails;
 import parley.frontend.v1.email.EmailMethods;
 import parley.frontend.v1.email.ProviderAddressMethod;
+import parley.frontend.v1.factors.CodeMethods;
+import parley.frontend.v1.factors.PasskeyMethods;
 import parley.frontend.v1.groups.ChoicesMethod;
 import parley.frontend.v1.groups.GroupDeletion;
 import parley.frontend.v1.groups.GroupMethods;
@@ -99,6 +101,8 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(SignUpMethod.CALLS, s -> new SignUpMethod(s.services, s.passwords)),
           new Feature<>(UserMethods.CALLS, s -> new UserMethods(s.pages)),
           new Feature<>(SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
+          new Feature<>(CodeMethods.CALLS, s -> new CodeMethods()),
+          new Feature<>(PasskeyMethods.CALLS, s -> new PasskeyMethods(s.passwords)),
           new Feature<>(
               EmailMethods.CALLS,
               s ->

@@ -11,6 +11,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
@@ -59,11 +60,9 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
           .toList();
 
   private Grant authorize(Call call, SignInRequest request) {
-    String name = call.user("name", request.getName()).name();
-    Passwords.checkGiven("password", request.getPassword());
-    PrivateAccount account =
-        passwords.verify(call, name, request.getPassword()).orElseThrow(() -> SignInMethods.WRONG);
-    requireEnded(call, account);
+    Proven proven =
+        new Authentication(passwords).verify(call, request, it -> requireEnded(call, it));
+    String name = proven.name();
     User user =
         Profiles.encode(call.profile(HOST, name, "").orElseThrow(() -> SignInMethods.WRONG));
     User.Builder own =
@@ -80,7 +79,7 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
     }
     return Grant.newBuilder()
         .setProfile(own)
-        .setPasswordVersion(account.password().hashCode())
+        .setPasswordVersion(proven.account().password().hashCode())
         .build();
   }
 

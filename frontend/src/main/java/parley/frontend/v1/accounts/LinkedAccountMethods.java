@@ -16,6 +16,8 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.community.InvitationMethods;
+import parley.frontend.v1.factors.SecondFactorCheck;
+import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
@@ -33,6 +35,7 @@ import parley.proto.signon.JoinRequest;
 import parley.proto.signon.LinkedAccount;
 import parley.proto.signon.LinkedAccountsGrpc;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.SignInRequest;
 
 /**
  * Answers the internal service {@code LinkedAccounts}, for people whom the provider has signed in.
@@ -86,11 +89,11 @@ public record LinkedAccountMethods(Passwords passwords) {
     }
     NamedUser user = call.user("username", UserHandle.name(request.getUsername()));
     // If the same person has just joined at another host, that account counts.
-    if (request.getPassword().isEmpty()) {
+    if (request.getPassword().isEmpty() && request.getTicket().isEmpty()) {
       create(call, user, request.getDisplayName(), identity).check(Outcome.IDENTITY_TAKEN);
       return linkedTo(call, identity).orElseThrow(() -> UNLINKED);
     }
-    tryLink(call, user, request.getPassword(), identity);
+    tryLink(call, user, request, identity);
     return linkedTo(call, identity).orElseThrow(() -> SignInMethods.WRONG);
   }
 
@@ -117,21 +120,29 @@ public record LinkedAccountMethods(Passwords passwords) {
    * <p>The log cannot compare passwords, but each change ends the account's password links. So this
    * creates such a link, confirms that the password is unchanged, and then uses the link.
    */
-  private void tryLink(Call call, NamedUser user, String password, Identity identity) {
-    Passwords.checkGiven("password", password);
+  private void tryLink(Call call, NamedUser user, JoinRequest request, Identity identity) {
     List<PublicProfile> inAnyCase =
         call.ask(
             Reader.HOST, (replica, then) -> replica.named(List.of(user.name()), call.asOf(), then));
     String name = inAnyCase.isEmpty() ? user.name() : inAnyCase.get(0).name();
-    PrivateAccount proven =
-        passwords.verify(call, name, password).orElseThrow(() -> SignInMethods.WRONG);
-    SignInMethods.refuseSuspended(call, proven);
+    SignInRequest credentials =
+        SignInRequest.newBuilder()
+            .setName(name)
+            .setPassword(request.getPassword())
+            .setTicket(request.getTicket())
+            .setCode(request.getCode())
+            .build();
+    Proven proven =
+        new Authentication(passwords)
+            .verify(call, credentials, it -> SignInMethods.refuseSuspended(call, it));
     ByteString guard = addGuardLink(call, name);
     call.sync();
-    if (call.account(name).filter(now -> now.hasCredentialsOf(proven)).isPresent()) {
+    if (call.account(name).filter(now -> now.hasCredentialsOf(proven.account())).isPresent()) {
       call.submitAs(
               Principal.ANYBODY,
-              new Command.SetPassword(name, Identity.LOCKED_PASSWORD, guard, identity, false, 0))
+              new Command.SetPassword(
+                  name, Identity.LOCKED_PASSWORD, guard, identity, false, 0, proven.factorIndex()))
+          .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
           .check(Outcome.NOT_INVITED, Outcome.IDENTITY_TAKEN);
     }
   }
@@ -159,7 +170,10 @@ public record LinkedAccountMethods(Passwords passwords) {
             .orElseThrow(() -> UNLINKED);
     String token =
         SignInMethods.giveToken(
-                call, request.getUsername(), account, request.getDevice(), request.getSession())
+                call,
+                new Proven(request.getUsername(), account, 0),
+                request.getDevice(),
+                request.getSession())
             .getToken();
     return IssuedToken.newBuilder().setToken(token).build();
   }

@@ -16,6 +16,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.factors.Worker;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.EntryCodec;
@@ -25,7 +26,7 @@ import parley.proto.v1.ErrorReason;
  * Hashes passwords, and compares them with hashes. Both are slow on purpose. So this runs on a few
  * threads beside the loop, whose queue is limited. The loop calls all methods.
  */
-public final class Passwords {
+public final class Passwords implements Worker {
   private static final int BYTES_MIN = 8;
 
   /** Bcrypt ignores further bytes. */
@@ -178,8 +179,7 @@ public final class Passwords {
     // Releases before this format do not fold, so their hosts would refuse the password as typed.
     byte[] bytes = toHash(password, call.knows(EntryCodec.SAFEGUARD_FORMAT)).orElseThrow();
     BCrypt.Hasher hasher = BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
-    return new String(
-        work(call, () -> true, () -> hasher.hash(cost, bytes)), StandardCharsets.US_ASCII);
+    return new String(run(call, () -> hasher.hash(cost, bytes)), StandardCharsets.US_ASCII);
   }
 
   /**
@@ -243,6 +243,11 @@ public final class Passwords {
             BCrypt.Version.VERSION_2A, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     return spellings(password).anyMatch(bytes -> verifyer.verify(bytes, expected).verified)
         && !hash.isEmpty();
+  }
+
+  @Override
+  public <T> T run(Call call, Supplier<T> work) {
+    return work(call, () -> true, work);
   }
 
   private <T> T work(Call call, BooleanSupplier mayStart, Supplier<T> work) {

@@ -14,6 +14,8 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.email.state.EmailRecords;
+import parley.frontend.v1.factors.SecondFactorCheck;
+import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.steps.Call;
@@ -45,7 +47,8 @@ public record SignInMethods(Passwords passwords) {
                   ParleyGrpc.getSignInMethod(),
                   "POST /v1/users/{name}/tokens",
                   SignInMethods::signIn)
-              .allow(Audience.ANYBODY),
+              .allow(Audience.ANYBODY)
+              .alsoAt("POST /v1/tokens"),
           Rpc.of(
               ParleyGrpc.getListTokensMethod(),
               "GET /v1/users/{name}/tokens",
@@ -77,34 +80,39 @@ public record SignInMethods(Passwords passwords) {
           "This account uses single sign-on, so it has no password. Ask an administrator if you"
               + " need one.");
 
+  private static final ApiError KEEPS_PASSWORD =
+      new ApiError(
+          ErrorReason.SECOND_FACTOR_NEEDS_PASSWORD,
+          "an account with a second factor needs a password: remove its second factors first");
+
   private SignInResponse signIn(Call call, SignInRequest request) {
-    String name = call.user("name", request.getName()).name();
-    Passwords.checkGiven("password", request.getPassword());
     call.rules().checkLabel("device", request.getDevice());
-    PrivateAccount proven =
-        passwords.verify(call, name, request.getPassword()).orElseThrow(() -> WRONG);
-    return giveToken(call, name, proven, request.getDevice(), ByteString.EMPTY);
+    Proven proven =
+        new Authentication(passwords).verify(call, request, it -> refuseSuspended(call, it));
+    return giveToken(call, proven, request.getDevice(), ByteString.EMPTY);
   }
 
   /**
-   * Creates a token. Fails if the user is suspended, or if the password or the identity has
-   * changed.
+   * Creates a token. Fails if the user is suspended, if the password or the identity has changed,
+   * or if the user has added a second factor meanwhile.
    *
-   * @param proven the account as it was when the caller authenticated
    * @param session see {@link Command.Token}
    */
-  static SignInResponse giveToken(
-      Call call, String name, PrivateAccount proven, String device, ByteString session) {
-    refuseSuspended(call, proven);
+  static SignInResponse giveToken(Call call, Proven proven, String device, ByteString session) {
+    String name = proven.name();
+    refuseSuspended(call, proven.account());
     AccessToken token = AccessToken.draw(name);
     long expiresMs = call.services().access().newExpiryMs();
-    Command.Token stored = new Command.Token(token.digest(), device, 0, expiresMs, session);
+    Command.Token stored =
+        new Command.Token(token.digest(), device, 0, expiresMs, session, proven.factorIndex() != 0);
     boolean isAdded =
-        call.submitAs(userNamed(name), new Command.AddToken(name, stored)).outcome()
+        call.submitAs(userNamed(name), new Command.AddToken(name, stored))
+                .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
+                .outcome()
             == Outcome.DONE;
     call.sync();
     PrivateAccount account = call.account(name).orElseThrow(() -> WRONG);
-    if (isAdded && !account.hasCredentialsOf(proven)) {
+    if (isAdded && !account.hasCredentialsOf(proven.account())) {
       // The token may come after the change of the password in the log, and must not count.
       call.submitAs(userNamed(name), new Command.RemoveToken(name, token.digest()));
       throw WRONG;
@@ -212,7 +220,7 @@ public record SignInMethods(Passwords passwords) {
       }
       isHandover = !view.ofLink().orElseThrow().by().equals(Deed.MAIL_RESET);
     } else if (call.caller() != Principal.OPERATOR) {
-      checkedIndex = checkOldPassword(call, user, request.getOldPassword());
+      checkedIndex = checkOldPassword(call, user, request);
     } else {
       call.sync(); // A frontend that has just started does not know the log format yet.
     }
@@ -238,6 +246,7 @@ public record SignInMethods(Passwords passwords) {
         .failWith(
             new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
         .failWith(linkRefused(call, code), Outcome.NOT_INVITED)
+        .failWith(KEEPS_PASSWORD, Outcome.NEEDS_SECOND_FACTOR)
         .failWith(LINKED, Outcome.ALREADY_LINKED)
         .failWith(WRONG, Outcome.OUT_OF_SEQUENCE)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
@@ -262,8 +271,8 @@ public record SignInMethods(Passwords passwords) {
    * Returns the index from which a change of the password voids this check. In a closed community,
    * each name gets the same answer, after the same work.
    */
-  private long checkOldPassword(Call call, NamedUser user, String password) {
-    Passwords.checkGiven("old_password", password);
+  private long checkOldPassword(Call call, NamedUser user, SetPasswordRequest request) {
+    Passwords.checkGiven("old_password", request.getOldPassword());
     call.sync();
     long checkedIndex = call.asOf();
     if (!call.services().access().isClosed()) {
@@ -274,8 +283,15 @@ public record SignInMethods(Passwords passwords) {
         throw NO_PASSWORD;
       }
     }
-    if (passwords.verify(call, user.name(), password).isEmpty()) {
-      throw WRONG;
+    PrivateAccount proven =
+        passwords.verify(call, user.name(), request.getOldPassword()).orElseThrow(() -> WRONG);
+    if (proven.hasSecondFactor() && request.getNewPassword().isEmpty()) {
+      throw KEEPS_PASSWORD; // Before a code is used up in vain.
+    }
+    // Otherwise a thief with the password could lock the owner out.
+    if (!call.caller().proves(user.name())) {
+      new SecondFactorCheck(passwords)
+          .afterPassword(call, user.name(), proven, request.getCode(), "");
     }
     return checkedIndex;
   }

@@ -11,6 +11,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.email.state.EmailRecords;
+import parley.frontend.v1.factors.SecondFactorCheck;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.personal.PersonalRules;
@@ -140,6 +141,11 @@ public record CommunityMethods(
           .setOnlyStaffStartPosts(settings.onlyStaffStartPosts())
           .setStaff(view.readerIsStaff());
     }
+    if (services.knows(EntryCodec.SECOND_FACTOR_FORMAT)) {
+      encoded
+          .setPasskeyDomain(services.thisHost().passkeyDomain())
+          .setStaffNeedSecondFactor(settings.staffNeedSecondFactor());
+    }
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);
     if (caller.administers()) {
       encoded
@@ -165,6 +171,9 @@ public record CommunityMethods(
     SettingsChange change = new SettingsChange(request);
     if (request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()) {
       call.requireFormat(EntryCodec.STAFF_FORMAT);
+    }
+    if (request.getStaffNeedSecondFactor()) {
+      call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);
     }
     while (true) {
       CommunityView view = current(call, "");
@@ -205,6 +214,10 @@ public record CommunityMethods(
       call.requireFormat(EntryCodec.STAFF_FORMAT);
     }
     call.requireRule(request.getRule());
+    if (standing != Standing.ADMINISTRATOR) {
+      call.sync();
+      SecondFactorCheck.reserveForOperator(call, user.name());
+    }
     CommandResult sent =
         call.submit(
             new Command.SetStanding(user.name(), standing, request.getMembershipEnded()),

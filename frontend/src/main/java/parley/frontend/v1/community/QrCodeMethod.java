@@ -1,10 +1,10 @@
 package parley.frontend.v1.community;
 
 import com.google.protobuf.ByteString;
-import io.nayuki.qrcodegen.QrCode;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.v1.pages.QrCodes;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
@@ -39,20 +39,8 @@ public final class QrCodeMethod {
             "one of the texts has %d bytes, and the limit is %d"
                 .formatted(text.size(), TEXT_BYTES_MAX));
       }
-      response.addCodes(matrix(QrCode.encodeBinary(text.toByteArray(), QrCode.Ecc.MEDIUM)));
+      response.addCodes(QrCodes.encode(text));
     }
     return response.build();
-  }
-
-  private static EncodeQrCodesResponse.Matrix matrix(QrCode code) {
-    EncodeQrCodesResponse.Matrix.Builder matrix = EncodeQrCodesResponse.Matrix.newBuilder();
-    for (int y = 0; y < code.size; y++) {
-      StringBuilder row = new StringBuilder(code.size);
-      for (int x = 0; x < code.size; x++) {
-        row.append(code.getModule(x, y) ? '1' : '0');
-      }
-      matrix.addRows(row.toString());
-    }
-    return matrix.build();
   }
 }

@@ -67,6 +67,9 @@ final class SettingsChange {
             : present.onlyStaffCreateGroups(),
         request.hasOnlyStaffStartPosts()
             ? request.getOnlyStaffStartPosts()
-            : present.onlyStaffStartPosts());
+            : present.onlyStaffStartPosts(),
+        request.hasStaffNeedSecondFactor()
+            ? request.getStaffNeedSecondFactor()
+            : present.staffNeedSecondFactor());
   }
 }

@@ -1,0 +1,53 @@
+package parley.frontend.v1.accounts;
+
+import java.util.function.Consumer;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.factors.SecondFactorCheck;
+import parley.frontend.v1.steps.Call;
+import parley.log.EntryCodec;
+import parley.proto.v1.SignInRequest;
+
+/**
+ * Checks all that a caller without a token must show to count as a user: the password and any
+ * second factor, or a passkey alone. Only blocking handlers call it.
+ */
+record Authentication(Passwords passwords) {
+  /**
+   * Returns the proven user, or throws an {@link ApiError}.
+   *
+   * @param admit throws for an account that can't do what the caller wants. After a password, it
+   *     runs first, so that no recovery code is used up in vain
+   */
+  SecondFactorCheck.Proven verify(
+      Call call, SignInRequest request, Consumer<PrivateAccount> admit) {
+    SecondFactorCheck factors = new SecondFactorCheck(passwords);
+    if (request.getPassword().isEmpty()
+        && request.getTicket().isEmpty()
+        && !request.getPasskey().isEmpty()) {
+      prepare(call);
+      SecondFactorCheck.Proven proven = factors.passkeyAlone(call, request.getPasskey());
+      admit.accept(proven.account());
+      return proven;
+    }
+    String name = call.user("name", request.getName()).name();
+    PrivateAccount account;
+    if (request.getTicket().isEmpty()) {
+      Passwords.checkGiven("password", request.getPassword());
+      account =
+          passwords
+              .verify(call, name, request.getPassword())
+              .orElseThrow(() -> SignInMethods.WRONG);
+    } else {
+      prepare(call);
+      account = SecondFactorCheck.redeem(call, name, request.getTicket());
+    }
+    admit.accept(account);
+    return factors.afterPassword(call, name, account, request.getCode(), request.getPasskey());
+  }
+
+  private static void prepare(Call call) {
+    call.sync();
+    call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);
+  }
+}

@@ -1,0 +1,135 @@
+package parley.frontend.v1.factors;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
+import parley.log.Standing;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.SecondFactors;
+
+/**
+ * Verifies the second factor of a user who signs in, and uses it up. Only blocking handlers call
+ * it, after a sync. Each method throws an {@link ApiError} for a refusal.
+ */
+public record SecondFactorCheck(Worker worker) {
+  /** The error for a sign-in that must start again. */
+  public static final ApiError EXPIRED =
+      new ApiError(
+          ErrorReason.SIGN_IN_EXPIRED,
+          "the sign-in took too long, or the account has changed: start again with your password");
+
+  /**
+   * A user who has shown all that the account needs.
+   *
+   * @param account as it was before the check
+   * @param factorIndex the index at which a second factor was used; 0 if the account needs none
+   */
+  public record Proven(String name, PrivateAccount account, long factorIndex) {}
+
+  /**
+   * Checks the code or the passkey of a caller who has shown the password. Without both, the error
+   * has a ticket for the next request.
+   */
+  public Proven afterPassword(
+      Call call, String name, PrivateAccount account, String code, String passkey) {
+    if (!account.hasSecondFactor()) {
+      return new Proven(name, account, 0);
+    } else if (!passkey.isEmpty()) {
+      Passkeys passkeys = new Passkeys(call, worker);
+      WebAuthn.Assertion assertion = passkeys.parse(passkey);
+      return use(
+          call, name, account, now -> new Attempt(passkeys.use(now, assertion, false), true));
+    } else if (!code.isEmpty()) {
+      return use(
+          call, name, account, now -> Attempt.withCode(now, code, call.services().time().nowMs()));
+    }
+    throw required(call, Factors.of(name, account));
+  }
+
+  /** Checks a passkey that must sign in by itself. */
+  public Proven passkeyAlone(Call call, String passkey) {
+    Passkeys passkeys = new Passkeys(call, worker);
+    WebAuthn.Assertion assertion = passkeys.parse(passkey);
+    List<Integer> ids = assertion.user().stream().filter(id -> id >= 0).boxed().toList();
+    String name =
+        call.profiles(Reader.HOST, List.of(), ids, "").stream()
+            .map(PublicProfile::name)
+            .findFirst()
+            .orElse("");
+    PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
+    return use(call, name, account, now -> new Attempt(passkeys.use(now, assertion, true), true));
+  }
+
+  /** Returns the account whose password a ticket stands in for. */
+  public static PrivateAccount redeem(Call call, String name, String ticket) {
+    PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
+    if (Challenges.of(call).issuedMs(ticketOf(name, account), ticket).isEmpty()) {
+      throw EXPIRED;
+    }
+    return account;
+  }
+
+  /**
+   * Keeps administrators from removing an administrator's second factors after a demotion. Call it
+   * before the user's standing changes.
+   */
+  public static void reserveForOperator(Call call, String name) {
+    boolean isDone = false;
+    while (!isDone) {
+      isDone =
+          call.account(name)
+              .filter(it -> it.standing() == Standing.ADMINISTRATOR && it.hasSecondFactor())
+              .filter(it -> !it.secondFactors().operatorOnly())
+              .map(it -> Factors.of(name, it).save(call, true).isPresent())
+              .orElse(true);
+    }
+  }
+
+  private static Proven use(
+      Call call, String name, PrivateAccount proven, Function<Factors, Attempt> check) {
+    PrivateAccount account = proven;
+    // Each conflict means that another call has succeeded, and the call's deadline ends the loop.
+    while (true) {
+      Attempt attempt = check.apply(Factors.of(name, account));
+      OptionalLong index = attempt.after().save(call);
+      if (index.isPresent() && attempt.isRight()) {
+        return new Proven(name, proven, index.getAsLong());
+      } else if (index.isPresent()) {
+        throw Attempt.wrong();
+      }
+      account =
+          call.account(name).filter(it -> it.hasCredentialsOf(proven)).orElseThrow(() -> EXPIRED);
+    }
+  }
+
+  /** A new password voids the ticket. */
+  private static String ticketOf(String name, PrivateAccount account) {
+    return "password of %s %s".formatted(name, account.password());
+  }
+
+  private static ApiError required(Call call, Factors factors) {
+    List<String> methods = new ArrayList<>();
+    if (factors.authenticator() != SecondFactors.Authenticator.OFF) {
+      methods.add("authenticator");
+    }
+    if (factors.stored().getPasskeysCount() > 0) {
+      methods.add("passkey");
+    }
+    if (factors.stored().getRecoveryCodesCount() > 0) {
+      methods.add("recovery_code");
+    }
+    return new ApiError(
+            ErrorReason.SECOND_FACTOR_REQUIRED,
+            "this account also needs a one-time code, a recovery code or a passkey; if your program"
+                + " asks for none, sign in through the browser, or with: parley account")
+        .with("name", factors.user())
+        .with("methods", String.join(" ", methods))
+        .with("ticket", Challenges.of(call).issue(ticketOf(factors.user(), factors.account())));
+  }
+}
