@@ -48,6 +48,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   need_on_debian /usr/bin/chromium chromium
   need_on_debian /usr/bin/chromedriver chromium-driver
   need /usr/bin/openssl openssl
+  [[ $target == faults ]] || need /usr/bin/oathtool oathtool
   [[ -d /usr/lib/python3/dist-packages/requests ]] || missing+=(python3-requests)
   if [[ $target == system ]]; then
     need git git
