@@ -43,6 +43,12 @@ final class Phone implements AutoCloseable {
    */
   Phone(ServerAddress host, String username, String language, SoftAssertions findings)
       throws IOException {
+    this(Reader.open(host, PATIENCE), username, language, findings);
+  }
+
+  Phone(Reader reader, String username, String language, SoftAssertions findings)
+      throws IOException {
+    this.reader = reader;
     this.username = username;
     this.language = language;
     this.findings = findings;
@@ -52,7 +58,6 @@ final class Phone implements AutoCloseable {
     if (language.equals(PSEUDO)) {
       catalogue.replaceAll((key, text) -> "⟦" + text + "⟧");
     }
-    reader = Reader.open(host, PATIENCE);
     reader.usePhone();
     reader.useLanguage(language);
     reader.prepare(resource("phone.js"));

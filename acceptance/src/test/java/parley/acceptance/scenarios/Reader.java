@@ -27,6 +27,8 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.virtualauthenticator.VirtualAuthenticator;
+import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.client.ServerAddress;
@@ -101,6 +103,18 @@ final class Reader implements AutoCloseable {
     return reader;
   }
 
+  /**
+   * Opens the page of a host under the name {@code localhost}, where browsers allow passkeys
+   * without HTTPS. All free browsers must come from this method: see {@link #endBrowsers}.
+   */
+  static Reader openAsLocalhost(ServerAddress host, ProgressWait progressWait) {
+    ChromeDriver driver =
+        FREE.isEmpty() ? start("--host-resolver-rules=MAP localhost " + host.host()) : FREE.pop();
+    Reader reader = new Reader(driver, "http://localhost:" + host.port(), progressWait);
+    reader.goTo("/");
+    return reader;
+  }
+
   /** Starts a browser that finds a domain at this address, and accepts a test CA's certificate. */
   static Reader openHttps(String domain, String address, ProgressWait progressWait) {
     String names = "--host-resolver-rules=MAP %s %s, MAP * ~NOTFOUND".formatted(domain, address);
@@ -143,6 +157,19 @@ final class Reader implements AutoCloseable {
   /** Loads a view of the page anew, as by typing its address. */
   void goTo(String path) {
     driver.get(origin + path);
+  }
+
+  /** Gives this tab a device that stores passkeys, and that consents to every prompt. */
+  VirtualAuthenticator addAuthenticator(boolean verifiesUser) {
+    return driver.addVirtualAuthenticator(
+        new VirtualAuthenticatorOptions()
+            .setHasResidentKey(verifiesUser)
+            .setHasUserVerification(verifiesUser)
+            .setIsUserVerified(verifiesUser));
+  }
+
+  void removeAuthenticator(VirtualAuthenticator authenticator) {
+    driver.removeVirtualAuthenticator(authenticator);
   }
 
   /** Lets a minute of the page's timers take a second, in pages that are loaded from now on. */

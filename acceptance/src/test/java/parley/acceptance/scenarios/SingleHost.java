@@ -1,6 +1,10 @@
 package parley.acceptance.scenarios;
 
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +15,7 @@ import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.json.Json;
 import parley.acceptance.cluster.LocalCluster;
@@ -21,14 +26,27 @@ import parley.acceptance.cluster.RealHosts;
 abstract class SingleHost implements Operated {
   static final String PASSWORD = "violet kettle 83 moon";
 
+  /** Gives the community the name {@code localhost}, so that passkeys work. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Localhost {}
+
   private static LocalCluster cluster;
+  private static boolean isLocalhost;
 
   @InjectSoftAssertions private SoftAssertions findings;
   private final List<Phone> phones = new ArrayList<>();
 
   @BeforeAll
-  static void startHost() throws Exception {
+  static void startHost(TestInfo test) throws Exception {
     cluster = LocalCluster.create(RealHosts.home());
+    isLocalhost = test.getTestClass().orElseThrow().isAnnotationPresent(Localhost.class);
+    if (isLocalhost) {
+      Reader.endBrowsers();
+      Files.writeString(
+          cluster.conf().resolve("parley.conf"),
+          "\nweb.address=http://localhost:%d\n".formatted(cluster.web(1).port()),
+          StandardOpenOption.APPEND);
+    }
     cluster.startSingleHost();
   }
 
@@ -72,7 +90,11 @@ abstract class SingleHost implements Operated {
 
   /** Opens an English page that is not signed in. It closes after the test. */
   final Phone visitor(String username) throws IOException {
-    Phone phone = new Phone(cluster.web(1), username, "en", findings);
+    Reader reader =
+        isLocalhost
+            ? Reader.openAsLocalhost(cluster.web(1), PATIENCE)
+            : Reader.open(cluster.web(1), PATIENCE);
+    Phone phone = new Phone(reader, username, "en", findings);
     phones.add(phone);
     return phone;
   }
