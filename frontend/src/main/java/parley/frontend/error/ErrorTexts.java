@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
@@ -30,22 +31,75 @@ public final class ErrorTexts {
 
   /**
    * Returns an error as a sentence in plain text. English readers get the API's own message, as do
-   * all if it has no translation.
+   * all if it has no translation. Errors about second factors have a text for people in English,
+   * too.
    */
   public static String explain(Throwable error, Language language) {
     String message =
         Objects.requireNonNullElse(Status.fromThrowable(error).getDescription(), "try again");
-    Optional<Text> text = language == Language.ENGLISH ? Optional.empty() : find(error);
+    Optional<Text> text =
+        byReason(error, ErrorTexts::ofSecondFactor)
+            .or(() -> language == Language.ENGLISH ? Optional.empty() : find(error));
     return text.map(found -> found.in(language)).orElseGet(() -> AppErrors.sentence(message));
   }
 
   private static Optional<Text> find(Throwable error) {
     return Throwables.getRootCause(error) instanceof Translatable own
         ? Optional.of(own.text)
-        : AppErrors.detail(error, ErrorInfo.class)
-            .map(
-                info ->
-                    ofReason(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));
+        : byReason(error, ErrorTexts::ofReason);
+  }
+
+  private static Optional<Text> byReason(
+      Throwable error, BiFunction<ErrorReason, UnaryOperator<String>, Text> texts) {
+    return AppErrors.detail(error, ErrorInfo.class)
+        .map(
+            info ->
+                texts.apply(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));
+  }
+
+  /** Returns null for other reasons, and for those that only the page's Settings can meet. */
+  private static Text ofSecondFactor(ErrorReason reason, UnaryOperator<String> value) {
+    return switch (reason) {
+      case SECOND_FACTOR_REQUIRED -> Text.of("To sign in, you also need your second factor.");
+      case SIGN_IN_EXPIRED ->
+          Text.of(
+              "This sign-in took too long, or your account has changed. Start again with your"
+                  + " password.");
+      case WRONG_CODE -> Text.of("Wrong code. Check it, and try again.");
+      case CODE_ALREADY_USED -> Text.of("This code was already used. Wait for the next one.");
+      case TOO_MANY_WRONG_CODES ->
+          Text.of(
+              "Too many wrong codes. Try again {when}. Recovery codes and passkeys still work. If"
+                  + " that wasn’t you, somebody may know your password: change it.",
+              after(Long.parseLong(value.apply("seconds"))));
+      case AUTHENTICATOR_LOST_IN_RESTORE ->
+          Text.of(
+              "This server was restored from a backup, so your authenticator app no longer works"
+                  + " here. Use a recovery code or a passkey, or ask an administrator.");
+      case PASSKEY_REFUSED ->
+          Text.of(
+              "This passkey didn’t work. It may have been removed. Try again, or use another way.");
+      case PASSKEY_NEEDS_PASSWORD ->
+          Text.of(
+              "This passkey works only together with your password. Enter your username and"
+                  + " password first.");
+      case PASSKEYS_UNAVAILABLE ->
+          Text.of(
+              "Passkeys need an HTTPS name for this community. Ask the person who runs the"
+                  + " server.");
+      case SECOND_FACTOR_SETUP_REQUIRED ->
+          Text.of(
+              "Administrators and staff need a second factor here. Add one in Settings on the"
+                  + " community’s website.");
+      default -> null;
+    };
+  }
+
+  /** Rounds a wait up. */
+  private static Text after(long seconds) {
+    return seconds > 7_200
+        ? Text.of("in {hours} h", (seconds + 3_599) / 3_600)
+        : Text.of("in {minutes} min", (seconds + 59) / 60);
   }
 
   /** Returns null for other reasons. */

@@ -2,6 +2,7 @@ package parley.frontend.oauth;
 
 import com.google.common.html.HtmlEscapers;
 import io.grpc.StatusRuntimeException;
+import java.util.Map;
 import java.util.stream.Collectors;
 import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Language;
@@ -31,6 +32,37 @@ public record SignInPage(Community community, Language language) {
         <button class="primary">%s</button>
       </form>
       """;
+  private static final String CODE_FORM =
+      """
+      <form method="post" action="/oauth/authorize" class="narrow">
+        %s
+        %s
+        <button class="primary">%s</button>
+      </form>
+      """;
+  private static final String CODE_FIELD =
+      """
+      %s
+      <label class="field"><span>%s</span>
+        <input name="code" dir="ltr" autocomplete="one-time-code" autocapitalize="none" spellcheck="false" required autofocus>
+        <small>%s</small></label>
+      <p class="problem" role="alert">%s</p>
+      """;
+
+  /** The script shows it where passkeys work. */
+  private static final String PASSKEY_FORM =
+      """
+      <form method="post" action="/oauth/authorize" class="narrow passkey" data-passkey-domain="%s" hidden>
+        %s<input type="hidden" name="passkey">
+        <p class="problem" role="alert"></p>
+        <div class="buttons"><button data-action="passkey">%s</button></div>
+      </form>
+      """;
+
+  private static final String SCRIPT =
+      "<script type=\"module\" src=\"/entrance/authorize.js\"></script>";
+  private static final String SCRIPT_POLICY =
+      PlainPage.POLICY + "; script-src 'self'; connect-src 'self'";
 
   /** Shows the code to a user who must copy it to the app. */
   Response code(App app, String code) {
@@ -63,13 +95,7 @@ public record SignInPage(Community community, Language language) {
 
   /** Asks for a name and a password. The username and the problem are plain text, or empty. */
   public Response form(AppAuthorization app, String username, String problem) {
-    String hidden =
-        app.parameters().entrySet().stream()
-            .map(
-                each ->
-                    "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
-                        .formatted(each.getKey(), escape(each.getValue())))
-            .collect(Collectors.joining());
+    String hidden = hidden(app.parameters());
     String provider = community.getSignOnProvider();
     String signOn =
         provider.isEmpty()
@@ -78,8 +104,7 @@ public record SignInPage(Community community, Language language) {
                 escape(app.signOnAddress()),
                 html(Text.of("Sign in with {provider}", provider)),
                 html(Text.of("or")));
-    return page(
-        "",
+    return withPasskey(
         heading()
             + consent(app)
             + signOn
@@ -89,8 +114,70 @@ public record SignInPage(Community community, Language language) {
                 escape(username),
                 html(Text.of("Password")),
                 escape(problem),
-                html(Text.of("Sign in")))
-            + resetLink());
+                html(Text.of("Sign in"))),
+        hidden,
+        Text.of("Sign in with a passkey"),
+        resetLink());
+  }
+
+  /** Asks for a code or a passkey. The problem is plain text, or empty. */
+  public Response form(AppAuthorization app, SecondStep step, String problem) {
+    String hidden = hidden(app.parameters());
+    String code =
+        heading()
+            + consent(app)
+            + CODE_FORM.formatted(hidden, codeField(step, problem), html(Text.of("Sign in")));
+    return step.offers("passkey")
+        ? withPasskey(
+            code,
+            hidden + hidden(step.fields()),
+            Text.of("Use a passkey or security key"),
+            lostAdvice())
+        : page("", code + lostAdvice());
+  }
+
+  /** Returns the HTML fields of a form that asks for a one-time code or a recovery code. */
+  public String codeField(SecondStep step, String problem) {
+    boolean hasApp = step.offers("authenticator");
+    return CODE_FIELD.formatted(
+        hidden(step.fields()),
+        html(hasApp ? Text.of("One-time code") : Text.of("Recovery code")),
+        html(
+            hasApp
+                ? Text.of("Enter the six digits from your authenticator app, or a recovery code.")
+                : Text.of("Enter one of the codes that you saved. Each works once.")),
+        escape(problem));
+  }
+
+  /** Returns HTML for a user who has lost all second factors. */
+  public String lostAdvice() {
+    return "<details class=\"narrow lost-factors\"><summary>%s</summary><p>%s</p></details>"
+        .formatted(
+            html(Text.of("Lost access?")),
+            html(
+                Text.of(
+                    "Ask an administrator to remove your second factors. If you are or were an"
+                        + " administrator, ask the person who runs the server.")));
+  }
+
+  /** Creates a page with a button for passkeys between its parts, if the community has them. */
+  private Response withPasskey(String before, String hidden, Text button, String after) {
+    String domain = community.getPasskeyDomain();
+    if (domain.isEmpty()) {
+      return page("", before + after);
+    }
+    String form = PASSKEY_FORM.formatted(escape(domain), hidden, html(button));
+    return page(language.scriptElement() + SCRIPT, before + form + after)
+        .with("content-security-policy", SCRIPT_POLICY);
+  }
+
+  private static String hidden(Map<String, String> fields) {
+    return fields.entrySet().stream()
+        .map(
+            each ->
+                "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
+                    .formatted(each.getKey(), escape(each.getValue())))
+        .collect(Collectors.joining());
   }
 
   private String resetLink() {

@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.oauth.AppAuthorization;
+import parley.frontend.oauth.SecondStep;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.oidc.Provider.Tokens;
 import parley.frontend.oidc.SignOnPages.Failure;
@@ -204,6 +205,8 @@ final class SignInFlow {
             .setIdentity(person.identity().sha256())
             .setUsername(value("username"))
             .setPassword(value("password"))
+            .setTicket(value(SecondStep.TICKET))
+            .setCode(value("code"))
             .setDisplayName(
                 value("username").isEmpty() ? "" : withNames(person, tokens).displayName())
             .build();
@@ -211,7 +214,10 @@ final class SignInFlow {
     try {
       user = call(LinkedAccountsGrpc.getJoinMethod(), join).getUsername();
     } catch (StatusRuntimeException e) {
-      return askForName(browser.ticket(attempt, tokens), value("username"), page().reason(e))
+      String ticket = browser.ticket(attempt, tokens);
+      return SecondStep.after(e, request)
+          .map(step -> pages().askForCode(ticket, step, SecondStep.problem(e, page())))
+          .orElseGet(() -> askForName(ticket, value("username"), page().reason(e)))
           .withStatus(status(e));
     }
     return signIn(user, person, tokens);

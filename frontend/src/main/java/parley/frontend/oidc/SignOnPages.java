@@ -4,6 +4,7 @@ import com.google.common.html.HtmlEscapers;
 import java.util.Optional;
 import parley.frontend.i18n.Text;
 import parley.frontend.oauth.AppAuthorization;
+import parley.frontend.oauth.SecondStep;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.web.Response;
 
@@ -74,6 +75,19 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
                     "Leave this empty if you are new here. Single sign-on replaces this password,"
                         + " and signs out your other devices.")),
             escape(problem)));
+  }
+
+  /** The link ends the account's second factors, so it needs one of them. */
+  Response askForCode(String ticket, SecondStep step, String problem) {
+    Text notice =
+        Text.of(
+            "<b>{user}</b> has a second factor. From now on, {provider} decides how you sign in, so"
+                + " your passkeys and codes for this community end.",
+            step.username(),
+            page.community().getSignOnProvider());
+    return form(
+        ticket,
+        "<p>" + page.html(notice) + "</p>" + page.codeField(step, problem) + page.lostAdvice());
   }
 
   Response askForConsent(String ticket, String user) {

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -31,9 +32,9 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
 
 /**
- * Streams the archive of a member, or for a password that of a former member. The token may be a
- * field of a form, because browsers stream the answer to a form to disk. Each download has a
- * thread, which waits while the client does not read.
+ * Streams the archive of a member, or that of a former member for the fields of a {@link
+ * SignInRequest}. The token may be a field of a form, because browsers stream the answer to a form
+ * to disk. Each download has a thread, which waits while the client does not read.
  */
 final class ArchiveRoute implements Router.Handler {
   static final String ROUTE = "POST /v1/users/{user}/archive";
@@ -57,21 +58,33 @@ final class ArchiveRoute implements Router.Handler {
 
   @Override
   public CompletionStage<Response> answer(Request request) {
-    // A password in the query would end up in the logs of proxies.
-    return request.bodyFields().stream()
-        .filter(field -> field.getKey().equals("password") && !field.getValue().isEmpty())
-        .findFirst()
-        .map(password -> forFormerMember(request, password.getValue()))
-        .orElseGet(() -> forMember(request))
+    SignInRequest credentials =
+        SignInRequest.newBuilder()
+            .setPassword(bodyField(request, "password"))
+            .setTicket(bodyField(request, "ticket"))
+            .setCode(bodyField(request, "code"))
+            .setPasskey(bodyField(request, "passkey"))
+            .build();
+    boolean isMember = credentials.equals(SignInRequest.getDefaultInstance());
+    return (isMember ? forMember(request) : forFormerMember(request, credentials))
         .exceptionally(Errors::answer)
         .thenApply(response -> response.with(Web.POLICY, POLICY));
   }
 
-  private CompletionStage<Response> forFormerMember(Request request, String password) {
-    var credentials =
-        SignInRequest.newBuilder().setName(request.part("user")).setPassword(password);
+  /** A secret in the query would end up in the logs of proxies. */
+  private static String bodyField(Request request, String name) {
+    return request.bodyFields().stream()
+        .filter(field -> field.getKey().equals(name) && !field.getValue().isEmpty())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("");
+  }
+
+  private CompletionStage<Response> forFormerMember(Request request, SignInRequest credentials) {
     return request
-        .call(FormerMembersGrpc.getAuthorizeMethod(), credentials.build())
+        .call(
+            FormerMembersGrpc.getAuthorizeMethod(),
+            credentials.toBuilder().setName(request.part("user")).build())
         .thenCompose(
             grant ->
                 start(

@@ -6,6 +6,10 @@ import parley.frontend.i18n.Text;
 
 /** A page outside the web UI, with its style sheet and without scripts. */
 public final class PlainPage {
+  /** It does not limit form-action. Browsers would apply that to the redirect to an app, too. */
+  public static final String POLICY =
+      "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'";
+
   private static final String PAGE =
       """
       <!DOCTYPE html>
@@ -25,16 +29,13 @@ public final class PlainPage {
 
   /** Creates a page that is never cached or framed. The head and the content are HTML. */
   public static Response of(Language language, Text title, String head, String content) {
-    // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
     return Response.html(
             PAGE.formatted(
                 language.htmlAttributes(),
                 HtmlEscapers.htmlEscaper().escape(title.in(language)),
                 head,
                 content))
-        .with(
-            "content-security-policy",
-            "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")
+        .with("content-security-policy", POLICY)
         .with("cache-control", "no-store");
   }
 }

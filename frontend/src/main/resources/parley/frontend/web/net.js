@@ -127,7 +127,7 @@ export function setHasGroups(value) {
 function headers(base, more) {
   const all = { ...more };
   if (token()) {
-    all.Authorization = `Bearer ${token()}`;
+    all.Authorization ??= `Bearer ${token()}`;
     // Releases 0.1 and 0.2 do not allow this header in a cross-origin request.
     if (allHostsKnowGroups || base === location.origin) {
       all['Parley-Features'] = 'groups';
@@ -168,7 +168,8 @@ function idleTimeout() {
  *
  * @param {string} method
  * @param {string} path
- * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function, read?: Function}} [options]
+ * @param {{body?: object, key?: string, bearer?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function, read?: Function}} [options]
+ * @param bearer a token to send in place of the session's
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
  * @param optional whether a host that does not know the call refuses it. Otherwise the page looks for a newer host
@@ -178,7 +179,7 @@ function idleTimeout() {
 export async function call(
   method,
   path,
-  { body, key, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
+  { body, key, bearer, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
 ) {
   const end = Date.now() + patience;
   if (method !== 'GET') {
@@ -202,6 +203,7 @@ export async function call(
         method,
         headers: headers(base, {
           ...(body && { 'Content-Type': 'application/json' }),
+          ...(bearer && { Authorization: `Bearer ${bearer}` }),
           ...(key && { 'Idempotency-Key': key }),
         }),
         body: body && JSON.stringify(body),

@@ -50,6 +50,12 @@ export function setSession(name, token) {
   tell('session');
 }
 
+/** Gives the signed-in user another token. This tab keeps its views. */
+export function replaceToken(token) {
+  session = { ...session, token };
+  remember('session', session);
+}
+
 onElsewhere('session', value => {
   session = value;
   tell('session');

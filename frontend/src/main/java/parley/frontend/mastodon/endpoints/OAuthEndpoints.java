@@ -22,9 +22,11 @@ import parley.frontend.oauth.App;
 import parley.frontend.oauth.AppAuthorization;
 import parley.frontend.oauth.AuthorizationCode;
 import parley.frontend.oauth.Scopes;
+import parley.frontend.oauth.SecondStep;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.web.Response;
 import parley.proto.v1.Community;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
 import parley.proto.v1.SignOutRequest;
@@ -36,7 +38,8 @@ import parley.proto.v1.User;
  * <p>A code comes from a page where users sign in, so the app never sees their password:
  *
  * <ol>
- *   <li>The app opens the page. Alice enters her name and password there, and Parley signs her in.
+ *   <li>The app opens the page. Alice enters her name, password and any second factor there, or
+ *       uses a passkey. Parley signs her in.
  *   <li>Parley seals her token for the app. This is the code. The browser brings it to the app.
  *   <li>The app sends the code and its secret to any host, which opens the code and returns the
  *       token.
@@ -128,17 +131,23 @@ final class OAuthEndpoints {
 
   private Response grant(AppRequest request, Community community) {
     AppAuthorization app = AppAuthorization.of(request.http());
-    SignInRequest credentials = credentials(request, app.appName());
+    SignInPage page = new SignInPage(community, request.language());
+    SignInRequest credentials =
+        credentials(request, app.appName()).toBuilder()
+            .setTicket(request.value(SecondStep.TICKET))
+            .setCode(request.value("code"))
+            .setPasskey(request.value("passkey"))
+            .build();
     String token;
     try {
       token = signIn(request, credentials);
     } catch (StatusRuntimeException e) {
-      return new SignInPage(community, request.language())
-          .form(app, request.value("username"), ErrorTexts.explain(e, request.language()))
+      return SecondStep.after(e, request.http())
+          .map(step -> page.form(app, step, SecondStep.problem(e, page)))
+          .orElseGet(() -> page.form(app, request.value("username"), page.reason(e)))
           .withStatus(403);
     }
-    return app.handOver(
-        new SignInPage(community, request.language()), token, clusterMs.getAsLong());
+    return app.handOver(page, token, clusterMs.getAsLong());
   }
 
   /** Shows errors as a page, because people read them. */
@@ -287,6 +296,12 @@ final class OAuthEndpoints {
     try {
       return token(signIn(request, credentials), Scopes.granted(scope(request)));
     } catch (StatusRuntimeException e) {
+      if (AppErrors.reason(e) == ErrorReason.SECOND_FACTOR_REQUIRED) {
+        return refuse(
+            "invalid_grant",
+            "this account has a second factor, so a password is not enough: authorize the app in"
+                + " the browser (grant_type authorization_code)");
+      }
       return switch (e.getStatus().getCode()) {
         case UNAUTHENTICATED, PERMISSION_DENIED, INVALID_ARGUMENT ->
             refuse("invalid_grant", e.getStatus().getDescription());
@@ -311,7 +326,7 @@ final class OAuthEndpoints {
     } catch (StatusRuntimeException e) {
       String name = credentials.getName();
       boolean hasNone =
-          AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED) && lacksPassword(request, name);
+          AppErrors.reason(e) == ErrorReason.WRONG_NAME_OR_PASSWORD && lacksPassword(request, name);
       throw hasNone
           ? new ErrorTexts.Translatable(
               Status.UNAUTHENTICATED,

@@ -1,9 +1,10 @@
-/** Exchanges a username and a password for a session. */
+/** Exchanges a password, a second factor or a passkey for a session. */
 import { isClosed } from '../community.js';
 import { wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { setSession } from '../session.js';
+import { askForSecondFactor, Cancelled } from './second-step.js';
 
 /**
  * Turns a refusal with this status into an error about a field.
@@ -20,7 +21,7 @@ export const explained = (answer, status, field, message) =>
   });
 
 /** Names this browser, so that people recognize it among their devices. */
-function device() {
+export function device() {
   const agent = navigator.userAgent;
   const browser = [
     ['Edg', 'Edge'],
@@ -42,12 +43,52 @@ function device() {
 }
 
 /**
+ * Calls SignIn. A code or a passkey works once, so a call that is repeated at another host may find it used up.
+ *
+ * @param {{name?: string, password?: string} & Partial<import('./second-step.js').Proof>} credentials
+ * @returns {Promise<{name?: string, token: string}>}
+ */
+export async function requestToken({ name, ...proof }) {
+  try {
+    return await call('POST', name ? path`/v1/users/${name}/tokens` : '/v1/tokens', {
+      body: { ...proof, device: device() },
+      proving: true,
+      limited: Boolean(proof.code),
+    });
+  } catch (error) {
+    const { unsure, reason = '' } = /** @type {{unsure?: boolean, reason?: string}} */ (error);
+    if (unsure && ['CODE_ALREADY_USED', 'WRONG_CODE'].includes(reason)) {
+      throw wrong('code', t('The connection was interrupted, which may have used up this code. Try the next one.'));
+    } else if (unsure && reason === 'PASSKEY_REFUSED') {
+      throw new Error(t('The connection was interrupted. Try your passkey again.'));
+    }
+    throw error;
+  }
+}
+
+/**
+ * Gets a token for a password. If the account has a second factor, a dialog asks for it.
+ *
+ * @param {string} name
+ * @param {string} password
+ * @param {{note?: string, refusal?: string}} texts for that dialog, and for a wrong password
+ */
+export const tokenForPassword = (name, password, { note, refusal = t('Wrong username or password.') }) =>
+  requestToken({ name, password }).catch(error => {
+    if (error.reason === 'SECOND_FACTOR_REQUIRED') {
+      return askForSecondFactor(error.metadata, proof => requestToken({ name, ...proof }), note);
+    }
+    throw error.status === 401 ? wrong('password', refusal) : error;
+  });
+
+/**
  * Signs a user in. Throws an error for a form if that fails.
  *
  * @param {string} name
  * @param {string} [password]
+ * @param {string} [note] says what has happened, if a second factor is needed
  */
-export async function signIn(name, password) {
+export async function signIn(name, password, note) {
   if (!password) {
     if (isClosed()) {
       throw wrong('password', t('Enter your password.'));
@@ -66,12 +107,7 @@ export async function signIn(name, password) {
     }
     return setSession(found.name);
   }
-  const answer = await explained(
-    call('POST', path`/v1/users/${name}/tokens`, { body: { password, device: device() }, proving: true }),
-    401,
-    'password',
-    t('Wrong username or password.'),
-  );
+  const answer = await tokenForPassword(name, password, { note });
   setSession(answer.name ?? name, answer.token); // the reader may have typed other capital letters
 }
 
@@ -83,9 +119,10 @@ export async function signIn(name, password) {
  * 2. The page sends the call again. The name is taken now, and the link is used up.
  * 3. The page signs in with Dora's password. That works, so the first attempt was hers.
  *
+ * @param {string} [note] see {@link signIn}
  * @returns {(answer: Promise<unknown>, name: string, password?: string) => Promise<void>}
  */
-export function entering() {
+export function entering(note) {
   let unsure = false;
   return async (answer, name, password) => {
     try {
@@ -96,9 +133,9 @@ export function entering() {
       if (!unsure || ![403, 409].includes(refusal.status)) {
         throw error;
       }
-      return signIn(name, password).catch(() => Promise.reject(error));
+      return signIn(name, password, note).catch(other => Promise.reject(other instanceof Cancelled ? other : error));
     }
     unsure = true; // the reader sends the form again if the sign-in fails
-    await signIn(name, password);
+    await signIn(name, password, note);
   };
 }

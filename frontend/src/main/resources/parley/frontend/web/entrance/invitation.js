@@ -33,7 +33,7 @@ const endedResetView = isUsed =>
 
 /** @param {string} name @param {string} invitation @param {() => void} done */
 function newPasswordForm(name, invitation, done) {
-  const enter = entering();
+  const enter = entering(t('Your new password is set.'));
   return form(
     [
       field(t('Username'), usernameInput({ value: name, readonly: true })),

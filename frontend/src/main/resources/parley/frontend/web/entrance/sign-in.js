@@ -9,6 +9,7 @@ import { tell } from '../session.js';
 import { signOnButton } from '../sign-on/views.js';
 import { signIn } from './credentials.js';
 import { entrance, linkTo, notice, usernameInput } from './parts.js';
+import { passkeySignIn } from './passkey-sign-in.js';
 
 /** @typedef {import('../net.js').Refused} Refused */
 
@@ -70,6 +71,9 @@ function passwordHint() {
 export function loginView({ name = '', invitation, go }) {
   const kept = name ? unsent(name).length : 0;
   const next = invitation ? path`/invite/${invitation}` : '/';
+  // Any other address shows its own view after the sign-in.
+  const leave = () => location.pathname === '/login' && go(next);
+  const passkeys = passkeySignIn(leave);
   const view = entrance(
     t('Sign in'),
     isClosed() && notice(audience()),
@@ -83,7 +87,7 @@ export function loginView({ name = '', invitation, go }) {
     signOnButton(location.pathname === '/login' ? next : location.pathname + location.search),
     form(
       [
-        field(t('Username'), usernameInput({ value: name })),
+        field(t('Username'), usernameInput({ value: name, autocomplete: 'username webauthn' })),
         field(
           t('Password'),
           h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
@@ -107,11 +111,10 @@ export function loginView({ name = '', invitation, go }) {
           say([]); // the request to sign in again is void
           return view.element.querySelector('h1').focus();
         }
-        if (location.pathname === '/login') {
-          go(next);
-        } // any other address shows its own view now
+        leave();
       },
     ),
+    passkeys.element,
     community.sendsEmail &&
       h(
         'p',
@@ -120,5 +123,5 @@ export function loginView({ name = '', invitation, go }) {
       ),
     orSignUp(),
   );
-  return view;
+  return { ...view, shown: passkeys.suggest, end: passkeys.stop };
 }

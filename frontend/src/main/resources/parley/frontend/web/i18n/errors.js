@@ -1,5 +1,5 @@
 /** Explains each ErrorReason of parley.proto to members. The host's own messages are English, and for programmers. */
-import { t } from './translate.js';
+import { locale, t } from './translate.js';
 
 /** @param {Record<string, string>} metadata */
 function suspension({ rule: number, rule_text: text, contact, membership_ended: hasEnded }) {
@@ -11,6 +11,14 @@ function suspension({ rule: number, rule_text: text, contact, membership_ended: 
       : t('Your account is suspended.');
   const why = hasEnded ? t('Your membership has ended.') : blame;
   return contact ? `${why} ${t('If you have questions: {contact}', { contact })}` : why;
+}
+
+/** Returns a time such as "in 2 minutes", rounded up. @param {number} seconds */
+function after(seconds) {
+  const format = new Intl.RelativeTimeFormat(locale);
+  return seconds > 7_200
+    ? format.format(Math.ceil(seconds / 3_600), 'hour')
+    : format.format(Math.ceil(seconds / 60), 'minute');
 }
 
 /**
@@ -269,6 +277,41 @@ export function explain(reason, metadata) {
       return t('You were signed out. Please sign in again.');
     case 'WRONG_NAME_OR_PASSWORD':
       return t('Wrong username or password.');
+    case 'SECOND_FACTOR_REQUIRED':
+      return t('To sign in, you also need your second factor.');
+    case 'SIGN_IN_EXPIRED':
+      return t('This sign-in took too long, or your account has changed. Start again with your password.');
+    case 'WRONG_CODE':
+      return t('Wrong code. Check it, and try again.');
+    case 'CODE_ALREADY_USED':
+      return t('This code was already used. Wait for the next one.');
+    case 'TOO_MANY_WRONG_CODES':
+      return t(
+        'Too many wrong codes. Try again {when}. Recovery codes and passkeys still work. If that wasn’t you, somebody may know your password: change it.',
+        { when: after(Number(seconds)) },
+      );
+    case 'AUTHENTICATOR_LOST_IN_RESTORE':
+      return t(
+        'This server was restored from a backup, so your authenticator app no longer works here. Use a recovery code or a passkey, or ask an administrator.',
+      );
+    case 'PASSKEY_REFUSED':
+      return t('This passkey didn’t work. It may have been removed. Try again, or use another way.');
+    case 'PASSKEY_NEEDS_PASSWORD':
+      return t('This passkey works only together with your password. Enter your username and password first.');
+    case 'PASSKEY_NOT_FOUND':
+      return t('This passkey was already removed.');
+    case 'PASSKEYS_UNAVAILABLE':
+      return t('Passkeys need an HTTPS name for this community. Ask the person who runs the server.');
+    case 'FRESH_SIGN_IN_REQUIRED':
+      return t('This change needs a recent sign-in. Sign in again.');
+    case 'SECOND_FACTOR_SETUP_REQUIRED':
+      return t('Administrators and staff need a second factor here. Add one in Settings on the community’s website.');
+    case 'SECOND_FACTOR_MANDATORY':
+      return t('Administrators and staff need a second factor here. Add another one first.');
+    case 'SECOND_FACTOR_NEEDS_PASSWORD':
+      return t('An account with a second factor needs a password. Remove its second factors first.');
+    case 'NO_SECOND_FACTOR':
+      return t('Add a passkey or an authenticator app first.');
     default:
       return undefined;
   }

@@ -1,5 +1,6 @@
 /** Downloads the archive of a member, or of a former member. */
 import { form, h, say } from '../dom.js';
+import { askForSecondFactor, Cancelled } from '../entrance/second-step.js';
 import { language, t } from '../i18n/translate.js';
 import { call, cluster, fileAddress, path, Refused } from '../net.js';
 import { me, token } from '../session.js';
@@ -9,9 +10,9 @@ const FRAME = 'archive-download';
 /** The error of a proxy or of another host cannot be read. @param {HTMLIFrameElement} frame */
 function errorIn(frame) {
   try {
-    return new Refused(0, JSON.parse(frame.contentDocument?.querySelector('pre')?.textContent ?? '')).message;
+    return new Refused(0, JSON.parse(frame.contentDocument?.querySelector('pre')?.textContent ?? ''));
   } catch {
-    return t('The download couldn’t start. Please try again in a few minutes.');
+    return new Error(t('The download couldn’t start. Please try again in a few minutes.'));
   }
 }
 
@@ -22,8 +23,9 @@ function errorIn(frame) {
  * @param {string} user
  * @param {Record<string, string>} credentials
  * @param {(message: string) => void} report
+ * @param {(error: Error) => void} [fail]
  */
-function submit(user, credentials, report) {
+function submit(user, credentials, report, fail = error => report(error.message)) {
   const fields = { ...credentials, language, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone };
   document.getElementById(FRAME)?.remove();
   const frame = h('iframe', { id: FRAME, name: FRAME, hidden: true });
@@ -33,7 +35,7 @@ function submit(user, credentials, report) {
     Object.entries(fields).map(([name, value]) => h('input', { type: 'hidden', name, value })),
   );
   document.body.append(frame, request);
-  frame.addEventListener('load', () => frame.contentDocument?.URL !== 'about:blank' && report(errorIn(frame)));
+  frame.addEventListener('load', () => frame.contentDocument?.URL !== 'about:blank' && fail(errorIn(frame)));
   request.submit();
   request.remove();
   report(t('Your archive will appear in your browser’s downloads.'));
@@ -43,6 +45,30 @@ function submit(user, credentials, report) {
 export async function downloadArchive(report) {
   await call('GET', path`/v1/users/${me()}/tokens`); // finds a host that answers, and notices an ended session
   submit(me(), { access_token: token() }, report);
+}
+
+/**
+ * Downloads with a password. The page learns only of errors, so it asks for the second factor again after each one.
+ *
+ * @param {string} name
+ * @param {string} password
+ */
+function downloadAsFormerMember(name, password) {
+  /** @type {Record<string, string> | undefined} */
+  let required;
+  /** @param {Error & {reason?: string, metadata?: Record<string, string>}} error */
+  function fail({ reason = '', metadata, message }) {
+    const isFirst = reason === 'SECOND_FACTOR_REQUIRED';
+    required = isFirst ? metadata : required;
+    if (!required || reason === 'SIGN_IN_EXPIRED') {
+      return say(message);
+    }
+    say([]);
+    askForSecondFactor(required, async proof => submit(name, proof, say, fail), isFirst ? undefined : message).catch(
+      error => error instanceof Cancelled || say(error.message),
+    );
+  }
+  submit(name, { password }, say, fail);
 }
 
 /**
@@ -57,6 +83,6 @@ export const formerMemberForm = (name, password) =>
     t('Download my data'),
     async () => {
       await cluster(); // finds a host that answers
-      submit(name, { password }, say);
+      downloadAsFormerMember(name, password);
     },
   );
