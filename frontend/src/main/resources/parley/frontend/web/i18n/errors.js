@@ -288,7 +288,7 @@ export function explain(reason, metadata) {
     case 'TOO_MANY_WRONG_CODES':
       return t(
         'Too many wrong codes. Try again {when}. Recovery codes and passkeys still work. If that wasn’t you, somebody may know your password: change it.',
-        { when: after(Number(seconds)) },
+        { when: after(Number(seconds) || 1) },
       );
     case 'AUTHENTICATOR_LOST_IN_RESTORE':
       return t(
