@@ -171,8 +171,8 @@ public final class PostingKeys {
   }
 
   /**
-   * Returns the user whose post somebody else has removed, or whose report somebody else has
-   * closed.
+   * Returns the user whose post or second factors somebody else has removed, or whose report
+   * somebody else has closed.
    */
   private static List<String> moderated(Entry entry) {
     String user = "";
@@ -180,6 +180,8 @@ public final class PostingKeys {
       user = remove.author();
     } else if (entry.command() instanceof Command.CloseReport close) {
       user = close.reporter();
+    } else if (entry.command() instanceof Command.RemoveSecondFactors remove) {
+      user = remove.name();
     }
     return user.isEmpty() || user.equals(entry.sender()) ? List.of() : List.of(user);
   }

@@ -74,7 +74,13 @@ public final class AccessControl implements AccessListener {
 
   private final Map<String, List<UserStream>> present = new HashMap<>();
 
-  private record Remembered(Principal.SignedIn caller, int id, int changes) {}
+  private record Remembered(Principal.SignedIn caller, int id, int changes) {
+    Remembered withRequired(boolean isRequired) {
+      return caller.secondFactor().isRequired() == isRequired
+          ? this
+          : new Remembered(caller.with(status -> status.withRequired(isRequired)), id, changes);
+    }
+  }
 
   /** A stream that acts in the name of a user. */
   public static final class UserStream {
@@ -230,6 +236,10 @@ public final class AccessControl implements AccessListener {
     return timeline.settings().map(CommunitySettings::closed).orElse(true);
   }
 
+  boolean staffNeedSecondFactor() {
+    return timeline.settings().map(CommunitySettings::staffNeedSecondFactor).orElse(false);
+  }
+
   /** Returns whether a replica has told the settings since this frontend has started. */
   public boolean knowsSettings() {
     return timeline.settings().isPresent();
@@ -297,7 +307,13 @@ public final class AccessControl implements AccessListener {
             return;
           }
           Principal.SignedIn caller =
-              new Principal.SignedIn(user, digest, found.expiresMs(), privateAccount.standing());
+              new Principal.SignedIn(
+                  user,
+                  digest,
+                  found.expiresMs(),
+                  privateAccount.standing(),
+                  false,
+                  SecondFactorStatus.of(privateAccount, staffNeedSecondFactor()));
           remembered.put(digest, new Remembered(caller, privateAccount.id(), changes(user)));
           then.accept(unlessExpired(caller));
         },
@@ -357,6 +373,16 @@ public final class AccessControl implements AccessListener {
   }
 
   @Override
+  public void onStaffChanged(String user, boolean isStaff) {
+    changes[counter(user)]++;
+  }
+
+  @Override
+  public void onSecondFactorsChanged(String user, boolean hasAny) {
+    changes[counter(user)]++;
+  }
+
+  @Override
   public void onUserRemoved(String user) {
     changes[counter(user)]++;
   }
@@ -364,6 +390,9 @@ public final class AccessControl implements AccessListener {
   /** Ends the streams of members who act in names without a password, if nobody may any more. */
   @Override
   public void onSettingsChanged() {
+    // Forgetting the tokens instead would make every member's next call ask a replica.
+    boolean isRequired = staffNeedSecondFactor();
+    remembered.replaceAll((digest, known) -> known.withRequired(isRequired));
     List<UserStream> all = present.values().stream().flatMap(List::stream).toList();
     for (UserStream stream : all) {
       if (isClosed() && stream.principal.isMember() && !stream.principal.mayActAs(stream.user)) {

@@ -4,7 +4,7 @@ package parley.frontend.call;
 public enum Audience {
   /** Also strangers in a closed community. The method itself must keep members' data secret. */
   ANYBODY,
-  /** As {@link #MEMBERS}, and also users who wait for approval. */
+  /** As {@link #MEMBERS}, and also users who wait for approval or must add a second factor. */
   SIGNED_IN,
   /** Everybody in an open community, and members and operators in a closed one. */
   MEMBERS,

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.log.EntryCodec;
@@ -29,7 +30,8 @@ import parley.log.Standing;
  *       question names its caller, so the replica refuses.
  * </ol>
  *
- * <p>Deleting a user and closing the community work the same way.
+ * <p>Deleting a user and closing the community work the same way. So does the requirement of a
+ * second factor, except that only frontends enforce it ({@code StaffSecondFactorTest}).
  */
 public final class Gate implements AccessListener {
   private final AppliedTimeline timeline;
@@ -55,7 +57,7 @@ public final class Gate implements AccessListener {
       this.shutOut = shutOut;
     }
 
-    /** Returns the caller, with the standing as of the newest applied index. */
+    /** Returns the caller, with its rights as of the newest applied index. */
     Principal principal() {
       return principal;
     }
@@ -70,12 +72,15 @@ public final class Gate implements AccessListener {
      * nothing. So a user who deletes the account learns that it is done.
      */
     private void end(Status why) {
-      if (audience == Audience.MEMBERS || audience == Audience.ADMINISTRATORS) {
+      if (needsMember(audience)) {
         shutOut.accept(why);
       }
     }
 
-    private void judgeAgain() {
+    private void update(UnaryOperator<Principal.SignedIn> change) {
+      if (principal instanceof Principal.SignedIn caller) {
+        principal = change.apply(caller);
+      }
       refusal(principal, audience).ifPresent(this::end);
     }
   }
@@ -161,7 +166,14 @@ public final class Gate implements AccessListener {
     call.onAdmitted(pass);
   }
 
+  private static boolean needsMember(Audience audience) {
+    return audience == Audience.MEMBERS || audience == Audience.ADMINISTRATORS;
+  }
+
   private Optional<Status> refusal(Principal principal, Audience audience) {
+    if (principal.needsSecondFactor() && needsMember(audience)) {
+      return Optional.of(Refusals.SECOND_FACTOR_SETUP);
+    }
     boolean isIn =
         switch (audience) {
           case ANYBODY -> true;
@@ -190,12 +202,17 @@ public final class Gate implements AccessListener {
       shutOut(user);
       return;
     }
-    for (Pass pass : passesOf(user)) {
-      if (pass.principal instanceof Principal.SignedIn caller) {
-        pass.principal = caller.with(standing);
-        pass.judgeAgain();
-      }
-    }
+    passesOf(user).forEach(pass -> pass.update(caller -> caller.with(standing)));
+  }
+
+  @Override
+  public void onStaffChanged(String user, boolean isStaff) {
+    update(passesOf(user), status -> status.withStaff(isStaff));
+  }
+
+  @Override
+  public void onSecondFactorsChanged(String user, boolean hasAny) {
+    update(passesOf(user), status -> status.withFactor(hasAny));
   }
 
   @Override
@@ -205,7 +222,13 @@ public final class Gate implements AccessListener {
 
   @Override
   public void onSettingsChanged() {
-    passes.values().stream().flatMap(Set::stream).toList().forEach(Pass::judgeAgain);
+    update(
+        passes.values().stream().flatMap(Set::stream).toList(),
+        status -> status.withRequired(access.staffNeedSecondFactor()));
+  }
+
+  private static void update(List<Pass> some, UnaryOperator<SecondFactorStatus> change) {
+    some.forEach(pass -> pass.update(caller -> caller.with(change)));
   }
 
   private void shutOut(String user) {

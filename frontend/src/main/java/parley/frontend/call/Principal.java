@@ -2,6 +2,7 @@ package parley.frontend.call;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import java.util.function.UnaryOperator;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
 import parley.log.Standing;
@@ -27,8 +28,14 @@ public sealed interface Principal {
   /** Returns whether the caller may read in a closed community. */
   boolean isMember();
 
-  /** Returns whether the caller is an administrator or an operator. */
+  /** Returns whether the caller has the rights of an administrator or an operator. */
   boolean administers();
+
+  /**
+   * Returns whether the caller must add a second factor. Until then, it has no administrator's
+   * rights, and the {@link Gate} refuses its calls for members.
+   */
+  boolean needsSecondFactor();
 
   /** Returns whether the caller has shown a user's token, and has asked for groups. */
   boolean readsGroups();
@@ -83,6 +90,11 @@ public sealed interface Principal {
     }
 
     @Override
+    public boolean needsSecondFactor() {
+      return false;
+    }
+
+    @Override
     public Reader reader(Runnable onRefused) {
       return Reader.of("", onRefused);
     }
@@ -126,6 +138,11 @@ public sealed interface Principal {
     }
 
     @Override
+    public boolean needsSecondFactor() {
+      return false;
+    }
+
+    @Override
     public Reader reader(Runnable onRefused) {
       return Reader.HOST;
     }
@@ -144,8 +161,19 @@ public sealed interface Principal {
    * @param standing never that of a suspended user, who has no tokens
    */
   record SignedIn(
-      String name, ByteString token, long expiresMs, Standing standing, boolean readsGroups)
+      String name,
+      ByteString token,
+      long expiresMs,
+      Standing standing,
+      boolean readsGroups,
+      SecondFactorStatus secondFactor)
       implements Principal {
+    /** Creates a user for a frontend's own work, which needs no second factor. */
+    public SignedIn(
+        String name, ByteString token, long expiresMs, Standing standing, boolean readsGroups) {
+      this(name, token, expiresMs, standing, readsGroups, SecondFactorStatus.EXEMPT);
+    }
+
     /** Creates a user who has not asked for groups. */
     public SignedIn(String name, ByteString token, long expiresMs, Standing standing) {
       this(name, token, expiresMs, standing, false);
@@ -157,12 +185,17 @@ public sealed interface Principal {
     }
 
     SignedIn with(Standing other) {
-      return new SignedIn(name, token, expiresMs, other, readsGroups);
+      return new SignedIn(name, token, expiresMs, other, readsGroups, secondFactor);
+    }
+
+    SignedIn with(UnaryOperator<SecondFactorStatus> change) {
+      return new SignedIn(
+          name, token, expiresMs, standing, readsGroups, change.apply(secondFactor));
     }
 
     @Override
     public SignedIn withGroups() {
-      return new SignedIn(name, token, expiresMs, standing, true);
+      return new SignedIn(name, token, expiresMs, standing, true, secondFactor);
     }
 
     @Override
@@ -182,7 +215,12 @@ public sealed interface Principal {
 
     @Override
     public boolean administers() {
-      return standing == Standing.ADMINISTRATOR;
+      return standing == Standing.ADMINISTRATOR && !needsSecondFactor();
+    }
+
+    @Override
+    public boolean needsSecondFactor() {
+      return secondFactor.blocks(standing);
     }
 
     @Override

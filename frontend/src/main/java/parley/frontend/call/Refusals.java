@@ -16,6 +16,14 @@ public final class Refusals {
               "An administrator will look at your request. You can read and post after that.")
           .status();
 
+  /** See {@link Principal#needsSecondFactor}. */
+  public static final Status SECOND_FACTOR_SETUP =
+      new ApiError(
+              ErrorReason.SECOND_FACTOR_SETUP_REQUIRED,
+              "Administrators and staff need a second factor here. Sign in on the community's"
+                  + " website, and add a passkey or an authenticator app.")
+          .status();
+
   /** Explains why a caller who has sent a token counts as a stranger. */
   static final String TOKEN_ENDED = "the token is no longer valid";
 
@@ -38,6 +46,9 @@ public final class Refusals {
 
   /** Returns the error for a caller who may not do what administrators do. */
   public static Status notAdministrator(Principal caller) {
+    if (caller.needsSecondFactor()) {
+      return SECOND_FACTOR_SETUP;
+    }
     return caller instanceof Principal.Anybody anybody
         ? stranger(anybody.why(), "only administrators can do this: sign in")
         : new ApiError(ErrorReason.ADMINISTRATORS_ONLY, "only administrators can do this").status();

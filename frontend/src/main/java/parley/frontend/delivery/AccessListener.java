@@ -14,6 +14,12 @@ public interface AccessListener {
   /** A user has this standing from now on. */
   void onStandingChanged(String user, Standing standing);
 
+  /** See {@link TimelineEvent.StaffChanged}. */
+  default void onStaffChanged(String user, boolean isStaff) {}
+
+  /** See {@link TimelineEvent.SecondFactorsChanged}. */
+  default void onSecondFactorsChanged(String user, boolean hasAny) {}
+
   /** A user was removed, with all tokens. */
   void onUserRemoved(String user);
 

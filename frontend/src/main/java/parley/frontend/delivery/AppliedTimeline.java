@@ -195,6 +195,10 @@ public final class AppliedTimeline {
     } else if (event instanceof TimelineEvent.StandingChanged changed) {
       changedUsers++;
       access.forEach(listener -> listener.onStandingChanged(changed.user(), changed.standing()));
+    } else if (event instanceof TimelineEvent.StaffChanged changed) {
+      access.forEach(listener -> listener.onStaffChanged(changed.user(), changed.isStaff()));
+    } else if (event instanceof TimelineEvent.SecondFactorsChanged changed) {
+      access.forEach(listener -> listener.onSecondFactorsChanged(changed.user(), changed.hasAny()));
     } else if (event instanceof TimelineEvent.SettingsChanged changed) {
       learn(changed.settings(), appliedIndex());
     } else if (event instanceof TimelineEvent.RecordChanged changed) {

@@ -64,6 +64,12 @@ public sealed interface TimelineEvent {
   /** A user was approved, suspended or made an administrator, or that was taken back. */
   record StandingChanged(String user, Standing standing) implements TimelineEvent {}
 
+  /** A user was added to the staff, or removed from it. */
+  record StaffChanged(String user, boolean isStaff) implements TimelineEvent {}
+
+  /** A user's second factors were changed, used or removed. */
+  record SecondFactorsChanged(String user, boolean hasAny) implements TimelineEvent {}
+
   /** A record of a user was stored, replaced or dropped. */
   record RecordChanged(
       int owner, String name, RecordKind kind, long key, Optional<TimelineSettings.Update> update)

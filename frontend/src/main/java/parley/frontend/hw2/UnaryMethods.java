@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.presence.UserPresence;
@@ -42,6 +43,10 @@ final class UnaryMethods {
 
   /** Refuses strangers in a closed community without a look at the name, which is a secret. */
   private void login(UnaryCall<?, Reply> call, String name) {
+    if (call.caller().needsSecondFactor()) {
+      call.fail(Refusals.SECOND_FACTOR_SETUP);
+      return;
+    }
     if (!services.access().mayRead(call.caller())) {
       call.reply(reply(Replies.LOGIN_REFUSED));
       return;

@@ -143,8 +143,10 @@ public final class EventDecoder {
               command.user(), !((Command.SetPassword) command).password().isEmpty());
       // A new token may have replaced an older one.
       case ADD_TOKEN, REMOVE_TOKEN -> new TimelineEvent.AccountChanged(command.user(), false);
-      case SET_SECOND_FACTORS, REMOVE_SECOND_FACTORS ->
-          new TimelineEvent.AccountChanged(command.user(), false);
+      case SET_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), true);
+      case REMOVE_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), false);
+      case SET_STAFF ->
+          new TimelineEvent.StaffChanged(command.user(), ((Command.SetStaff) command).staff());
       case SET_STANDING ->
           new TimelineEvent.StandingChanged(
               command.user(), ((Command.SetStanding) command).standing());
@@ -177,7 +179,6 @@ public final class EventDecoder {
           SET_SIGNING_KEY,
           END_POLL,
           SET_JOIN_REASON,
-          SET_STAFF,
           VOTE,
           SET_RETENTION,
           SET_RETENTION_CLOCK,

@@ -10,6 +10,7 @@ import parley.log.Standing;
  *
  * @param id counts users in order of creation, from 0
  * @param own the fields that the user writes
+ * @param hasSecondFactor false unless the reader is an administrator
  * @param createdMs cluster time
  * @param posts the number of posts, without removed ones; empty if the replica is too old to tell
  * @param followedByViewer whether the viewer of the request follows this user
@@ -28,6 +29,7 @@ public record PublicProfile(
     Command.Profile own,
     boolean isProtected,
     boolean singleSignOn,
+    boolean hasSecondFactor,
     boolean staff,
     long createdMs,
     int followers,

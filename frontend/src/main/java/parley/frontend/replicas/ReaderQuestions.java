@@ -762,6 +762,7 @@ public final class ReaderQuestions {
             ProfileDetails.decode(profile.getDetails())),
         profile.getHasPassword(),
         profile.getSingleSignOn(),
+        profile.getHasSecondFactor(),
         profile.getStaff(),
         profile.getCreatedMs(),
         profile.getFollowers(),

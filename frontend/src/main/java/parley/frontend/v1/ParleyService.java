@@ -27,6 +27,7 @@ import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.community.MailInvitationsMethod;
 import parley.frontend.v1.community.QrCodeMethod;
 import parley.frontend.v1.community.ReportMethods;
+import parley.frontend.v1.community.ResetSecondFactorsMethod;
 import parley.frontend.v1.email.AccountMails;
 import parley.frontend.v1.email.EmailMethods;
 import parley.frontend.v1.email.ProviderAddressMethod;
@@ -187,6 +188,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(
               CommunityMethods.CALLS,
               s -> new CommunityMethods(s.services, s.pushKeys, s.personal)),
+          new Feature<>(ResetSecondFactorsMethod.CALLS, s -> new ResetSecondFactorsMethod()),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(
               MailInvitationsMethod.CALLS,

@@ -187,6 +187,7 @@ public final class TimelineQueries {
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
                     .setBlockedByViewer(visibility.isBlocked(id))
                     .setStanding(visibility.standing(id).message())
+                    .setHasSecondFactor(visibility.hasSecondFactor(id))
                     .setJoinReason(visibility.joinReason(id))
                     .build())
         .toList();

@@ -176,6 +176,11 @@ public final class Visibility {
         : "";
   }
 
+  /** Returns whether a user has a second factor; false unless the caller {@link #administers}. */
+  public boolean hasSecondFactor(int user) {
+    return administers() && community.secondFactors().indexOf(graph.name(user)) != 0;
+  }
+
   /** Returns whether the caller may read what this user, or a removed one, has done. */
   public boolean mayRead(String user) {
     return mayRead(Scope.PUBLIC, user);
@@ -219,7 +224,9 @@ public final class Visibility {
       // Managers also read whom an administrator has added.
       return command instanceof Command.SetMembership set
           ? role(entry.group().id()) == GroupRole.MANAGER || addsCaller(index, set, entry.group())
-          : isRemovalOfOwnPost(command) && isIn(entry.group()) || closesOwnReport(command);
+          : isRemovalOfOwnPost(command) && isIn(entry.group())
+              || closesOwnReport(command)
+              || resetsOwnFactors(entry);
     }
     if (scope.equals(Scope.ADMINISTRATORS)) {
       return !isWithheld(command);
@@ -251,6 +258,12 @@ public final class Visibility {
   private boolean isRemovalOfOwnPost(Command command) {
     return command instanceof Command.RemovePost remove
         && (isOwn(remove.author()) || isViewerOwn && viewer.equals(remove.author()));
+  }
+
+  private boolean resetsOwnFactors(Entry entry) {
+    return entry.command() instanceof Command.RemoveSecondFactors remove
+        && !entry.deed().isNone()
+        && remove.name().equals(caller);
   }
 
   /** Needs a password. Without one, the reported user could read the reporter's notifications. */

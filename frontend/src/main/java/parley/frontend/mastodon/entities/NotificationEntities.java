@@ -129,7 +129,13 @@ public record NotificationEntities(Entities entities) {
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
       case POLL_CLOSED -> "poll";
-      case MODERATED, REPORT_CLOSED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case MODERATED,
+          SECOND_FACTORS_RESET,
+          REPORT_CLOSED,
+          GROUP_REQUEST,
+          GROUP_JOINED,
+          KIND_UNSPECIFIED,
+          UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

@@ -67,6 +67,11 @@ public record CommunityMethods(
           "only an operator can open a closed community, because that publishes what people wrote"
               + " for members; on a host: parley community --readers everybody");
 
+  private static final ApiError LOCKS_OUT =
+      new ApiError(
+          ErrorReason.NO_SECOND_FACTOR,
+          "add a second factor to your own account before you require one of others");
+
   /** Shows an open community until all hosts know communities. */
   private Community get(Call call, GetCommunityRequest request) {
     String code = request.getInvitation();
@@ -133,8 +138,7 @@ public record CommunityMethods(
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.linkUsedUp())
-            .setWaiting(view.waiting())
-            .setOpenReports(view.openReports());
+            .setNeedsSecondFactor(caller.needsSecondFactor());
     if (services.knows(EntryCodec.STAFF_FORMAT)) {
       encoded
           .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())
@@ -150,6 +154,8 @@ public record CommunityMethods(
     if (caller.administers()) {
       encoded
           .setStanding(Standings.encode(Standing.ADMINISTRATOR))
+          .setWaiting(view.waiting())
+          .setOpenReports(view.openReports())
           .addAllWarnings(services.thisHost().warnings());
     } else if (caller instanceof Principal.SignedIn user) {
       encoded.setStanding(Standings.encode(user.standing()));
@@ -183,6 +189,11 @@ public record CommunityMethods(
       }
       if (view.settings().closed() && !wanted.closed() && call.caller() != Principal.OPERATOR) {
         throw OPENING;
+      }
+      if (wanted.staffNeedSecondFactor()
+          && call.caller() instanceof Principal.SignedIn caller
+          && !caller.secondFactor().hasFactor()) {
+        throw LOCKS_OUT;
       }
       Command set = new Command.SetCommunity(wanted, view.settingsIndex());
       if (call.submitIfFits("rules", set).asAdministrator().check(Outcome.OUT_OF_SEQUENCE)) {

@@ -48,6 +48,11 @@ final class SettingsDiff {
         CommunitySettings::onlyStaffStartPosts,
         changes::setOnlyStaffStartPosts,
         who(after.onlyStaffStartPosts()) + " start posts to everyone");
+    compare(
+        CommunitySettings::staffNeedSecondFactor,
+        changes::setStaffNeedSecondFactor,
+        "administrators and staff need %s second factor"
+            .formatted(after.staffNeedSecondFactor() ? "a" : "no"));
     compare(CommunitySettings::name, changes::setName, "the name");
     compare(CommunitySettings::about, changes::setAbout, "the description");
     compare(CommunitySettings::contact, changes::setContact, "the contact");

@@ -37,7 +37,7 @@ public final class AccountMails {
     this.job = job.value();
   }
 
-  /** Lets the sender compose verifications, resets, and notices of a changed address. */
+  /** Lets the sender compose verifications, resets, and notices of changes to an account. */
   public static void register(MailSender sender) {
     sender.composeWith(
         MailJob.Kind.VERIFICATION, (host, job) -> new AccountMails(host, job).verification());
@@ -45,6 +45,9 @@ public final class AccountMails {
         MailJob.Kind.RESET, (host, job) -> new AccountMails(host, job).reset(sender.origin()));
     sender.composeWith(
         MailJob.Kind.ADDRESS_CHANGED, (host, job) -> new AccountMails(host, job).addressChanged());
+    sender.composeWith(
+        MailJob.Kind.SECOND_FACTORS_RESET,
+        (host, job) -> new AccountMails(host, job).secondFactorsReset());
   }
 
   /** Returns the verified address, or an empty text. */
@@ -111,6 +114,18 @@ public final class AccountMails {
         List.of(
             Text.of("Your account no longer uses this address."),
             Text.of("If this wasn’t you, tell an administrator at once.")));
+  }
+
+  private Optional<Content> secondFactorsReset() {
+    return content(
+        Text.of("Your second factor for {community} was removed", community()),
+        List.of(
+            Text.of(
+                "An administrator removed your second factor. Your password alone now signs you in."
+                    + " Add a new second factor in Settings."),
+            Text.of(
+                "If you didn’t ask for this, change your password and tell an administrator at"
+                    + " once.")));
   }
 
   private String community() {

@@ -62,7 +62,7 @@ final class NotificationFilter {
           "kinds",
           "the kinds can be REPLY, MENTION, QUOTED, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED,"
               + " MODERATED, FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED,"
-              + " REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
+              + " REPORT_CLOSED, SECOND_FACTORS_RESET, GROUP_REQUEST and GROUP_JOINED");
     }
     if (!GROUPABLE.containsAll(request.getGroupedKindsList())) {
       throw new InvalidInput(
@@ -160,6 +160,8 @@ final class NotificationFilter {
       return Kind.REPORT_CLOSED;
     } else if (posting.command() instanceof Command.RemovePost) {
       return Kind.MODERATED;
+    } else if (posting.command() instanceof Command.RemoveSecondFactors) {
+      return Kind.SECOND_FACTORS_RESET;
     } else if (posting.command() instanceof Command.EndPoll) {
       return Kind.POLL_CLOSED;
     } else if (ScheduledPosts.isFailure(posting.command())) {

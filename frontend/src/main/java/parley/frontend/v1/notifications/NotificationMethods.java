@@ -196,7 +196,7 @@ public record NotificationMethods(
             .setGroup(posting.group().name());
     if (notification.getKind() == Kind.MODERATED) {
       notification.setRule(posting.deed().rule());
-    } else {
+    } else if (notification.getKind() != Kind.SECOND_FACTORS_RESET) {
       notification.setUser(posting.user());
     }
     if (posting.command() instanceof Command.Report report) {

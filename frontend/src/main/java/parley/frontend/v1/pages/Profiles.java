@@ -70,6 +70,7 @@ public final class Profiles {
             .setId(publicProfile.id() + 1)
             .setHasPassword(publicProfile.isProtected())
             .setSingleSignOn(publicProfile.singleSignOn())
+            .setHasSecondFactor(publicProfile.hasSecondFactor())
             .setStaff(publicProfile.staff())
             .setFollowerCount(publicProfile.followers())
             .setFolloweeCount(publicProfile.followees())

@@ -126,6 +126,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
               group.isEmpty()
                   ? Text.of("An administrator deleted a post of yours")
                   : Text.of("A post of yours in {group} was deleted", group));
+      case SECOND_FACTORS_RESET ->
+          words.official(MENTION, Text.of("An administrator removed your second factor"));
       case GROUP_REQUEST ->
           words.official(MENTION, Text.of("{name} wants to join {group}", name, group));
       case GROUP_JOINED ->

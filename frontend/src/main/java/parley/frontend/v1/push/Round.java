@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.call.SecondFactorStatus;
 import parley.frontend.i18n.Language;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
@@ -114,6 +115,10 @@ final class Round implements PendingCall {
     recipients.forEach(this::admit);
     if (ready.isEmpty()) {
       end();
+      return;
+    }
+    if (SecondFactorStatus.blocks(account.account(), tools.services().settings())) {
+      sendNext(); // The tokens may not read the news, so their phones skip it.
       return;
     }
     caller = ready.getFirst().principal(account.account().standing());

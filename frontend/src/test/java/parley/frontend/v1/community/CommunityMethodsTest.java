@@ -67,7 +67,11 @@ class CommunityMethodsTest {
 
   private static Message community(String text) {
     return ParleyClient.message(
-        Community.newBuilder().setOnlyStaffCreateGroups(false).setOnlyStaffStartPosts(false), text);
+        Community.newBuilder()
+            .setOnlyStaffCreateGroups(false)
+            .setOnlyStaffStartPosts(false)
+            .setStaffNeedSecondFactor(false),
+        text);
   }
 
   @Test

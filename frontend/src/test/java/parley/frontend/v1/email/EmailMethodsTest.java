@@ -15,6 +15,7 @@ import static parley.proto.v1.ParleyGrpc.getGetEmailMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getRequestPasswordResetMethod;
+import static parley.proto.v1.ParleyGrpc.getResetSecondFactorsMethod;
 import static parley.proto.v1.ParleyGrpc.getSendEmailCodeMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStaffMethod;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeAuthenticator;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeMailServer;
 import parley.frontend.fake.FakeStore;
@@ -413,6 +415,19 @@ class EmailMethodsTest {
     assertThat(Iterables.getOnlyElement(newMails()).text()).contains("no longer uses");
     assertThat(works(link)).isFalse();
     assertThat(call("ann", getGetEmailMethod(), "")).isEqualTo(Email.getDefaultInstance());
+  }
+
+  @Test
+  void removalOfSecondFactorsIsMailedWhateverTheSwitchesSay() {
+    setAddress("ann", HOME);
+    call("ann", getUpdateEmailMethod(), "announcements: false messages: false mentions: false");
+    FakeAuthenticator.setUp(store, members.get("ann"), "ann");
+
+    members.get("head").call(getResetSecondFactorsMethod(), "user: 'ann'");
+    assertThat(Iterables.getOnlyElement(newMails()).text()).contains("removed your second factor");
+
+    members.get("head").call(getResetSecondFactorsMethod(), "user: 'ann'");
+    assertThat(newMails()).isEmpty();
   }
 
   @Test

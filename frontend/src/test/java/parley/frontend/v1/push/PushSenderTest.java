@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.AccessToken;
+import parley.frontend.fake.FakeAuthenticator;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePhone.Ring;
@@ -146,6 +147,24 @@ class PushSenderTest {
   /** Waits until the sender has done all that it does for news up to this index. */
   private void awaitMark(long index) {
     runUntil(() -> mark() >= index);
+  }
+
+  @Test
+  void phonesOfStaffAreSilentWhileASecondFactorIsMissingAndRingForItsRemoval() {
+    Device bob = device("bob", ALL);
+    Device carol = device("carol", ALL);
+    store.commitDeed(new Command.SetStaff("bob", true), 0);
+    cluster.operator(1).call(getUpdateCommunityMethod(), "staff_need_second_factor: true");
+    long missed = mention("alice", "bob", "carol");
+    carol.awaitId(missed);
+
+    FakeAuthenticator.setUp(store, bob.client, "bob");
+    bob.awaitId(mention("alice", "bob"));
+    assertThat(bob.ids()).doesNotContain(missed);
+
+    FakeAuthenticator.setUp(store, carol.client, "carol");
+    carol.awaitId(store.commitDeed(new Command.RemoveSecondFactors("carol", 0), 0));
+    assertThat(carol.titles()).endsWith("An administrator removed your second factor");
   }
 
   @Test

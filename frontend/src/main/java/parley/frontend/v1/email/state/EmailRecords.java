@@ -98,11 +98,34 @@ public record EmailRecords(Call call, String user) {
     }
   }
 
+  /**
+   * Queues the mail that an administrator has removed the user's second factors. Call it before the
+   * removal, so that a caller cannot avoid the mail by disconnecting.
+   *
+   * @param factorsIndex the job's key, so that a retry replaces the job
+   */
+  public void noteSecondFactorReset(long factorsIndex) {
+    String address = call.services().sendsMail() ? email().getAddress() : "";
+    if (!address.isEmpty()) {
+      // Every outcome is fine: a suspension or a full queue must not prevent the removal.
+      write(
+          MailJobs.queue(
+              call.cluster(),
+              user,
+              factorsIndex,
+              notice(MailJob.Kind.SECOND_FACTORS_RESET, address)));
+    }
+  }
+
   /** Returns the job that tells an address that the account no longer uses it. */
   public MailJob.Builder changeNotice(String oldAddress) {
+    return notice(MailJob.Kind.ADDRESS_CHANGED, oldAddress);
+  }
+
+  private MailJob.Builder notice(MailJob.Kind kind, String address) {
     return MailJob.newBuilder()
-        .setKind(MailJob.Kind.ADDRESS_CHANGED)
-        .setAddress(oldAddress)
+        .setKind(kind)
+        .setAddress(address)
         .setUntilMs(call.services().time().nowMs() + NOTICE_MAIL_MS);
   }
 
