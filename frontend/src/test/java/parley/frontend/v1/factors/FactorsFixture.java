@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static parley.frontend.fake.FakeStore.PASSWORD;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import io.grpc.StatusRuntimeException;
@@ -19,6 +22,7 @@ import parley.frontend.fake.Simulation;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SecondFactors;
+import parley.proto.v1.SignInResponse;
 
 /** Ann has just signed in with her password at host 1. Strangers call hosts 1 and 2. */
 abstract class FactorsFixture {
@@ -66,7 +70,16 @@ abstract class FactorsFixture {
     return info;
   }
 
-  static ErrorInfo info(Throwable error) {
+  /** Returns the name of the user who has signed in, or the reason of the refusal. */
+  static String result(ListenableFuture<SignInResponse> call) {
+    try {
+      return Futures.getUnchecked(Simulation.finished(call)).getName();
+    } catch (UncheckedExecutionException e) {
+      return info(e.getCause()).getReason();
+    }
+  }
+
+  private static ErrorInfo info(Throwable error) {
     List<com.google.protobuf.Any> details = StatusProto.fromThrowable(error).getDetailsList();
     try {
       return details.get(details.size() - 1).unpack(ErrorInfo.class);

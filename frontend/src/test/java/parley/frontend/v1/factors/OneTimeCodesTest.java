@@ -9,9 +9,7 @@ import static parley.proto.v1.ErrorReason.SIGN_IN_EXPIRED;
 import static parley.proto.v1.ErrorReason.TOO_MANY_WRONG_CODES;
 import static parley.proto.v1.ErrorReason.WRONG_CODE;
 
-import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
-import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.ByteString;
 import com.google.rpc.ErrorInfo;
 import java.time.Duration;
@@ -55,15 +53,7 @@ class OneTimeCodesTest extends FactorsFixture {
             .toList();
     Simulation.runUntil(() -> store.waiting() >= 2);
     store.release();
-    return calls.stream().map(OneTimeCodesTest::result).toList();
-  }
-
-  private static String result(ListenableFuture<SignInResponse> call) {
-    try {
-      return Futures.getUnchecked(Simulation.finished(call)).getName();
-    } catch (UncheckedExecutionException e) {
-      return info(e.getCause()).getReason();
-    }
+    return calls.stream().map(FactorsFixture::result).toList();
   }
 
   @ParameterizedTest
