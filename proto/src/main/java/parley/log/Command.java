@@ -59,7 +59,7 @@ public sealed interface Command {
 
     R of(RemoveSecondFactors remove);
 
-    R of(SetSigningKey set);
+    R of(SetChallengeKey set);
 
     R of(MarkRead read);
 
@@ -715,12 +715,12 @@ public sealed interface Command {
   }
 
   /**
-   * Replaces the key that signs passkey challenges and sign-in tickets.
+   * Replaces the key that encrypts passkey challenges and sign-in tickets.
    *
    * @param key zeros after a restore
    * @param replaces the index of the key in force; 0 for none
    */
-  record SetSigningKey(ByteString key, long replaces) implements Command {
+  record SetChallengeKey(ByteString key, long replaces) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -42,7 +42,7 @@ public enum Lifetime {
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           REMOVE_SECOND_FACTORS,
-          SET_SIGNING_KEY,
+          SET_CHALLENGE_KEY,
           MARK_READ,
           RAISE_FORMAT,
           MUTE,

@@ -34,7 +34,7 @@ public final class NoticeChanges {
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           REMOVE_SECOND_FACTORS,
-          SET_SIGNING_KEY,
+          SET_CHALLENGE_KEY,
           RAISE_FORMAT,
           ADD_PICTURE,
           REMOVE_PICTURE,

@@ -91,7 +91,7 @@ public final class PostingKeys {
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           REMOVE_SECOND_FACTORS,
-          SET_SIGNING_KEY,
+          SET_CHALLENGE_KEY,
           RAISE_FORMAT,
           MUTE,
           REMOVE_PICTURE,

@@ -23,8 +23,8 @@ import parley.proto.store.CommunityReply;
  * @param suspended how many users are suspended
  * @param pushKey only hosts get its private part
  * @param pushedIndex phones have got all news up to here; only for hosts
- * @param signingKey see {@link Command.SetSigningKey}; only for hosts
- * @param signingKeyIndex that of its command; 0 if there is none
+ * @param challengeKey see {@link Command.SetChallengeKey}; only for hosts
+ * @param challengeKeyIndex that of its command; 0 if there is none
  */
 public record CommunityView(
     CommunitySettings settings,
@@ -42,8 +42,8 @@ public record CommunityView(
     int suspended,
     Optional<Command.SetPushKey> pushKey,
     long pushedIndex,
-    ByteString signingKey,
-    long signingKeyIndex) {
+    ByteString challengeKey,
+    long challengeKeyIndex) {
 
   /** The community of a log whose format has none. */
   static final CommunityView OPEN = of(CommunityReply.getDefaultInstance());
@@ -116,8 +116,8 @@ public record CommunityView(
             .filter(key -> reply.hasPushKey())
             .map(key -> new Command.SetPushKey(key.getPrivateKey(), key.getPublicKey())),
         reply.getPushedIndex(),
-        reply.getSigningKey(),
-        reply.getSigningKeyIndex());
+        reply.getChallengeKey(),
+        reply.getChallengeKeyIndex());
   }
 
   private static Invitation invitation(CommunityReply.Invitation told) {

@@ -176,7 +176,7 @@ public final class EventDecoder {
           SET_PUSH,
           MARK_PUSHED,
           SET_PUSH_KEY,
-          SET_SIGNING_KEY,
+          SET_CHALLENGE_KEY,
           END_POLL,
           SET_JOIN_REASON,
           VOTE,

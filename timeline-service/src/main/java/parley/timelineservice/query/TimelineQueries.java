@@ -325,9 +325,9 @@ public final class TimelineQueries {
       reply.setPushedIndex(phones.pushedIndex());
       community
           .secondFactors()
-          .signingKey()
+          .challengeKey()
           .ifPresent(
-              key -> reply.setSigningKey(key.command().key()).setSigningKeyIndex(key.index()));
+              key -> reply.setChallengeKey(key.command().key()).setChallengeKeyIndex(key.index()));
     }
     if (visibility.admits()) {
       community.users(Standing.ADMINISTRATOR).stream()

@@ -327,7 +327,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
-  public List<Change> of(Command.SetSigningKey set) {
+  public List<Change> of(Command.SetChallengeKey set) {
     return join(List.of(inForce()), set.replaces() == 0 ? List.of() : erased(set.replaces()));
   }
 

@@ -456,8 +456,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   @Override
-  public Outcome of(Command.SetSigningKey set) {
-    return set.replaces() == community.secondFactors().signingKeyIndex()
+  public Outcome of(Command.SetChallengeKey set) {
+    return set.replaces() == community.secondFactors().challengeKeyIndex()
         ? Outcome.DONE
         : Outcome.OUT_OF_SEQUENCE;
   }

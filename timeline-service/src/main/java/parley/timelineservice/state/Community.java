@@ -395,7 +395,7 @@ public final class Community {
       return () -> phones.remove(index, set);
     } else if (command instanceof Command.SetSecondFactors set) {
       return secondFactors.begin(index, set);
-    } else if (command instanceof Command.SetSigningKey set) {
+    } else if (command instanceof Command.SetChallengeKey set) {
       return secondFactors.begin(index, set);
     } else if (command instanceof Command.Put put) {
       records.add(index, entry.group(), put);

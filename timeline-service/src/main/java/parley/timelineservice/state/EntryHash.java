@@ -115,7 +115,7 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
-  public Long of(Command.SetSigningKey set) {
+  public Long of(Command.SetChallengeKey set) {
     return of(602, "", set.replaces());
   }
 

@@ -7,13 +7,13 @@ import parley.log.Command;
 import parley.timelineservice.state.Phones.InForce;
 
 /**
- * The second factors of all users, and the key that signs challenges. Frontends verify factors, so
- * outcomes depend only on whether a user has any. The replica's loop changes them, and any thread
- * may read them meanwhile.
+ * The second factors of all users, and the key of challenges. Frontends verify factors, so outcomes
+ * depend only on whether a user has any. The replica's loop changes them, and any thread may read
+ * them meanwhile.
  */
 public final class SecondFactors {
   private final Map<String, InForce<Command.SetSecondFactors>> byUser = new TreeMap<>();
-  private Optional<InForce<Command.SetSigningKey>> signingKey = Optional.empty();
+  private Optional<InForce<Command.SetChallengeKey>> challengeKey = Optional.empty();
 
   SecondFactors() {}
 
@@ -23,8 +23,8 @@ public final class SecondFactors {
   }
 
   /** Finds the key, which a frontend creates when it first needs one. */
-  public synchronized Optional<InForce<Command.SetSigningKey>> signingKey() {
-    return signingKey;
+  public synchronized Optional<InForce<Command.SetChallengeKey>> challengeKey() {
+    return challengeKey;
   }
 
   /** Returns the index of {@link #of}; 0 for a user without a second factor. */
@@ -36,8 +36,8 @@ public final class SecondFactors {
     return of(user).filter(factors -> factors.command().operatorOnly()).isPresent();
   }
 
-  long signingKeyIndex() {
-    return signingKey().map(InForce::index).orElse(0L);
+  long challengeKeyIndex() {
+    return challengeKey().map(InForce::index).orElse(0L);
   }
 
   /** Gives a command its effect, and returns what ends that effect. */
@@ -46,8 +46,8 @@ public final class SecondFactors {
     return () -> end(set.name(), index);
   }
 
-  synchronized Runnable begin(long index, Command.SetSigningKey set) {
-    signingKey = Optional.of(new InForce<>(index, set));
+  synchronized Runnable begin(long index, Command.SetChallengeKey set) {
+    challengeKey = Optional.of(new InForce<>(index, set));
     return () -> {};
   }
 

@@ -125,11 +125,11 @@ class SecondFactorsTest extends TimelineTest {
   }
 
   @Test
-  void newSigningKeyErasesTheOldOne() {
-    expect(DONE, new Command.SetSigningKey(SECRET, 0));
+  void newChallengeKeyErasesTheOldOne() {
+    expect(DONE, new Command.SetChallengeKey(SECRET, 0));
     long old = timeline.appliedIndex();
-    expect(OUT_OF_SEQUENCE, new Command.SetSigningKey(SECRET, 0));
-    expect(DONE, new Command.SetSigningKey(SECRET, old));
+    expect(OUT_OF_SEQUENCE, new Command.SetChallengeKey(SECRET, 0));
+    expect(DONE, new Command.SetChallengeKey(SECRET, old));
     assertThat(timeline.removals().hasText(old)).isTrue();
   }
 
@@ -137,7 +137,8 @@ class SecondFactorsTest extends TimelineTest {
   void backupsKeepPasskeysButNoSecretAndNoHashDependsOnEither() {
     Entry entry = new Entry(F1, 9, set("ann", true, 7));
     byte[] batch =
-        EntryCodec.encode(List.of(entry, new Entry(F1, 10, new Command.SetSigningKey(SECRET, 0))));
+        EntryCodec.encode(
+            List.of(entry, new Entry(F1, 10, new Command.SetChallengeKey(SECRET, 0))));
     byte[] backup = EntryCodec.withoutSecrets(batch);
     byte[] erased = EntryCodec.withoutTexts(batch, (at, user) -> true);
 

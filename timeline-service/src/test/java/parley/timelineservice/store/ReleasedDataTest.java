@@ -26,6 +26,7 @@ import parley.testing.Release;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.SocialGraph;
 
@@ -111,9 +112,13 @@ public class ReleasedDataTest {
     }
   }
 
-  /** Leaves out the push key in force, which belongs to no user. */
+  /** Leaves out the keys in force, which belong to no user. */
   private static List<Command> unerased(TestReplica replica) {
-    Command pushKey = replica.timeline.graph().community().phones().key().orElseThrow();
+    Community community = replica.timeline.graph().community();
+    List<Command> keys =
+        List.of(
+            community.phones().key().orElseThrow(),
+            community.secondFactors().challengeKey().orElseThrow().command());
     return LongStream.rangeClosed(1, replica.timeline.appliedSlot())
         .mapToObj(slot -> replica.storage.committed(slot, 1).get(0).batch().bytes())
         .flatMap(
@@ -123,7 +128,7 @@ public class ReleasedDataTest {
               return EntryCodec.decode(batch).stream().filter(entry -> !erased.contains(entry));
             })
         .map(Entry::command)
-        .filter(command -> !command.equals(pushKey))
+        .filter(command -> !keys.contains(command))
         .toList();
   }
 

@@ -21,6 +21,7 @@ record Authentication(Passwords passwords) {
    */
   SecondFactorCheck.Proven verify(
       Call call, SignInRequest request, Consumer<PrivateAccount> admit) {
+    SecondFactorCheck.checkSizes(request.getCode(), request.getTicket(), request.getPasskey());
     SecondFactorCheck factors = new SecondFactorCheck(passwords);
     if (request.getPassword().isEmpty()
         && request.getTicket().isEmpty()
@@ -31,19 +32,20 @@ record Authentication(Passwords passwords) {
       return proven;
     }
     String name = call.user("name", request.getName()).name();
-    PrivateAccount account;
-    if (request.getTicket().isEmpty()) {
-      Passwords.checkGiven("password", request.getPassword());
-      account =
-          passwords
-              .verify(call, name, request.getPassword())
-              .orElseThrow(() -> SignInMethods.WRONG);
-    } else {
+    String password = request.getPassword();
+    boolean hasTicket = !request.getTicket().isEmpty();
+    if (hasTicket) {
       prepare(call);
-      account = SecondFactorCheck.redeem(call, name, request.getTicket());
+      password = SecondFactorCheck.passwordIn(call, name, request.getTicket());
     }
+    Passwords.checkGiven("password", password);
+    PrivateAccount account =
+        passwords
+            .verify(call, name, password)
+            .orElseThrow(() -> hasTicket ? SecondFactorCheck.EXPIRED : SignInMethods.WRONG);
     admit.accept(account);
-    return factors.afterPassword(call, name, account, request.getCode(), request.getPasskey());
+    return factors.afterPassword(
+        call, account, request.toBuilder().setPassword(Passwords.shorten(password)).build());
   }
 
   private static void prepare(Call call) {

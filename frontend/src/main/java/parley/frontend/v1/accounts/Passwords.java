@@ -164,6 +164,18 @@ public final class Passwords implements Worker {
         widen(folded));
   }
 
+  /** Returns a spelling of at most 72 bytes for a password that has passed {@link #checkGiven}. */
+  static String shorten(String password) {
+    return fitting(
+            password,
+            prepare(password),
+            Normalizer.normalize(password, Normalizer.Form.NFD),
+            fold(password))
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static Stream<byte[]> fitting(String... spellings) {
     return Stream.of(spellings)
         .distinct()

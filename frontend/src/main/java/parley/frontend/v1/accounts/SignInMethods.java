@@ -3,6 +3,7 @@ package parley.frontend.v1.accounts;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import parley.common.InvitationCode;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
@@ -206,6 +207,7 @@ public record SignInMethods(Passwords passwords) {
     NamedUser user = call.user("name", request.getName());
     String code = request.getInvitation();
     CommunityReader.checkCode(code);
+    SecondFactorCheck.checkSizes(request.getCode(), "", "");
     boolean isRequired = call.services().access().ownNamesOnly() || !code.isEmpty();
     Passwords.check("new_password", request.getNewPassword(), isRequired);
     long checkedIndex = 0;
@@ -283,15 +285,23 @@ public record SignInMethods(Passwords passwords) {
         throw NO_PASSWORD;
       }
     }
-    PrivateAccount proven =
-        passwords.verify(call, user.name(), request.getOldPassword()).orElseThrow(() -> WRONG);
-    if (proven.hasSecondFactor() && request.getNewPassword().isEmpty()) {
-      throw KEEPS_PASSWORD; // Before a code is used up in vain.
-    }
-    // Otherwise a thief with the password could lock the owner out.
+    Consumer<PrivateAccount> keepsPassword =
+        account -> {
+          if (account.hasSecondFactor() && request.getNewPassword().isEmpty()) {
+            throw KEEPS_PASSWORD;
+          }
+        };
     if (!call.caller().proves(user.name())) {
-      new SecondFactorCheck(passwords)
-          .afterPassword(call, user.name(), proven, request.getCode(), "");
+      // Without the second factor, a thief with the password could lock the owner out.
+      SignInRequest credentials =
+          SignInRequest.newBuilder()
+              .setName(user.name())
+              .setPassword(request.getOldPassword())
+              .setCode(request.getCode())
+              .build();
+      new Authentication(passwords).verify(call, credentials, keepsPassword);
+    } else if (passwords.verify(call, user.name(), request.getOldPassword()).isEmpty()) {
+      throw WRONG;
     }
     return checkedIndex;
   }

@@ -1,13 +1,18 @@
 package parley.frontend.v1.factors;
 
-import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
+import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.util.OptionalLong;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
@@ -16,8 +21,8 @@ import parley.log.GroupRef;
 import parley.log.Outcome;
 
 /**
- * Issues values that every frontend recognizes for ten minutes, and that nobody else can forge or
- * predict. They are not stored, so a stranger's request writes nothing to the log.
+ * Issues values that every frontend recognizes for ten minutes, and that nobody else can read,
+ * forge or predict. They are not stored, so a stranger's request writes nothing to the log.
  *
  * @param nowMs cluster time
  */
@@ -26,8 +31,11 @@ record Challenges(ByteString key, long nowMs) {
   static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
 
   private static final int KEY_BYTES = 32;
-  private static final int NONCE_BYTES = 16;
-  private static final int SIGNED_BYTES = Long.BYTES + NONCE_BYTES;
+  private static final int NONCE_BYTES = 12;
+  private static final int TAG_BYTES = 16;
+
+  /** The content of a valid value. */
+  record Issued(long timeMs, String text) {}
 
   /** Reads the cluster's key, and creates one if there is none. Sync first. */
   static Challenges of(Call call) {
@@ -36,46 +44,51 @@ record Challenges(ByteString key, long nowMs) {
           call.ask(
               Reader.HOST,
               (replica, then) -> replica.community(ByteString.EMPTY, call.asOf(), then));
-      if (Secrets.isIntact(view.signingKey())) {
-        return new Challenges(view.signingKey(), call.services().time().nowMs());
+      if (Secrets.isIntact(view.challengeKey())) {
+        return new Challenges(view.challengeKey(), call.services().time().nowMs());
       }
-      Command set = new Command.SetSigningKey(Secrets.random(KEY_BYTES), view.signingKeyIndex());
+      Command set =
+          new Command.SetChallengeKey(Secrets.random(KEY_BYTES), view.challengeKeyIndex());
       call.submitAsFrontend(GroupRef.NONE, set).check(Outcome.OUT_OF_SEQUENCE);
       call.sync();
     }
   }
 
-  /** Returns a new value in base64url, which is valid only for this purpose. */
-  String issue(String purpose) {
-    ByteString signed =
-        ByteString.copyFrom(Longs.toByteArray(nowMs)).concat(Secrets.random(NONCE_BYTES));
-    return BASE64.encode(signed.concat(ByteString.copyFrom(mac(purpose, signed))).toByteArray());
+  /** Encrypts a text, which may be empty. The result is base64url, and only fits this purpose. */
+  String issue(String purpose, String text) {
+    ByteString nonce = Secrets.random(NONCE_BYTES);
+    byte[] plain = Bytes.concat(Longs.toByteArray(nowMs), text.getBytes(StandardCharsets.UTF_8));
+    byte[] sealed = crypt(Cipher.ENCRYPT_MODE, purpose, nonce, plain).orElseThrow();
+    return BASE64.encode(Bytes.concat(nonce.toByteArray(), sealed));
   }
 
-  /** Returns when a value was issued; empty if it is forged or expired, or has another purpose. */
-  OptionalLong issuedMs(String purpose, String value) {
-    if (!BASE64.canDecode(value)) {
-      return OptionalLong.empty();
+  /** Opens a value; empty if it is forged or expired, or has another purpose. */
+  Optional<Issued> open(String purpose, String value) {
+    ByteString bytes =
+        BASE64.canDecode(value) ? ByteString.copyFrom(BASE64.decode(value)) : ByteString.EMPTY;
+    if (bytes.size() < NONCE_BYTES + TAG_BYTES) {
+      return Optional.empty();
     }
-    ByteString bytes = ByteString.copyFrom(BASE64.decode(value));
-    if (bytes.size() <= SIGNED_BYTES
-        || !MessageDigest.isEqual(
-            mac(purpose, bytes.substring(0, SIGNED_BYTES)),
-            bytes.substring(SIGNED_BYTES).toByteArray())) {
-      return OptionalLong.empty();
-    }
-    long issuedMs = bytes.asReadOnlyByteBuffer().getLong();
-    return Math.abs(nowMs - issuedMs) < LIFETIME_MS
-        ? OptionalLong.of(issuedMs)
-        : OptionalLong.empty();
+    byte[] sealed = bytes.substring(NONCE_BYTES).toByteArray();
+    return crypt(Cipher.DECRYPT_MODE, purpose, bytes.substring(0, NONCE_BYTES), sealed)
+        .map(ByteBuffer::wrap)
+        .map(plain -> new Issued(plain.getLong(), StandardCharsets.UTF_8.decode(plain).toString()))
+        .filter(issued -> Math.abs(nowMs - issued.timeMs) < LIFETIME_MS);
   }
 
-  private byte[] mac(String purpose, ByteString signed) {
-    return Hashing.hmacSha256(key.toByteArray())
-        .newHasher()
-        .putBytes(signed.toByteArray())
-        .putString(purpose, StandardCharsets.UTF_8)
-        .hash()
-        .asBytes();
+  private Optional<byte[]> crypt(int mode, String purpose, ByteString nonce, byte[] input) {
+    try {
+      Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+      cipher.init(
+          mode,
+          new SecretKeySpec(key.toByteArray(), "AES"),
+          new GCMParameterSpec(Byte.SIZE * TAG_BYTES, nonce.toByteArray()));
+      cipher.updateAAD(purpose.getBytes(StandardCharsets.UTF_8));
+      return Optional.of(cipher.doFinal(input));
+    } catch (AEADBadTagException e) {
+      return Optional.empty();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java platform has AES-GCM", e);
+    }
   }
 }

@@ -3,8 +3,10 @@ package parley.frontend.v1.factors;
 import java.util.List;
 import java.util.stream.Stream;
 import parley.frontend.call.Audience;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
@@ -51,14 +53,19 @@ public record PasskeyMethods(Worker worker) {
           .map(rpc -> rpc.since(EntryCodec.SECOND_FACTOR_FORMAT))
           .toList();
 
+  /** WebAuthn allows 1,023 bytes. */
+  private static final int ID_CHARS_MAX = 1_364;
+
   private PasskeyOptions createChallenge(Call call, CreatePasskeyChallengeRequest request) {
+    SecondFactorCheck.checkSizes("", request.getTicket(), "");
     call.sync();
     Passkeys passkeys = new Passkeys(call, worker);
     List<StoredPasskey> allowed = List.of();
     if (!request.getTicket().isEmpty()) {
       String name = call.user("name", request.getName()).name();
+      SecondFactorCheck.passwordIn(call, name, request.getTicket());
       allowed =
-          Factors.of(name, SecondFactorCheck.redeem(call, name, request.getTicket()))
+          Factors.of(name, call.account(name).orElse(PrivateAccount.NOBODYS))
               .stored()
               .getPasskeysList();
     }
@@ -133,6 +140,7 @@ public record PasskeyMethods(Worker worker) {
   }
 
   private static int find(Factors factors, String id) {
+    InputRules.checkChars("id", id, ID_CHARS_MAX);
     return factors
         .passkey(id)
         .orElseThrow(

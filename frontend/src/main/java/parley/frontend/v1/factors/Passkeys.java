@@ -45,11 +45,11 @@ final class Passkeys {
 
   String creationOptions(Factors owner, String community) {
     return webAuthn.creationOptions(
-        Challenges.of(call).issue(adding(owner.user())), community, owner);
+        Challenges.of(call).issue(adding(owner.user()), ""), community, owner);
   }
 
   String requestOptions(List<StoredPasskey> allowed) {
-    return webAuthn.requestOptions(Challenges.of(call).issue(SIGN_IN), allowed);
+    return webAuthn.requestOptions(Challenges.of(call).issue(SIGN_IN, ""), allowed);
   }
 
   private static String adding(String user) {
@@ -65,7 +65,6 @@ final class Passkeys {
   }
 
   WebAuthn.Assertion parse(String json) {
-    checkSize(json);
     return checked(() -> webAuthn.parse(json));
   }
 
@@ -97,11 +96,12 @@ final class Passkeys {
 
   private long issuedMs(String purpose, String challenge) {
     return Challenges.of(call)
-        .issuedMs(purpose, challenge)
+        .open(purpose, challenge)
+        .map(Challenges.Issued::timeMs)
         .orElseThrow(() -> refused("its challenge has expired, or is not from here; try again"));
   }
 
-  private static void checkSize(String json) {
+  static void checkSize(String json) {
     if (json.length() > RESPONSE_CHARS_MAX) {
       throw refused(
           "it has %d characters, and the limit is %d".formatted(json.length(), RESPONSE_CHARS_MAX));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
@@ -12,6 +13,7 @@ import parley.frontend.v1.steps.Call;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SecondFactors;
+import parley.proto.v1.SignInRequest;
 
 /**
  * Verifies the second factor of a user who signs in, and uses it up. Only blocking handlers call
@@ -32,12 +34,23 @@ public record SecondFactorCheck(Worker worker) {
    */
   public record Proven(String name, PrivateAccount account, long factorIndex) {}
 
+  /** Refuses oversized fields of a request. Call it first, before any slow work. */
+  public static void checkSizes(String code, String ticket, String passkey) {
+    InputRules.checkChars("code", code, Secrets.TYPED_CHARS_MAX);
+    InputRules.checkChars("ticket", ticket, Secrets.TYPED_CHARS_MAX);
+    Passkeys.checkSize(passkey);
+  }
+
   /**
    * Checks the code or the passkey of a caller who has shown the password. Without both, the error
    * has a ticket for the next request.
+   *
+   * @param request with the user's own name, and a password of at most 72 bytes
    */
-  public Proven afterPassword(
-      Call call, String name, PrivateAccount account, String code, String passkey) {
+  public Proven afterPassword(Call call, PrivateAccount account, SignInRequest request) {
+    String name = request.getName();
+    String passkey = request.getPasskey();
+    String code = request.getCode();
     if (!account.hasSecondFactor()) {
       return new Proven(name, account, 0);
     } else if (!passkey.isEmpty()) {
@@ -49,7 +62,8 @@ public record SecondFactorCheck(Worker worker) {
       return use(
           call, name, account, now -> Attempt.withCode(now, code, call.services().time().nowMs()));
     }
-    throw required(call, Factors.of(name, account));
+    throw required(Factors.of(name, account))
+        .with("ticket", Challenges.of(call).issue(ticketOf(name), request.getPassword()));
   }
 
   /** Checks a passkey that must sign in by itself. */
@@ -66,13 +80,12 @@ public record SecondFactorCheck(Worker worker) {
     return use(call, name, account, now -> new Attempt(passkeys.use(now, assertion, true), true));
   }
 
-  /** Returns the account whose password a ticket stands in for. */
-  public static PrivateAccount redeem(Call call, String name, String ticket) {
-    PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
-    if (Challenges.of(call).issuedMs(ticketOf(name, account), ticket).isEmpty()) {
-      throw EXPIRED;
-    }
-    return account;
+  /**
+   * Returns the password in a ticket, which the caller must verify again. A ticket that proved the
+   * password by itself could be forged with the key from a stolen disk.
+   */
+  public static String passwordIn(Call call, String name, String ticket) {
+    return Challenges.of(call).open(ticketOf(name), ticket).orElseThrow(() -> EXPIRED).text();
   }
 
   /**
@@ -108,12 +121,11 @@ public record SecondFactorCheck(Worker worker) {
     }
   }
 
-  /** A new password voids the ticket. */
-  private static String ticketOf(String name, PrivateAccount account) {
-    return "password of %s %s".formatted(name, account.password());
+  private static String ticketOf(String name) {
+    return "password of " + name;
   }
 
-  private static ApiError required(Call call, Factors factors) {
+  private static ApiError required(Factors factors) {
     List<String> methods = new ArrayList<>();
     if (factors.authenticator() != SecondFactors.Authenticator.OFF) {
       methods.add("authenticator");
@@ -129,7 +141,6 @@ public record SecondFactorCheck(Worker worker) {
             "this account also needs a one-time code, a recovery code or a passkey; if your program"
                 + " asks for none, sign in through the browser, or with: parley account")
         .with("name", factors.user())
-        .with("methods", String.join(" ", methods))
-        .with("ticket", Challenges.of(call).issue(ticketOf(factors.user(), factors.account())));
+        .with("methods", String.join(" ", methods));
   }
 }

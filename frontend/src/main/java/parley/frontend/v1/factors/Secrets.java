@@ -20,7 +20,7 @@ final class Secrets {
   /** 80 bits can't be guessed, even from the hashes in a backup. So a fast hash is enough. */
   private static final int RECOVERY_CODE_BYTES = 10;
 
-  private static final int TYPED_CHARS_MAX = 200;
+  static final int TYPED_CHARS_MAX = 200;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private Secrets() {}

@@ -154,7 +154,7 @@ class OneTimeCodesTest extends FactorsFixture {
     withCode(host1, arabic);
     withCode(host1, " " + app.nextCode().replaceFirst("...", "$0 "));
     withCode(host1, app.recoveryCodes().get(0).toUpperCase(Locale.ROOT).replace("-", ""));
-    assertFails(WRONG_CODE, () -> withCode(host1, "1".repeat(100_000)));
+    assertFails(ErrorReason.TOO_MANY_CHARACTERS, () -> withCode(host1, "1".repeat(100_000)));
   }
 
   @Test
@@ -232,17 +232,43 @@ class OneTimeCodesTest extends FactorsFixture {
     store.commit(
         new Command.SetSecondFactors(
             "ann", set.factors(), ByteString.copyFrom(new byte[20]), false, store.index()));
-    store.commit(new Command.SetSigningKey(ByteString.copyFrom(new byte[32]), 0));
+    store.commit(new Command.SetChallengeKey(ByteString.copyFrom(new byte[32]), 0));
     FakeAuthenticator zeros = new FakeAuthenticator(store, "A".repeat(32), List.of());
     String forged =
         new Challenges(ByteString.copyFrom(new byte[32]), store.timeMs())
-            .issue("password of nobody ");
+            .issue("password of ann", PASSWORD);
 
-    assertFails(
-        SIGN_IN_EXPIRED, () -> signIn(host2, "name: 'nobody' ticket: '%s'".formatted(forged)));
+    assertFails(SIGN_IN_EXPIRED, () -> signIn(host2, "name: 'ann' ticket: '%s'".formatted(forged)));
     assertFails(ErrorReason.AUTHENTICATOR_LOST_IN_RESTORE, () -> withCode(host2, zeros.code()));
     assertThat(factors(withCode(host2, app.recoveryCodes().get(0))).getAuthenticator())
         .isEqualTo(SecondFactors.Authenticator.LOST_IN_RESTORE);
+  }
+
+  @Test
+  void keyFromAStolenDiskForgesNoTicketWithoutThePassword() {
+    ByteString key = Secrets.random(32);
+    store.commit(new Command.SetChallengeKey(key, 0));
+    String request = "name: 'ann' code: '%s' ticket: '%s'";
+    Challenges stolen = new Challenges(key, store.timeMs());
+    assertFails(
+        SIGN_IN_EXPIRED,
+        () ->
+            signIn(
+                host2, request.formatted(app.code(), stolen.issue("password of ann", "a guess"))));
+    signIn(host2, request.formatted(app.code(), stolen.issue("password of ann", PASSWORD)));
+  }
+
+  @Test
+  void ticketHoldsTheLongestSpellingOfAPassword() {
+    cluster
+        .operator(1)
+        .call(
+            ParleyGrpc.getSetPasswordMethod(),
+            "name: 'ann' new_password: '%s'".formatted("a".repeat(72)));
+    String bold = "name: 'ann' password: '%s'".formatted("𝐚".repeat(72));
+    String ticket =
+        assertFails(SECOND_FACTOR_REQUIRED, () -> signIn(host1, bold)).getMetadataOrThrow("ticket");
+    signIn(host2, "name: 'ann' ticket: '%s' code: '%s'".formatted(ticket, app.code()));
   }
 
   @Test

@@ -69,14 +69,15 @@ class WaysToATokenTest {
     assertThat(callers(classes, to("Passwords", "verify")))
         .containsExactlyInAnyOrder(
             "Authentication.verify",
+            // These two need a token, too.
             "SignInMethods.checkOldPassword",
-            // Needs a token, too.
             "Passwords.confirm",
             // Only for waiting users, who can't have a second factor.
             "SignUpMethod.isWaitingWithLink");
     assertThat(callers(classes, to("Authentication", "verify")))
         .containsExactlyInAnyOrder(
             "SignInMethods.signIn",
+            "SignInMethods.checkOldPassword",
             "LinkedAccountMethods.tryLink",
             "FormerMemberMethods.authorize");
   }
