@@ -38,6 +38,8 @@ import picocli.CommandLine.Parameters;
           + " its home timeline.",
       "Asks for the password, or reads it from the first line of standard input. Keeps you signed"
           + " in on this machine for 90 days, with a token in ~/.config/parley/tokens.",
+      "With a second factor, it then asks for a one-time code or a recovery code, or reads it from"
+          + " the next line.",
       "Anyone can post as a user who has no password, such as those that 'parley shell' creates."
           + " Only an operator can set one for them, with this command on a host.",
       "If administrators approve new members, they read --reason. On a host, an operator creates"
@@ -49,6 +51,7 @@ import picocli.CommandLine.Parameters;
       "  parley account alice --display-name 'Alice Liddell' --picture alice.jpg",
       "  parley account bot < password.txt",
       "  parley account dora --invitation https://talk.example.org/invite/CODE",
+      "  parley account alice --authenticator=on",
       "  parley account alice --list-tokens"
     },
     mixinStandardHelpOptions = true)
@@ -122,6 +125,22 @@ final class AccountCommand implements Callable<Integer> {
                 + " except when an operator does it on a host.")
     private boolean newPassword;
 
+    @Option(names = "--second-factors", description = "Show the user's second factors.")
+    private boolean showFactors;
+
+    @Option(
+        names = "--authenticator",
+        paramLabel = "on|off",
+        description =
+            "Set up an authenticator app as a second factor, or remove it. Asks to sign in again"
+                + " if the last sign-in here was over ten minutes ago.")
+    private Switch authenticator;
+
+    @Option(
+        names = "--renew-recovery-codes",
+        description = "Print ten new recovery codes. The old ones stop working.")
+    private boolean renewRecoveryCodes;
+
     @Option(names = "--list-tokens", description = "Show where the user is signed in.")
     private boolean listTokens;
 
@@ -141,6 +160,11 @@ final class AccountCommand implements Callable<Integer> {
             "Delete the account with all posts. This can't be undone, and the name of a member"
                 + " can't be used again. Operators and administrators can delete any account.")
     private boolean remove;
+  }
+
+  private enum Switch {
+    ON,
+    OFF
   }
 
   private record AccountFields(
@@ -168,21 +192,40 @@ final class AccountCommand implements Callable<Integer> {
       signOut();
     } else if (deed.remove) {
       remove();
+    } else if (deed.showFactors) {
+      secondFactors().show();
+    } else if (deed.authenticator == Switch.ON) {
+      secondFactors().turnOnAuthenticator();
+    } else if (deed.authenticator == Switch.OFF) {
+      secondFactors().turnOffAuthenticator();
+    } else if (deed.renewRecoveryCodes) {
+      secondFactors().renewRecoveryCodes();
     } else {
       signIn();
     }
     return ExitCode.OK;
   }
 
+  private SecondFactorSteps secondFactors() {
+    CodeInput codes = codeInput();
+    return new SecondFactorSteps(
+        callers, name, signInSteps(codes), codes, spec.commandLine().getOut(), json);
+  }
+
+  private CodeInput codeInput() {
+    return new CodeInput(new PasswordInput(), spec.commandLine().getErr());
+  }
+
+  private SignInSteps signInSteps(CodeInput codes) {
+    return new SignInSteps(
+        callers,
+        new Applicant(
+            typedName, displayName == null ? "" : displayName, about == null ? "" : about, reason),
+        codes);
+  }
+
   private void signIn() throws IOException, InterruptedException, ParleyException, UserError {
-    SignInSteps steps =
-        new SignInSteps(
-            callers,
-            new Applicant(
-                typedName,
-                displayName == null ? "" : displayName,
-                about == null ? "" : about,
-                reason));
+    SignInSteps steps = signInSteps(codeInput());
     String done =
         deed.link == null
             ? steps.withoutLink(deed.signUp, deed.newPassword, hasProfile())

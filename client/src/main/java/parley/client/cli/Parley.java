@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jline.utils.Signals;
 import parley.client.Channels;
@@ -294,6 +295,12 @@ final class Parley implements Runnable {
       String server = TargetOption.typed(typed);
       String how = e.getMessage().endsWith(": sign in") ? " with" : "; to sign in:";
       return "%s%s parley account %s%s".formatted(e.getMessage(), how, actingUser(typed), server);
+    }
+    if (e instanceof ParleyException refused
+        && refused.reason().equals(Optional.of("SECOND_FACTOR_SETUP_REQUIRED"))) {
+      CommandLine.ParseResult typed = command.getParseResult();
+      return "%s; to add one here: parley account %s --authenticator=on%s"
+          .formatted(e.getMessage(), actingUser(typed), TargetOption.typed(typed));
     }
     return e instanceof ParleyException || e instanceof UserError ? e.getMessage() : e.toString();
   }

@@ -2,6 +2,7 @@ package parley.client.cli;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -24,9 +25,23 @@ final class PasswordInput {
   private final boolean typed = Terminals.isIn();
   private LineQueue lines;
 
+  /** Tells whether a person types the input. */
+  boolean isTyped() {
+    return typed;
+  }
+
+  /** Asks for a line that a person sees while typing it, such as a code. Ctrl-D gives "". */
+  String askVisibly(String what) throws IOException, InterruptedException, UserError {
+    return (typed ? read(what + ": ", null).orElse("") : nextLine(what)).strip();
+  }
+
   /** Asks for an existing password. */
   String ask(String what) throws IOException, InterruptedException, UserError {
-    String password = typed ? read(what + ": ") : nextLine(what);
+    String password =
+        typed
+            ? read(what + ": ", SHOW_NOTHING)
+                .orElseThrow(() -> new UserError("no password was entered"))
+            : nextLine(what);
     if (!Utf8Input.isText(password)) {
       throw new UserError("the password is not UTF-8 text");
     }
@@ -57,16 +72,17 @@ final class PasswordInput {
     return line;
   }
 
-  private static String read(String prompt) throws IOException, InterruptedException, UserError {
+  private static Optional<String> read(String prompt, Character mask)
+      throws IOException, InterruptedException {
     try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
       LineReader reader =
           LineReaderBuilder.builder()
               .terminal(terminal)
               .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
               .build();
-      return Utf8Input.decoded(reader.readLine(prompt, SHOW_NOTHING));
+      return Optional.of(Utf8Input.decoded(reader.readLine(prompt, mask)));
     } catch (EndOfFileException ctrlD) {
-      throw new UserError("no password was entered");
+      return Optional.empty();
     } catch (UserInterruptException ctrlC) {
       InterruptedException interrupted = new InterruptedException("Ctrl-C");
       interrupted.initCause(ctrlC);

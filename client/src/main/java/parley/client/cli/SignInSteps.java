@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.TokenFile;
@@ -30,14 +31,17 @@ final class SignInSteps {
   private final Callers callers;
   private final Applicant applicant;
   private final String name;
-  private final PasswordInput passwords = new PasswordInput();
+  private final PasswordInput passwords;
+  private final CodeInput codes;
   private boolean hasCreated;
 
   /**
    * @param applicant the user, with the profile of a new account. A new account needs the exact
    *     name, so that an e-mail address does not create one by mistake
    */
-  SignInSteps(Callers callers, Applicant applicant) {
+  SignInSteps(Callers callers, Applicant applicant, CodeInput codes) {
+    this.codes = codes;
+    this.passwords = codes.input();
     this.callers = callers;
     this.applicant = applicant;
     this.name = UserHandle.name(applicant.name());
@@ -89,8 +93,8 @@ final class SignInSteps {
             "this link sets the password of %s, not of %s".formatted(offer.forUser(), name));
       }
       String password = askNew();
-      keep(() -> client.community().setPassword(name, password, link, device()));
-      return hasNewPassword();
+      return signInAnew(
+          client, password, () -> client.community().setPassword(name, password, link, device()));
     }
   }
 
@@ -133,7 +137,7 @@ final class SignInSteps {
       }
       // A host of an earlier release tells no standing.
       boolean isIn = !hasPassword || overview.isEmpty() && isSignedIn(client, name);
-      return isIn ? signedIn : signIn(client, "wrong password for " + name);
+      return isIn ? signedIn : withPassword(client);
     }
   }
 
@@ -160,7 +164,11 @@ final class SignInSteps {
       throws IOException, InterruptedException, ParleyException, UserError {
     boolean wasSignedIn = hasStanding();
     String password = askNew();
-    keep(() -> client.community().signUp(applicant, password, link, device()));
+    keep(
+        client,
+        password,
+        () -> client.community().signUp(applicant, password, link, device()),
+        wrongPassword());
     hasCreated = true;
     // A repeated sign-up with the right password succeeds, too.
     return wasSignedIn || hasOtherSignIns()
@@ -205,18 +213,31 @@ final class SignInSteps {
       } else if (hasPassword) {
         String old = passwords.ask("Current password of " + name);
         password = passwords.askNew("New password");
-        requireRight(accounts.setPassword(name, old, password), "wrong password for " + name);
+        prove(
+            accounts.setPassword(name, old, password),
+            code -> accounts.setPassword(name, old, password, code),
+            wrongPassword());
       } else {
         throw new UserError(
             "%s has no password, so anyone can use the name. Only an operator can set one. %s"
                 .formatted(name, callers.cluster().whyNoKey()));
       }
     }
-    keep(() -> accounts.signIn(name, password, device()));
-    return hasNewPassword();
+    return signInAnew(client, password, () -> accounts.signIn(name, password, device()));
   }
 
-  private String hasNewPassword() {
+  /** Signs in with a new password. If no code works, the error says that the password is set. */
+  private String signInAnew(
+      ParleyClient client, String password, Supplier<CompletableFuture<String>> signIn)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    try {
+      keep(client, password, signIn, wrongPassword());
+    } catch (UserError e) {
+      throw new UserError(
+          "%s has a new password, but is not signed in here: %s; to sign in: parley account %s%s"
+              .formatted(name, e.getMessage(), name, callers.cluster().typedServer()),
+          e);
+    }
     return name + " has a new password, and is signed in here";
   }
 
@@ -224,32 +245,50 @@ final class SignInSteps {
     return passwords.askNew("New password of " + name);
   }
 
+  /** Signs in with the password and any code, even if this machine has a token. */
+  String withPassword(ParleyClient client)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    return signIn(client, wrongPassword());
+  }
+
+  private String wrongPassword() {
+    return "wrong password for " + name;
+  }
+
   private String signIn(ParleyClient client, String ifWrong)
       throws IOException, InterruptedException, ParleyException, UserError {
     String password = passwords.ask("Password of " + name);
-    keep(() -> client.accounts().signIn(name, password, device()), ifWrong);
+    keep(client, password, () -> client.accounts().signIn(name, password, device()), ifWrong);
     return "signed in as " + name;
   }
 
-  private void keep(Supplier<CompletableFuture<String>> signIn)
-      throws IOException, InterruptedException, ParleyException, UserError {
-    keep(signIn, "wrong password for " + name);
-  }
-
   /** Signs in, but only if the token can be stored. */
-  private void keep(Supplier<CompletableFuture<String>> signIn, String ifWrong)
+  private void keep(
+      ParleyClient client,
+      String password,
+      Supplier<CompletableFuture<String>> signIn,
+      String ifWrong)
       throws IOException, InterruptedException, ParleyException, UserError {
     TokenFile tokens = TokenFile.ofThisUser();
     tokens.prepare();
-    tokens.keep(name, callers.cluster().frontends(), requireRight(signIn.get(), ifWrong));
+    String token =
+        prove(
+            signIn.get(),
+            code -> client.accounts().signIn(name, password, device(), code),
+            ifWrong);
+    tokens.keep(name, callers.cluster().frontends(), token);
   }
 
-  private static <T> T requireRight(CompletableFuture<T> call, String ifWrong)
-      throws InterruptedException, ParleyException, UserError {
+  /** Awaits a call with a password. If the account also needs a code, it calls {@code withCode}. */
+  private <T> T prove(
+      CompletableFuture<T> call, Function<String, CompletableFuture<T>> withCode, String ifWrong)
+      throws IOException, InterruptedException, ParleyException, UserError {
     try {
       return ParleyClient.await(call);
     } catch (ParleyException e) {
-      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
+      if (e.needsSecondFactor()) {
+        return codes.answer(e, name, withCode);
+      } else if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
         throw new UserError(ifWrong, e);
       }
       throw e;

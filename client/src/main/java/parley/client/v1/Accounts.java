@@ -77,18 +77,45 @@ public interface Accounts {
   }
 
   /**
-   * Replaces a password, and ends all tokens.
+   * Replaces a password, and ends all tokens. If the user has a second factor, and the client has
+   * neither the user's token nor an operator's key, the failure {@link
+   * ParleyException#needsSecondFactor}.
    *
    * @param oldPassword empty for an operator, who needs none
    */
   CompletableFuture<Void> setPassword(String name, String oldPassword, String newPassword);
 
+  /** Does the same with a code, as in {@link #signIn(String, String, String, String)}. */
+  default CompletableFuture<Void> setPassword(
+      String name, String oldPassword, String newPassword, String code) {
+    throw new UnsupportedOperationException("this client has no second factors");
+  }
+
   /**
-   * Signs in with a password, and returns a token.
+   * Signs in with a password, and returns a token. If the user has a second factor, the failure
+   * {@link ParleyException#needsSecondFactor}.
    *
    * @param device the name by which the user will recognize this device
    */
   CompletableFuture<String> signIn(String name, String password, String device);
+
+  /**
+   * Signs in with a password and a code, and returns a token. A code works once, so the library
+   * does not repeat this call: after {@link ParleyException.Kind#UNREACHABLE}, use another code.
+   *
+   * @param code a one-time code or a recovery code. The reasons for its refusal are {@code
+   *     WRONG_CODE}, {@code CODE_ALREADY_USED}, {@code TOO_MANY_WRONG_CODES} and {@code
+   *     AUTHENTICATOR_LOST_IN_RESTORE}
+   */
+  default CompletableFuture<String> signIn(
+      String name, String password, String device, String code) {
+    throw new UnsupportedOperationException("this client has no second factors");
+  }
+
+  /** Returns the calls that manage a user's second factors. */
+  default SecondFactors secondFactors(String name) {
+    throw new UnsupportedOperationException("this client has no second factors");
+  }
 
   /** Lists the devices that a user is signed in at, newest first. */
   CompletableFuture<List<SignIn>> signIns(String name);

@@ -367,7 +367,8 @@ public interface Community {
   /**
    * Sets a password with a link for this user, signs in, and returns the token. The link and all
    * other tokens end. If the link has ended and the user has this password, perhaps from an earlier
-   * attempt of this call, it only signs in.
+   * attempt of this call, it only signs in. If the failure {@link
+   * ParleyException#needsSecondFactor}, the password is set, and the user must sign in with a code.
    *
    * @param device as in {@link Accounts#signIn}
    */

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import parley.client.v1.RetryRules.Repeat;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListTokensRequest;
@@ -110,22 +111,52 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
 
   @Override
   public CompletableFuture<Void> setPassword(String name, String oldPassword, String newPassword) {
+    return setPassword(name, oldPassword, newPassword, "");
+  }
+
+  @Override
+  public CompletableFuture<Void> setPassword(
+      String name, String oldPassword, String newPassword, String code) {
     return client.call(
         ParleyGrpc.getSetPasswordMethod(),
         SetPasswordRequest.newBuilder()
             .setName(name)
             .setOldPassword(oldPassword)
             .setNewPassword(newPassword)
+            .setCode(code)
             .build(),
+        repeatWith(code),
         done -> null);
   }
 
   @Override
   public CompletableFuture<String> signIn(String name, String password, String device) {
+    return signIn(name, password, device, "");
+  }
+
+  @Override
+  public CompletableFuture<String> signIn(
+      String name, String password, String device, String code) {
     return client.call(
         ParleyGrpc.getSignInMethod(),
-        SignInRequest.newBuilder().setName(name).setPassword(password).setDevice(device).build(),
+        SignInRequest.newBuilder()
+            .setName(name)
+            .setPassword(password)
+            .setDevice(device)
+            .setCode(code)
+            .build(),
+        repeatWith(code),
         SignInResponse::getToken);
+  }
+
+  /** A repetition would find a right code used up, and would count a wrong one twice. */
+  private static Repeat repeatWith(String code) {
+    return code.isEmpty() ? Repeat.ALWAYS : Repeat.NEVER;
+  }
+
+  @Override
+  public SecondFactors secondFactors(String name) {
+    return new GrpcSecondFactors(client, name);
   }
 
   @Override

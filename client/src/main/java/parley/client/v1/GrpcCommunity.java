@@ -18,6 +18,7 @@ import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.DeleteUserRequest;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.GetGroupRequest;
@@ -274,7 +275,9 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
               CompletableFuture<String> token = client.accounts().signIn(name, password, device);
               return token.exceptionallyCompose(
                   wrong ->
-                      failure != null && ParleyException.Kind.NOT_SIGNED_IN.isOf(wrong)
+                      failure != null
+                              && ParleyException.Kind.NOT_SIGNED_IN.isOf(wrong)
+                              && !RetryRules.hasReason(wrong, ErrorReason.SECOND_FACTOR_REQUIRED)
                           ? call
                           : token);
             });

@@ -3,6 +3,7 @@ package parley.client.v1;
 import com.google.rpc.ErrorInfo;
 import java.util.Map;
 import java.util.Optional;
+import parley.proto.v1.ErrorReason;
 
 /** A call has failed, and was not repeated any more. The message is one line for people. */
 public final class ParleyException extends Exception {
@@ -15,13 +16,14 @@ public final class ParleyException extends Exception {
     NOT_FOUND,
     /**
      * The caller is not signed in as the user who acts, or as a member of a closed community. Or
-     * the password is wrong. Nothing happened.
+     * the password is wrong, or {@linkplain ParleyException#needsSecondFactor not enough}. Nothing
+     * happened.
      */
     NOT_SIGNED_IN,
     /**
      * No frontend answered in time. The call may have had an effect. It is safe to call again,
-     * except for {@link Community#invite}, {@link Community#report} and the writes of {@link
-     * ParleyClient#call}.
+     * except for {@link Community#invite}, {@link Community#report}, calls with a code, and the
+     * writes of {@link ParleyClient#call}.
      */
     UNREACHABLE,
     /**
@@ -56,6 +58,16 @@ public final class ParleyException extends Exception {
    */
   public Optional<String> reason() {
     return info().map(ErrorInfo::getReason);
+  }
+
+  /**
+   * Tells whether the password was right, and the account also needs a code: see {@link
+   * Accounts#signIn(String, String, String, String)}. The {@link #metadata} {@code methods} lists
+   * what the user has, separated by spaces: {@code authenticator}, {@code passkey} and {@code
+   * recovery_code}.
+   */
+  public boolean needsSecondFactor() {
+    return RetryRules.hasReason(this, ErrorReason.SECOND_FACTOR_REQUIRED);
   }
 
   /** Returns the values that belong to the {@link #reason}, such as {@code limit}. */

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.BadRequest;
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.PreconditionFailure;
 import com.google.rpc.RetryInfo;
 import io.grpc.MethodDescriptor;
@@ -20,6 +21,7 @@ import parley.client.WrongPort;
 import parley.client.v1.ParleyException.Kind;
 import parley.common.StatusWords;
 import parley.proto.v1.CreateGroupPostRequest;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Decides whether a status is a final failure, or a reason to repeat the call. No other class
@@ -75,8 +77,11 @@ final class RetryRules {
   static Optional<ParleyException> permanent(Repeat repeat, Throwable failure) {
     Status status = Status.fromThrowable(failure);
     if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-      // The call had no effect.
-      return repeat == Repeat.ALWAYS || !details(failure, RetryInfo.class).isEmpty()
+      // The call had no effect. After a wait, a one-time code would be stale, and count as wrong.
+      boolean mayWait =
+          !details(failure, RetryInfo.class).isEmpty()
+              && !hasReason(failure, ErrorReason.TOO_MANY_WRONG_CODES);
+      return repeat == Repeat.ALWAYS || mayWait
           ? Optional.empty()
           : Optional.of(failure(Kind.REFUSED, failure));
     }
@@ -141,6 +146,11 @@ final class RetryRules {
                 .flatMap(detail -> detail.getViolationsList().stream())
                 .map(PreconditionFailure.Violation::getSubject))
         .anyMatch(name -> name.equals(field) || name.startsWith(field + "."));
+  }
+
+  static boolean hasReason(Throwable failure, ErrorReason reason) {
+    return details(failure, ErrorInfo.class).stream()
+        .anyMatch(info -> info.getReason().equals(reason.name()));
   }
 
   /** Returns a failure's details of one type; none if they can't be decoded. */

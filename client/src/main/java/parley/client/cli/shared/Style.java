@@ -42,5 +42,10 @@ public enum Style {
     return sequence("31", text);
   }
 
+  /** Uses the 256-color palette, because themes change the basic colors. */
+  public String blackOnWhite(String text) {
+    return sequence("38;5;16;48;5;231", text);
+  }
+
   abstract String sequence(String codes, String text);
 }
