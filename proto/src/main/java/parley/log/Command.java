@@ -696,6 +696,11 @@ public sealed interface Command {
   record SetSecondFactors(
       String name, ByteString factors, ByteString codeSecret, boolean operatorOnly, long replaces)
       implements Command {
+    /** Returns the size of the factors and the secret. */
+    public int bytes() {
+      return factors.size() + codeSecret.size();
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -317,7 +317,7 @@ public final class Community {
       return RECORD_BYTES + put.bytes();
     }
     if (command instanceof Command.SetSecondFactors set) {
-      return RECORD_BYTES + set.factors().size() + set.codeSecret().size();
+      return RECORD_BYTES + set.bytes();
     }
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
