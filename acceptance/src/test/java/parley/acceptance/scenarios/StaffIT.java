@@ -59,6 +59,7 @@ class StaffIT implements Operated {
         inviteTheClass();
         imitateTheTeacher();
         reserveGroups();
+        requireSecondFactors();
       } finally {
         Reader.endBrowsers();
       }
@@ -147,6 +148,33 @@ class StaffIT implements Operated {
         .containsExactly(office.message("Only staff can create groups."));
     anna.load("/groups").has("[data-group='2031b']").lacks("[data-action=new-group]");
     teacher.load("/groups").has("[data-action=new-group]");
+  }
+
+  private void requireSecondFactors() throws Exception {
+    String save = "[data-settings=second-factor] .primary";
+    office.open("/community?show=settings").tap("[name=staffNeedSecondFactor]").tap(save);
+    office.says(
+        "[data-settings=second-factor]",
+        "First add a second factor to your own account in Settings.");
+    addAuthenticator(office);
+    addAuthenticator(anna);
+    office.tap(save).shows("[data-without-factor]", "Frau Weber").check("require-factor");
+    office.confirm().lacks("dialog");
+
+    office.open("/community?show=members").says("[data-user=anna]", "Has a second factor.");
+    office.tap("[data-manage=anna]").act("remove-second-factor").has("[data-action=confirm]");
+    office.check("remove-factor").confirm().says("#said", "Second factor removed");
+    office.open("/community?show=log").has("[data-deed=RESET_SECOND_FACTORS]");
+    office.says("[data-deed=UPDATE_COMMUNITY]", "Administrators and staff need a second factor.");
+    anna.open("/notifications").has("[data-kind=SECOND_FACTORS_RESET]").check("factor-removed");
+  }
+
+  private static void addAuthenticator(Phone person) throws Exception {
+    String secret = "A".repeat(16) + "B".repeat(16);
+    person.call(
+        "PUT",
+        "/v1/users/%s/authenticator".formatted(person.username()),
+        "{'secret': '%s', 'code': '%s'}".formatted(secret, Oathtool.code(secret, 0)));
   }
 
   private static String announcement(String author, String text) {

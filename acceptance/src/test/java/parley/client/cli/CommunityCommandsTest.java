@@ -70,6 +70,36 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void operatorRequiresSecondFactorsAndRemovesALostOne() throws IOException {
+    signIn("anna");
+    lines("member anna --administrator" + onHost);
+    lines("member ben --staff" + onHost);
+    store.commit(
+        new Command.SetSecondFactors(
+            "anna", ByteString.EMPTY, ByteString.copyFromUtf8("secret"), false, 0));
+    assertThat(lines("member anna" + onHost))
+        .containsExactly("anna is an administrator with a second factor");
+
+    String require = "community --staff-second-factor required" + onHost;
+    assertThat(pipe("n\n", require).err()).startsWith("Without a second factor: ben\n");
+    assertThat(pipe("y\n", require).lines())
+        .contains("second factor:  required of administrators and staff");
+
+    String remove = "member anna --remove-second-factor" + onHost;
+    assertThat(lines(remove)).containsExactly("anna no longer has a second factor");
+    assertThat(lines(remove)).containsExactly("anna has no second factor; nothing was changed");
+    run("post anna Hello").assertSays(1, "add a passkey or an authenticator app");
+
+    lines("community --staff-second-factor optional" + onHost);
+    assertThat(lines("notifications anna"))
+        .singleElement()
+        .asString()
+        .endsWith("has removed your second factor");
+    assertThat(lines("community --log" + onHost))
+        .contains("(host 1) removed the second factors of anna");
+  }
+
+  @Test
   void onlyAnOperatorReadsAndClosesAReportAboutTheOnlyAdministrator() throws IOException {
     store.setStanding("anna", Standing.ADMINISTRATOR);
     signIn("anna");

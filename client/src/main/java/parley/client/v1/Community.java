@@ -57,6 +57,8 @@ public interface Community {
    * @param contact how people reach the administrators
    * @param onlyStaffCreateGroups whether creating a group needs staff or an administrator
    * @param onlyStaffStartPosts the same for a post outside groups that is no reply
+   * @param staffNeedSecondFactor whether administrators and staff need a second factor, unless they
+   *     use single sign-on
    */
   record Settings(
       Readers readers,
@@ -66,9 +68,32 @@ public interface Community {
       List<String> rules,
       String contact,
       boolean onlyStaffCreateGroups,
-      boolean onlyStaffStartPosts) {
+      boolean onlyStaffStartPosts,
+      boolean staffNeedSecondFactor) {
     public Settings {
       rules = List.copyOf(rules);
+    }
+
+    /** Creates settings that require no second factor. */
+    public Settings(
+        Readers readers,
+        Joiners joiners,
+        String name,
+        String about,
+        List<String> rules,
+        String contact,
+        boolean onlyStaffCreateGroups,
+        boolean onlyStaffStartPosts) {
+      this(
+          readers,
+          joiners,
+          name,
+          about,
+          rules,
+          contact,
+          onlyStaffCreateGroups,
+          onlyStaffStartPosts,
+          false);
     }
 
     /** Creates settings that reserve nothing for staff. */
@@ -141,8 +166,19 @@ public interface Community {
    * @param joinReason as in {@link Applicant}; empty unless the user waits, and the caller is an
    *     administrator
    * @param staff see {@link #setStaff}
+   * @param hasSecondFactor false unless the caller is an administrator
    */
-  record Member(Accounts.Account account, Standing standing, String joinReason, boolean staff) {
+  record Member(
+      Accounts.Account account,
+      Standing standing,
+      String joinReason,
+      boolean staff,
+      boolean hasSecondFactor) {
+    /** Creates a member without a second factor. */
+    public Member(Accounts.Account account, Standing standing, String joinReason, boolean staff) {
+      this(account, standing, joinReason, staff, false);
+    }
+
     /** Creates a member who is not staff. */
     public Member(Accounts.Account account, Standing standing, String joinReason) {
       this(account, standing, joinReason, false);
@@ -320,6 +356,15 @@ public interface Community {
    */
   default CompletableFuture<Member> setStaff(String name, boolean staff) {
     throw new UnsupportedOperationException("this community has no staff");
+  }
+
+  /**
+   * Removes all second factors of a member who has lost them, and notifies the member. For
+   * administrators. Only an operator can remove those of a present or former administrator.
+   * Completes with false if the member had none.
+   */
+  default CompletableFuture<Boolean> resetSecondFactors(String name) {
+    throw new UnsupportedOperationException("this community has no second factors");
   }
 
   /** Returns the calls that have old posts and messages deleted. */

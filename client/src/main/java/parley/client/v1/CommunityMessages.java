@@ -32,7 +32,8 @@ final class CommunityMessages {
             message.getRulesList(),
             message.getContact(),
             message.getOnlyStaffCreateGroups(),
-            message.getOnlyStaffStartPosts()),
+            message.getOnlyStaffStartPosts(),
+            message.getStaffNeedSecondFactor()),
         Messages.known(Standing.values(), message.getStanding()),
         message.getAdministratorsList(),
         message.getWaiting(),
@@ -52,7 +53,8 @@ final class CommunityMessages {
         Messages.account(user),
         Messages.known(Standing.values(), user.getStanding()).orElse(Standing.MEMBER),
         user.getJoinReason(),
-        user.getStaff());
+        user.getStaff(),
+        user.getHasSecondFactor());
   }
 
   static parley.proto.v1.Standing standing(Standing standing) {

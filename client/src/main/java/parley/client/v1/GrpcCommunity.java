@@ -33,11 +33,14 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveInvitationRequest;
 import parley.proto.v1.RenewPushKeyRequest;
 import parley.proto.v1.RenewPushKeyResponse;
+import parley.proto.v1.ResetSecondFactorsRequest;
+import parley.proto.v1.ResetSecondFactorsResponse;
 import parley.proto.v1.SetPasswordRequest;
 import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
 import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnblockUserResponse;
+import parley.proto.v1.UpdateCommunityRequest;
 import parley.proto.v1.UpdateUserRequest;
 
 /** Makes the calls about the community. */
@@ -53,21 +56,29 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Overview> update(SettingsChange change) {
-    if (!change.request().getOnlyStaffCreateGroups()
-        && !change.request().getOnlyStaffStartPosts()) {
-      return send(change);
+    UpdateCommunityRequest request = change.request();
+    if (request.hasStaffNeedSecondFactor()) {
+      return sendIfKnown(
+          change, parley.proto.v1.Community::hasStaffNeedSecondFactor, "are no second factors");
     }
-    // A frontend of an earlier release would ignore these settings.
+    return request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()
+        ? sendIfKnown(change, parley.proto.v1.Community::hasOnlyStaffStartPosts, "is no staff")
+        : send(change);
+  }
+
+  /** A frontend of an earlier release would ignore newer settings. */
+  private CompletableFuture<Overview> sendIfKnown(
+      SettingsChange change, Predicate<parley.proto.v1.Community> isKnown, String missing) {
     return client
         .call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance())
         .thenCompose(
             present ->
-                present.hasOnlyStaffStartPosts()
+                isKnown.test(present)
                     ? send(change)
                     : CompletableFuture.failedFuture(
                         new ParleyException(
                             ParleyException.Kind.REFUSED,
-                            "not all hosts run this release yet: until then there is no staff",
+                            "not all hosts run this release yet: until then there " + missing,
                             null)));
   }
 
@@ -156,6 +167,14 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
         ParleyGrpc.getSetStaffMethod(),
         SetStaffRequest.newBuilder().setName(name).setStaff(staff).build(),
         CommunityMessages::member);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> resetSecondFactors(String name) {
+    return client.call(
+        ParleyGrpc.getResetSecondFactorsMethod(),
+        ResetSecondFactorsRequest.newBuilder().setUser(name).build(),
+        ResetSecondFactorsResponse::getChanged);
   }
 
   @Override

@@ -28,7 +28,11 @@ public interface NotificationDetails {
      */
     GROUP_JOINED,
     /** The user asks to follow the notified user. */
-    FOLLOW_REQUEST
+    FOLLOW_REQUEST,
+    /**
+     * An administrator has removed the notified user's second factors. The acting user is empty.
+     */
+    SECOND_FACTORS_RESET
   }
 
   Notification notification();

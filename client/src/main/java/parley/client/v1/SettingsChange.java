@@ -64,6 +64,14 @@ public final class SettingsChange {
     return new SettingsChange(request.toBuilder().setOnlyStaffStartPosts(onlyStaff));
   }
 
+  /**
+   * Also decides whether administrators and staff need a second factor or single sign-on. An
+   * administrator who has neither can't turn this on.
+   */
+  public SettingsChange withStaffNeedSecondFactor(boolean isRequired) {
+    return new SettingsChange(request.toBuilder().setStaffNeedSecondFactor(isRequired));
+  }
+
   UpdateCommunityRequest request() {
     return request;
   }

@@ -1,6 +1,7 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
 import { community, isClosed, learnCommunity } from './community.js';
 import { ask, choice, field, form, h, say } from './dom.js';
+import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
 import { passwordOffer, withoutPassword } from './invitation/passwords.js';
 import { call } from './net.js';
@@ -213,6 +214,7 @@ export function settingsPart() {
       { class: 'settings' },
       section('admission', t('Readers and members'), admission()),
       staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
+      requirementSection(save),
       section('description', t('Description'), description()),
       section('rules', t('Rules'), rules()),
       retentionSection(),

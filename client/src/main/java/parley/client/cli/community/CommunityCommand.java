@@ -61,6 +61,12 @@ public final class CommunityCommand implements Callable<Integer> {
     STAFF
   }
 
+  /** The values of {@code --staff-second-factor}. */
+  enum Need {
+    OPTIONAL,
+    REQUIRED
+  }
+
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private Callers callers;
 
@@ -110,6 +116,12 @@ public final class CommunityCommand implements Callable<Integer> {
       description = "Who may start posts outside groups: members, or staff (and administrators).")
   private Permitted posters;
 
+  @Option(
+      names = "--staff-second-factor",
+      paramLabel = "NEED",
+      description = "Whether administrators and staff need a second factor: required or optional.")
+  private Need staffSecondFactor;
+
   @Option(names = "--yes", description = "Answer yes to all questions, except that for opening.")
   private boolean yes;
 
@@ -149,7 +161,16 @@ public final class CommunityCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     boolean changes =
-        Stream.of(name, about, rules, contact, readers, joiners, groupCreators, posters)
+        Stream.of(
+                name,
+                about,
+                rules,
+                contact,
+                readers,
+                joiners,
+                groupCreators,
+                posters,
+                staffSecondFactor)
             .anyMatch(Objects::nonNull);
     if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
       throw new ParameterException(
@@ -215,6 +236,9 @@ public final class CommunityCommand implements Callable<Integer> {
       if (posters != null) {
         change = change.withOnlyStaffStartPosts(posters == Permitted.STAFF);
       }
+      if (staffSecondFactor != null) {
+        change = change.withStaffNeedSecondFactor(staffSecondFactor == Need.REQUIRED);
+      }
       return ParleyClient.await(community.update(change));
     }
   }
@@ -222,6 +246,9 @@ public final class CommunityCommand implements Callable<Integer> {
   private void askAboutSwitches(Questions questions, Community community, Overview present)
       throws IOException, InterruptedException, ParleyException, UserError {
     Settings settings = present.settings();
+    if (staffSecondFactor == Need.REQUIRED && !settings.staffNeedSecondFactor()) {
+      questions.beforeRequiringSecondFactors(community);
+    }
     boolean everybodyJoins = (joiners == null ? settings.joiners() : joiners) == Joiners.EVERYBODY;
     if (!settings.isClosed()) {
       if (readers == Readers.MEMBERS) {

@@ -81,13 +81,22 @@ public final class MemberCommand implements Callable<Integer> {
         description = "Sign the user out everywhere, and refuse new sign-ins. Posts stay.")
     private boolean suspend;
 
+    @Option(
+        names = "--remove-second-factor",
+        description =
+            "Remove the lost passkeys, authenticator app and recovery codes of the user, who is"
+                + " notified. First check who is asking. For a present or former administrator,"
+                + " this needs an operator.")
+    private boolean removeSecondFactor;
+
     boolean isGiven() {
-      return administrator || staff || approve || suspend;
+      return administrator || staff || approve || suspend || removeSecondFactor;
     }
   }
 
   /**
    * @param staff null unless the user is staff
+   * @param hasSecondFactor null unless the user has one
    * @param joinReason null if there is none
    * @param changed null if the command only shows the user
    */
@@ -98,6 +107,7 @@ public final class MemberCommand implements Callable<Integer> {
       String displayName,
       String about,
       boolean hasPassword,
+      Boolean hasSecondFactor,
       String joinReason,
       Boolean changed) {}
 
@@ -114,6 +124,8 @@ public final class MemberCommand implements Callable<Integer> {
         list(community);
       } else if (action.staff) {
         changeStaff(community, Members.named(community, name));
+      } else if (action.removeSecondFactor) {
+        removeSecondFactor(community, Members.named(community, name).account().name());
       } else if (action.isGiven()) {
         change(community, Members.named(community, name));
       } else {
@@ -159,6 +171,14 @@ public final class MemberCommand implements Callable<Integer> {
     }
   }
 
+  private void removeSecondFactor(Community community, String user)
+      throws InterruptedException, ParleyException, UserError {
+    boolean changed = ParleyClient.await(community.resetSecondFactors(user));
+    String words =
+        changed ? "no longer has a second factor" : "has no second factor; nothing was changed";
+    print(Members.named(community, user), words, changed);
+  }
+
   private void change(Community community, Member present)
       throws InterruptedException, ParleyException, UserError {
     Standing wanted = wanted(present);
@@ -202,6 +222,8 @@ public final class MemberCommand implements Callable<Integer> {
       words += " without a password";
     } else if (account.singleSignOn()) {
       words += " with single sign-on";
+    } else if (member.hasSecondFactor()) {
+      words += " with a second factor";
     } else if (member.standing() == Standing.WAITING && !introduction.isEmpty()) {
       words += ": " + introduction.replaceAll("\\s*\\R\\s*", " ");
     }
@@ -231,6 +253,7 @@ public final class MemberCommand implements Callable<Integer> {
             account.displayName(),
             account.about(),
             account.hasPassword(),
+            member.hasSecondFactor() ? true : null,
             member.joinReason().isEmpty() ? null : member.joinReason(),
             changed);
     spec.commandLine()

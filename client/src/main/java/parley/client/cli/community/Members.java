@@ -2,10 +2,12 @@ package parley.client.cli.community;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import parley.client.cli.shared.Pages;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.Community;
 import parley.client.v1.Community.Member;
+import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 
@@ -18,6 +20,18 @@ final class Members {
       throws InterruptedException, ParleyException, UserError {
     return ParleyClient.await(community.member(name))
         .orElseThrow(() -> new UserError("there is no user named '" + name + "'"));
+  }
+
+  /** Returns the administrators and staff who have neither a second factor nor single sign-on. */
+  static List<String> officialsWithoutSecondFactor(Community community)
+      throws InterruptedException, ParleyException {
+    List<Member> administrators =
+        Pages.all(page -> community.members(Standing.ADMINISTRATOR, page));
+    return Stream.concat(administrators.stream(), Pages.<Member>all(community::staff).stream())
+        .filter(member -> !member.hasSecondFactor() && !member.account().singleSignOn())
+        .map(member -> member.account().name())
+        .distinct()
+        .toList();
   }
 
   /** Returns the names that nobody can use in a closed community, oldest first. */

@@ -19,6 +19,7 @@ final class OverviewPrinter {
       Joiners joiners,
       String groupCreators,
       String posters,
+      String staffSecondFactor,
       String name,
       String about,
       List<String> rules,
@@ -40,6 +41,7 @@ final class OverviewPrinter {
             settings.joiners(),
             settings.onlyStaffCreateGroups() ? "staff" : null,
             settings.onlyStaffStartPosts() ? "staff" : null,
+            settings.staffNeedSecondFactor() ? "required" : null,
             settings.name(),
             settings.about(),
             settings.rules(),
@@ -60,6 +62,10 @@ final class OverviewPrinter {
     add(lines, "joiners", Words.of(settings.joiners()));
     add(lines, "group creators", settings.onlyStaffCreateGroups() ? "staff" : "");
     add(lines, "posters", settings.onlyStaffStartPosts() ? "staff" : "");
+    add(
+        lines,
+        "second factor",
+        settings.staffNeedSecondFactor() ? "required of administrators and staff" : "");
     add(lines, "contact", settings.contact());
     for (int i = 0; i < settings.rules().size(); i++) {
       add(lines, "rule " + (i + 1), settings.rules().get(i));

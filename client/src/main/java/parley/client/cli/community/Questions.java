@@ -60,6 +60,16 @@ final class Questions {
     confirm("Let everybody join?");
   }
 
+  void beforeRequiringSecondFactors(Community community)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    List<String> names = Members.officialsWithoutSecondFactor(community);
+    if (!names.isEmpty()) {
+      tell("Without a second factor: " + String.join(", ", names));
+      tell("They can't use the community, and their apps stop, until they add one.");
+      confirm("Require a second factor?");
+    }
+  }
+
   void beforeNewPushKey() throws IOException, InterruptedException, UserError {
     tell("With a new key, no device gets notifications until it subscribes again.");
     tell("Browsers do that when their user next opens Parley. Some apps need a new sign-in.");

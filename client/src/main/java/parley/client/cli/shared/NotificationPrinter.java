@@ -59,6 +59,7 @@ public record NotificationPrinter(PostPrinter posts) {
               details.about().isEmpty()
                   ? user + " has joined " + details.group()
                   : "%s has added %s to %s".formatted(details.about(), user, details.group());
+          case SECOND_FACTORS_RESET -> "an administrator has removed your second factor";
           case MODERATED ->
               "an administrator has deleted one of your posts"
                   + (details.rule() == 0 ? "" : " because of rule " + details.rule());

@@ -1,6 +1,7 @@
 /** The dialogs in which administrators act on one person. */
 import { community, isClosed, refreshCommunity } from '../community.js';
 import { ask, choice, h, openDialog, say } from '../dom.js';
+import { removeSecondFactor } from '../factors/administration.js';
 import { rich, t } from '../i18n/translate.js';
 import { linksForMany, linkWords, withdraw } from '../invitation/list.js';
 import { passwordLink } from '../invitation/passwords.js';
@@ -241,6 +242,8 @@ function actionsFor(user) {
     promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
     demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],
     'password-link': !isAdministrator && [t('Link for a new password'), passwordLink],
+    'remove-second-factor': user.hasSecondFactor &&
+      !isAdministrator && [t('Remove second factor'), removeSecondFactor, t('Second factor removed')],
     'clear-profile': [t('Clear profile'), clearProfile, t('Profile cleared')],
     'remove-account': [t('Delete account'), removeAccount, t('Account deleted')],
   };

@@ -12,6 +12,8 @@ import { meet } from '../people.js';
  * @property {string} [standing]
  * @property {boolean} [membershipEnded]
  * @property {boolean} [hasPassword]
+ * @property {boolean} [hasSecondFactor]
+ * @property {boolean} [singleSignOn]
  * @property {boolean} [staff]
  * @property {string[]} [groups]
  * @property {string} [createTime]

@@ -61,7 +61,7 @@ class MemberList {
   }
 
   /** @param {Member} user */
-  #facts({ groups = [], createTime, hasPassword }) {
+  #facts({ groups = [], createTime, hasPassword, hasSecondFactor }) {
     const titles = groups.map(name => h('bdi', {}, titleOf(this.groups.get(name) ?? { name })));
     return [
       h('small', { 'data-groups': true }, list(titles)),
@@ -70,6 +70,7 @@ class MemberList {
         {},
         createTime && [t('Joined {day}.', { day: dayOf(createTime) }), ' '],
         !hasPassword && t('No password.'),
+        hasSecondFactor && t('Has a second factor.'),
       ),
     ];
   }

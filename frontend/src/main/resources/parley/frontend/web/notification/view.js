@@ -112,6 +112,11 @@ const OFFICIAL = {
   },
   REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
   SCHEDULE_FAILED: () => ['clock', '/scheduled', t('A scheduled post was not published')],
+  SECOND_FACTORS_RESET: () => [
+    'lock',
+    '/settings?show=security',
+    t('An administrator removed your second factor. Add a new one in Settings.'),
+  ],
   MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
 

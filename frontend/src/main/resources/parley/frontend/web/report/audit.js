@@ -28,7 +28,7 @@ import { ruleList } from './rules.js';
  */
 /**
  * @typedef {import('../staff/rights.js').Reservations & {readers?: string, joiners?: string, name?: string,
- *     about?: string, contact?: string, rules?: {texts: string[]}}} Changes
+ *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean}} Changes
  */
 /** @typedef {{by: Node, user: Node | string, count: number}} Values */
 
@@ -51,6 +51,7 @@ const SENTENCES = {
   GRANT_STAFF: ({ by, user }) => rich('{by} added {user} to the staff', { by, user }),
   REVOKE_STAFF: ({ by, user }) => rich('{by} removed {user} from the staff', { by, user }),
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
+  RESET_SECOND_FACTORS: ({ by, user }) => rich('{by} removed the second factor of {user}', { by, user }),
   WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
   WITHDRAW_LINK: ({ by }) => rich('{by} withdrew one link of an invitation', { by }),
   DELETE_POST: ({ by, user }) => rich('{by} deleted a post by {user}', { by, user }),
@@ -113,6 +114,8 @@ function details(entry) {
     readers === 'EVERYBODY' && t('Everyone can read.'),
     joiners && JOINERS[joiners],
     ...reservationWords(changes ?? {}),
+    changes?.staffNeedSecondFactor === true && t('Administrators and staff need a second factor.'),
+    changes?.staffNeedSecondFactor === false && t('Administrators and staff need no second factor.'),
     ...changedTexts(entry),
     invitation && usesText(invitation.people),
     names.length &&
