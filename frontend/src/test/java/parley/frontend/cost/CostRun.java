@@ -17,8 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.cost.Row.Option;
 import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeAuthenticator;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeMailServer;
+import parley.frontend.fake.FakePasskey;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.ParleyClient;
@@ -42,6 +44,7 @@ final class CostRun {
   private final FakeCluster cluster;
   private final Map<String, String> values;
   private final byte[] photo = Photos.jpeg(9, 9);
+  private final FakePasskey passkey = new FakePasskey();
 
   private CostRun(FakeCluster cluster, FakePhone phone, int size) throws IOException {
     this.cluster = cluster;
@@ -81,13 +84,30 @@ final class CostRun {
     }
   }
 
-  private Work measure(Row row) throws IOException {
+  /** Provides the variables that a mailbox, an authenticator app or a browser would provide. */
+  private void prepare(Row row) throws IOException {
     if (row.request().contains("$emailCode")) {
       MailRequests stored =
           MailRequests.parseFrom(
               cluster.store().records(row.caller(), RecordKind.MAIL_STATE).get(0));
       values.put("emailCode", stored.getPending().getCode());
+    } else if (row.request().contains("$oneTimeCode")) {
+      values.put(
+          "oneTimeCode",
+          new FakeAuthenticator(cluster.store(), values.get("secret"), List.of()).code());
+    } else if (row.request().contains("$newPasskey")) {
+      ParleyClient owner = cluster.parleyClient(HOST, authorization(row));
+      String user = "user: '%s'".formatted(row.caller());
+      values.put(
+          "newPasskey",
+          passkey.create(owner.call(ParleyGrpc.getCreatePasskeyOptionsMethod(), user).getJson()));
+    } else if (row.request().contains("$usedPasskey")) {
+      values.put("usedPasskey", passkey.get(cluster.parleyClient(HOST)));
     }
+  }
+
+  private Work measure(Row row) throws IOException {
+    prepare(row);
     AtomicReference<String> response = new AtomicReference<>();
     Work work = WorkMeter.measure(() -> response.set(complete(row)));
     find(row, "^" + row.option(Option.STATUS).orElse("(OK|200) "), response.get());

@@ -65,7 +65,7 @@ public final class WorkMeter {
       add(Unit.STEPS, method, collection.size());
     } else if (all instanceof Map<?, ?> map) {
       add(Unit.STEPS, method, map.size());
-    } else if (all.getClass().isArray() && !(all instanceof byte[])) {
+    } else if (all != null && all.getClass().isArray() && !(all instanceof byte[])) {
       add(Unit.STEPS, method, Array.getLength(all));
     }
   }

@@ -26,6 +26,7 @@ import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakePasskey;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
@@ -99,6 +101,30 @@ class CallErrorTest {
       SetPassword        | name                 | old_password: '12345678' new_password: '12345678'
       SetPassword        | old_password         | name: 'ann' new_password: '12345678'
       SetPassword        | new_password         | name: 'ann' old_password: '12345678' new_password: 'x{73}'
+      SignIn             | code                 | name: 'ann' password: 'x' code: '1{201}'
+      SignIn             | ticket               | name: 'ann' ticket: 'x{201}'
+      SignIn             | passkey              | passkey: 'x{16385}'
+      SetPassword        | code                 | name: 'ann' old_password: '12345678' new_password: '12345678' code: '1{201}'
+      CreatePasskeyChallenge | name                 | ticket: 'x'
+      CreatePasskeyChallenge | ticket               | name: 'ann' ticket: 'x{201}'
+      GetSecondFactors   | user                 | user: ''
+      ResetSecondFactors | user                 | user: ''
+      CreateAuthenticatorSecret | user                 | user: ''
+      SetAuthenticator   | user                 | secret: 'B{32}'
+      SetAuthenticator   | secret               | user: 'eve' secret: 'B{8}'
+      SetAuthenticator   | secret               | user: 'eve' secret: 'A{32}'
+      SetAuthenticator   | code                 | user: 'eve' secret: 'B{32}' code: 'x'
+      DeleteAuthenticator | user                 | user: ''
+      RenewRecoveryCodes | user                 | user: ''
+      CreatePasskeyOptions | user                 | user: ''
+      AddPasskey         | user                 | label: 'x'
+      AddPasskey         | label                | user: 'eve' label: ' '
+      AddPasskey         | passkey              | user: 'eve' label: 'x' passkey: '[]'
+      UpdatePasskey      | user                 | label: 'x'
+      UpdatePasskey      | label                | user: 'eve' label: 'x{201}'
+      UpdatePasskey      | id                   | user: 'eve' label: 'x' id: 'x{1401}'
+      DeletePasskey      | user                 | id: 'x'
+      DeletePasskey      | id                   | user: 'eve' id: 'x{1401}'
       ListUserLists      | user                 | user: ''
       GetUserList        | user                 | user: ''
       CreateUserList     | user                 | user: ''
@@ -570,6 +596,9 @@ class CallErrorTest {
       DeletePush         | user                 | user: ''
       RenewPushKey       | replaces             | replaces: 'x'
       NOT_FOUND
+      ResetSecondFactors | user                 | user: 'none'                          | there is no user named 'none'
+      UpdatePasskey      | id                   | user: 'eve' label: 'x' id: 'x'        | you have no passkey with the id 'x'
+      DeletePasskey      | id                   | user: 'eve' id: 'x'                   | you have no passkey with the id 'x'
       GetUser            | name                 | name: 'é'                             | there is no user named 'é'
       UpdateUser         | name                 | name: 'none'                          | there is no user named 'none'
       UpdateUser         | picture              | name: 'ann' picture: 1                | 'ann' has no picture with the id 1
@@ -635,10 +664,10 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
 
   /** The methods that need a token of their user. */
-  private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";
+  private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push|Authenticator|Passkey)";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =
@@ -662,7 +691,10 @@ class CallErrorTest {
   /** An opening whose author is a lone byte of Latin 1. */
   private static final byte[] LATIN_1_OPENING = {0x0a, 0x03, 0x0a, 0x01, (byte) 0xe4};
 
-  @AutoClose private static final FakeCluster CLUSTER = FakeCluster.with("push", true);
+  @AutoClose
+  private static final FakeCluster CLUSTER =
+      FakeCluster.with(Map.of("push", true, "webAddress", FakePasskey.ORIGIN));
+
   private static final ParleyClient CLIENT = CLUSTER.parleyClient(1);
   private static final ParleyClient OPERATOR = CLUSTER.operator(1);
   private static ParleyClient eve;

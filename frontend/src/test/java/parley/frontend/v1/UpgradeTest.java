@@ -3,11 +3,14 @@ package parley.frontend.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.Status.Code;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -15,6 +18,7 @@ import parley.frontend.fake.Photos;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.Standing;
 import parley.proto.v1.Community;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -98,6 +102,43 @@ class UpgradeTest {
     assertTooEarly(() -> client.call(ParleyGrpc.getRejectFollowRequestMethod(), answer));
     assertThat(client.call(ParleyGrpc.getListFollowRequestsMethod(), "user: 'ann'").getUsersList())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          GetSecondFactors          | user: 'ann'
+          CreateAuthenticatorSecret | user: 'ann'
+          SetAuthenticator          | user: 'ann' secret: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ' code: '123456'
+          DeleteAuthenticator       | user: 'ann'
+          RenewRecoveryCodes        | user: 'ann'
+          CreatePasskeyOptions      | user: 'ann'
+          AddPasskey                | user: 'ann' label: 'phone'
+          UpdatePasskey             | user: 'ann' label: 'phone' id: 'a'
+          DeletePasskey             | user: 'ann' id: 'a'
+          CreatePasskeyChallenge    | ""
+          SignIn                    | passkey: '{}'
+          SignIn                    | name: 'ann' ticket: 'a' code: '123456'
+          ResetSecondFactors        | user: 'bob'
+          UpdateCommunity           | staff_need_second_factor: true
+          """)
+  void secondFactorsWaitUntilAllHostsKnowThem(String name, String request) {
+    store.setFormat(EntryCodec.SECOND_FACTOR_FORMAT - 1);
+    store.signUp("bob");
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    store.setStanding("ann", Standing.ADMINISTRATOR);
+    MethodDescriptor<?, ?> method =
+        ParleyGrpc.getServiceDescriptor().getMethods().stream()
+            .filter(each -> name.equals(each.getBareMethodName()))
+            .findFirst()
+            .orElseThrow();
+
+    assertTooEarly(() -> ann.call(method, request));
+    String signIn = "name: 'ann' password: '%s'".formatted(FakeStore.PASSWORD);
+    assertThat(ann.call(ParleyGrpc.getSignInMethod(), signIn).getToken()).isNotEmpty();
   }
 
   @Test

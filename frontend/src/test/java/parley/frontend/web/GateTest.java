@@ -80,6 +80,18 @@ class GateTest {
       401 401 403 200 200 PATCH /v1/users/{name}
       401 401 200 200 200 DELETE /v1/users/{name}
       401 401 401 401 401 POST /v1/users/{name}/tokens {"password":"wrong"}
+      401 401 401 401 401 POST /v1/tokens {"name":"NAME","password":"wrong"}
+      412 412 412 412 412 POST /v1/passkey-challenges
+      401 401 200 200 200 GET /v1/users/{user}/second-factors
+      401 401 403 403 200 DELETE /v1/users/{user}/second-factors
+      401 401 403 200 200 POST /v1/users/{user}/authenticator-secrets
+      401 401 403 400 400 PUT /v1/users/{user}/authenticator {"secret":"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"}
+      401 401 403 200 200 DELETE /v1/users/{user}/authenticator
+      401 401 403 412 412 POST /v1/users/{user}/recovery-codes
+      401 401 403 412 412 POST /v1/users/{user}/passkey-options
+      401 401 403 412 412 POST /v1/users/{user}/passkeys {"label":"x"}
+      401 401 403 404 404 PATCH /v1/users/{user}/passkeys/{id} {"label":"x"}
+      401 401 403 404 404 DELETE /v1/users/{user}/passkeys/{id}
       401 401 403 200 200 GET /v1/users/{name}/tokens
       401 401 403 200 200 POST /v1/users/{user}/archive
       401 401 200 200 200 DELETE /v1/users/{name}/tokens
@@ -459,9 +471,13 @@ class GateTest {
       Map.of(
           Caller.STRANGER,
           "Login CreateUser SignIn SetPassword RequestPasswordReset GetCluster GetCommunity"
-              + " GetRetention",
+              + " GetRetention CreatePasskeyChallenge",
           Caller.WAITING,
-          "SignOut DeleteUser",
+          """
+          SignOut DeleteUser GetSecondFactors CreateAuthenticatorSecret SetAuthenticator
+          DeleteAuthenticator RenewRecoveryCodes CreatePasskeyOptions AddPasskey UpdatePasskey
+          DeletePasskey\
+          """,
           Caller.MEMBER,
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
@@ -488,7 +504,7 @@ class GateTest {
           Caller.ADMINISTRATOR,
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
-          ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes
+          ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes ResetSecondFactors
           ListReports CloseReport RenewPushKey ListDeeds GetRetentionPreview SetRetention ResumeRetention\
           """);
 
@@ -606,7 +622,10 @@ class GateTest {
             .as(method.getBareMethodName())
             .isIn(
                 Code.OK,
-                Code.INVALID_ARGUMENT,
+                // This community has no HTTPS name.
+                method.equals(ParleyGrpc.getCreatePasskeyChallengeMethod())
+                    ? Code.FAILED_PRECONDITION
+                    : Code.INVALID_ARGUMENT,
                 maySignIn ? Code.UNAUTHENTICATED : Code.PERMISSION_DENIED);
         isIn.put(method.getBareMethodName(), !isRefused);
       }
@@ -853,6 +872,8 @@ class GateTest {
   private static Answer knock(FakeCluster cluster, Door door, Visitor visitor) throws Exception {
     String[] words =
         door.route()
+            .replace(
+                "DELETE /v1/users/{user}/second-factors", "DELETE /v1/users/bob/second-factors")
             .replace("/accounts/{id}", "/accounts/1")
             .replaceAll("\\{(id|index|talk)}", Long.toString(visitor.post()))
             .replace("/pictures/{name}", "/pictures/" + FILE)

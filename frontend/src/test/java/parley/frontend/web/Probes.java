@@ -44,7 +44,7 @@ record Probes(
   private static final Pattern EMPTY =
       Pattern.compile(
           "\\w*(password|token|token_id|_tags)|cursor|invitation|language|tag"
-              + "|endpoint|p256dh|auth|policy|origin|list|group_key");
+              + "|endpoint|p256dh|auth|policy|origin|list|group_key|ticket|passkey");
 
   private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
 
@@ -270,6 +270,8 @@ record Probes(
       return Optional.of("a@example.org");
     } else if (field.getFullName().equals("parley.v1.RenewPushKeyRequest.replaces")) {
       return Optional.of(PUBLIC_KEY);
+    } else if (field.getName().equals("secret")) {
+      return Optional.of("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
     } else if (field.getName().equals("code")) {
       return Optional.of("12345678");
     } else if (matches(field.getName(), "groups?|owner")) {
