@@ -155,6 +155,9 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     mother.reader().type(".own-header [type=file]", portrait.toString());
     mother
         .checkDialog("crop")
+        .open("/settings?show=security")
+        .act("set-up-authenticator")
+        .checkDialog("authenticator")
         .open("/settings?show=filters")
         .act("add-filter")
         .fill("[name=title]", word)

@@ -34,9 +34,16 @@ export function maySignUp() {
 /** Returns how many people and reports wait for an administrator. */
 export const toDecide = () => (community.waiting ?? 0) + (community.openReports ?? 0);
 
-/** Returns what the reader is to the page: a `stranger` in a closed community, a person who `waits`, or a `reader`. */
-export const access = () =>
-  community.standing === 'WAITING' ? 'waits' : isClosed() && !token() ? 'stranger' : 'reader';
+/**
+ * Returns what the reader is to the page: a `stranger` in a closed community, a person who `waits` for approval, one
+ * who `needsFactor` before anything else, or a `reader`.
+ */
+export function access() {
+  if (community.needsSecondFactor) {
+    return 'needsFactor';
+  }
+  return community.standing === 'WAITING' ? 'waits' : isClosed() && !token() ? 'stranger' : 'reader';
+}
 
 /** Asks the cluster again. An answer never replaces a newer one. */
 export async function learnCommunity() {

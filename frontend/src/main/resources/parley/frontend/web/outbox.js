@@ -313,8 +313,8 @@ async function pump() {
       try {
         await (mine[0].reaction ? sendWish : isMessage(mine[0]) ? sendKeptMessage : sendPost)(mine[0]);
       } catch (error) {
-        if (error.status === 401) {
-          return; // continues when the author has signed in
+        if (error.status === 401 || error.reason === 'SECOND_FACTOR_SETUP_REQUIRED') {
+          return; // continues when the author has signed in, or has added the factor
         }
         if (error.status) {
           refuse(mine[0], error);

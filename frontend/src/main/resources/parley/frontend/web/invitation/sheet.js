@@ -4,6 +4,7 @@ import { field, h, openDialog } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { call } from '../net.js';
 import { until } from '../text.js';
+import { qrCode } from './qr-code.js';
 
 /**
  * @typedef {object} Card
@@ -14,10 +15,7 @@ import { until } from '../text.js';
  * @property {{forUser?: string, people?: number, endTime?: string}} invitation
  */
 
-const SVG = 'http://www.w3.org/2000/svg';
 const CODES_PER_CALL = 10;
-/** Scanners need this many light modules around a code. */
-const QUIET_ZONE = 4;
 
 /** Returns a label for each line that has one. Columns from a spreadsheet become words. @param {string} text */
 export const readLabels = text =>
@@ -47,20 +45,6 @@ export async function makeLinks(body, options, labels = body.labels) {
     label: labels?.[i] ?? invitation.forUser,
     address: ((isLocal || bypassesHttps) && addresses?.[i]) || `${location.origin}/invite/${code}`,
   }));
-}
-
-/** @param {string[]} rows "1" is a dark module */
-function qrCode(rows) {
-  const runs = rows.flatMap((row, y) =>
-    [...row.matchAll(/1+/g)].map(run => `M${run.index} ${y}h${run[0].length}v1H${run.index}z`),
-  );
-  const modules = document.createElementNS(SVG, 'path');
-  modules.setAttribute('d', runs.join(''));
-  const side = rows.length + 2 * QUIET_ZONE;
-  const svg = document.createElementNS(SVG, 'svg');
-  svg.setAttribute('viewBox', `${-QUIET_ZONE} ${-QUIET_ZONE} ${side} ${side}`);
-  svg.append(modules);
-  return svg;
 }
 
 /** @param {Card} card */

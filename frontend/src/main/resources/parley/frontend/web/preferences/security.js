@@ -1,15 +1,36 @@
-/** The settings for the reader's password, and for the devices that are signed in. */
+/** The settings for the reader's password, second factors, and the devices that are signed in. */
+import { community } from '../community.js';
 import { actionButton, field, form, h, say } from '../dom.js';
+import { emailSettings } from '../email/settings.js';
 import { explained, signIn } from '../entrance/credentials.js';
 import { signOut } from '../entrance/sign-out.js';
+import { factorSettings, providerFactors } from '../factors/settings.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { checkNewPassword } from '../password/strength.js';
-import { me, renewing } from '../session.js';
+import { me, renewing, setSession, tell, token } from '../session.js';
+import { signOnSettings } from '../sign-on/views.js';
 import { dayOf } from '../text.js';
 
 /** @typedef {import('../profile/details.js').User} User */
 /** @typedef {{id: string, device?: string, current?: boolean, createTime: string}} Token */
+
+/**
+ * Replaces the token that a new password has ended. If the reader does not give the second factor, the session ends.
+ *
+ * @param {string} name
+ * @param {string} password
+ */
+async function signInAgain(name, password) {
+  try {
+    await signIn(name, password, t('Your new password is set.'));
+    say(t('Password changed'));
+  } catch {
+    setSession();
+    say(t('Password changed. Sign in with your new password.'));
+    tell('login', name);
+  }
+}
 
 /** @param {User} mine */
 function passwordForm({ name, displayName }) {
@@ -18,8 +39,7 @@ function passwordForm({ name, displayName }) {
     checkNewPassword('newPassword', body.newPassword, [name, displayName]);
     const answer = call('PUT', path`/v1/users/${name}/password`, { body, proving: true });
     const changed = explained(answer, 401, 'oldPassword', t('That’s not your current password.'));
-    await renewing(changed.then(() => signIn(name, body.newPassword)));
-    say(t('Password changed'));
+    await renewing(changed.then(() => signInAgain(name, body.newPassword)));
   }
   const fields = [
     h('input', { type: 'text', autocomplete: 'username', value: name, hidden: true }),
@@ -48,7 +68,7 @@ const missingPassword = name =>
   );
 
 /** @param {User} mine */
-export const passwordSettings = mine =>
+const passwordSettings = mine =>
   h('section', {}, h('h2', {}, t('Password')), mine.hasPassword ? passwordForm(mine) : missingPassword(mine.name));
 
 /** @param {Token} token */
@@ -75,7 +95,7 @@ function deviceRow({ id, device, current, createTime }) {
   return row;
 }
 
-export async function deviceSettings() {
+async function deviceSettings() {
   const { tokens = [] } = await call('GET', path`/v1/users/${me()}/tokens`);
   return h(
     'section',
@@ -84,4 +104,21 @@ export async function deviceSettings() {
     h('ul', { class: 'devices' }, tokens.map(deviceRow)),
     actionButton('sign-out-everywhere', t('Sign out on all devices'), () => signOut(true)),
   );
+}
+
+/** Returns the sections of the page, or promises of them. @param {Promise<User>} reader */
+export function securitySettings(reader) {
+  let devices = token() && deviceSettings();
+  async function redrawDevices() {
+    const [before, after] = await Promise.all([devices, deviceSettings()]);
+    before.replaceWith(after);
+    devices = after;
+  }
+  return [
+    reader.then(mine => (mine.singleSignOn ? signOnSettings() : passwordSettings(mine))),
+    token() && reader.then(mine => (mine.singleSignOn ? providerFactors() : factorSettings(redrawDevices))),
+    // A server that has stopped sending email may still hold an address to remove.
+    token() && !community.sendsEmail && reader.then(emailSettings),
+    devices,
+  ];
 }

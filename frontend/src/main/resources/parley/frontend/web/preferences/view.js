@@ -18,9 +18,8 @@ import { filterSettings } from '../personal/filters.js';
 import { profileSettings } from '../profile/settings.js';
 import { lockSettings } from '../protected/settings.js';
 import { me, token } from '../session.js';
-import { signOnSettings } from '../sign-on/views.js';
 import { appearanceSettings, homeSettings } from './browser.js';
-import { deviceSettings, passwordSettings } from './security.js';
+import { securitySettings } from './security.js';
 
 /**
  * @typedef {object} Page
@@ -84,19 +83,7 @@ const PAGES = {
       peopleList(t('Blocked people'), 'blocked', t('You haven’t blocked anyone.')),
     ],
   },
-  security: {
-    title: t('Password and devices'),
-    picture: 'community',
-    sections: () => {
-      const reader = loadReader();
-      return [
-        reader.then(mine => (mine.singleSignOn ? signOnSettings() : passwordSettings(mine))),
-        // A server that has stopped sending email may still hold an address to remove.
-        token() && !community.sendsEmail && reader.then(emailSettings),
-        token() && deviceSettings(),
-      ];
-    },
-  },
+  security: { title: t('Security'), picture: 'community', sections: () => securitySettings(loadReader()) },
   data: { title: t('Data and account'), picture: 'download', sections: () => [dataSettings(), deletionSettings()] },
 };
 

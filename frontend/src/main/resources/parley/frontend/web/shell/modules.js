@@ -18,6 +18,7 @@ const MODULES = {
   document: () => import('../document/view.js'),
   emoji: () => import('../emoji/search.js'),
   emojiPicker: () => import('../emoji/picker.js'),
+  factorRequired: () => import('../factors/required.js'),
   firstRun: () => import('../first-run/view.js'),
   followers: () => import('../protected/followers.js'),
   group: () => import('../group/view.js'),
