@@ -44,7 +44,7 @@ public record SignInPage(Community community, Language language) {
       """
       %s
       <label class="field"><span>%s</span>
-        <input name="code" dir="ltr" autocomplete="one-time-code" autocapitalize="none" spellcheck="false" required autofocus>
+        <input name="code" dir="ltr" autocomplete="one-time-code" autocapitalize="none" spellcheck="false" required%s>
         <small>%s</small></label>
       <p class="problem" role="alert">%s</p>
       """;
@@ -123,17 +123,18 @@ public record SignInPage(Community community, Language language) {
   /** Asks for a code or a passkey. The problem is plain text, or empty. */
   public Response form(AppAuthorization app, SecondStep step, String problem) {
     String hidden = hidden(app.parameters());
-    String code =
-        heading()
-            + consent(app)
-            + CODE_FORM.formatted(hidden, codeField(step, problem), html(Text.of("Sign in")));
-    return step.offers("passkey")
-        ? withPasskey(
-            code,
-            hidden + hidden(step.fields()),
-            Text.of("Use a passkey or security key"),
-            lostAdvice())
-        : page("", code + lostAdvice());
+    String intro = heading() + consent(app);
+    String code = CODE_FORM.formatted(hidden, codeField(step, problem), html(Text.of("Sign in")));
+    if (!step.offers("passkey")) {
+      return page("", intro + code + lostAdvice());
+    }
+    // A recovery code is the last resort, so the passkey comes before it.
+    boolean hasApp = step.offers("authenticator");
+    return withPasskey(
+        hasApp ? intro + code : intro,
+        hidden + hidden(step.fields()),
+        Text.of("Use a passkey or security key"),
+        hasApp ? lostAdvice() : code + lostAdvice());
   }
 
   /** Returns the HTML fields of a form that asks for a one-time code or a recovery code. */
@@ -142,6 +143,7 @@ public record SignInPage(Community community, Language language) {
     return CODE_FIELD.formatted(
         hidden(step.fields()),
         html(hasApp ? Text.of("One-time code") : Text.of("Recovery code")),
+        hasApp ? " autofocus" : "",
         html(
             hasApp
                 ? Text.of("Enter the six digits from your authenticator app, or a recovery code.")

@@ -2,10 +2,12 @@ package parley.frontend.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +17,7 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeProvider;
 import parley.frontend.fake.Simulation;
+import parley.frontend.oauth.SecondStep;
 
 /** One person's browser, with its cookie and its current page. */
 final class Visitor {
@@ -53,17 +56,22 @@ final class Visitor {
     return show(Simulation.finished(send(ticket(), username, password)).join());
   }
 
+  /** Sends the form that asks for a second factor. */
+  Visitor submitCode(String code) throws Exception {
+    Map<String, String> fields = new HashMap<>(Map.of("code", code));
+    for (String name : List.of("ticket", "username", SecondStep.TICKET, "methods")) {
+      fields.put(name, attribute("name=\"%s\" value".formatted(name)));
+    }
+    return show(Simulation.finished(send(fields)).join());
+  }
+
   CompletableFuture<HttpResponse<String>> send(String ticket, String username, String password) {
+    return send(Map.of("ticket", ticket, "username", username, "password", password));
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(Map<String, String> fields) {
     Browser browser = cluster.browser(host);
-    String form =
-        URLUtils.serializeParameters(
-            Map.of(
-                "ticket",
-                List.of(ticket),
-                "username",
-                List.of(username),
-                "password",
-                List.of(password)));
+    String form = URLUtils.serializeParameters(Maps.transformValues(fields, List::of));
     return browser
         .client()
         .sendAsync(
