@@ -7,4 +7,4 @@ import parley.acceptance.cluster.InLaboratory;
 @InLaboratory
 @Tag("system")
 class ScenariosIT extends SharedHosts
-    implements Cuts, WrongClocks, LostFrontends, Sleepers, Monitoring, Strangers {}
+    implements Cuts, WrongClocks, LostFrontends, Sleepers, Monitoring, Strangers, OneTimeCodes {}
