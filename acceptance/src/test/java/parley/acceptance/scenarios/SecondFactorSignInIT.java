@@ -89,6 +89,28 @@ class SecondFactorSignInIT extends SingleHost {
     eve.act("passkey").says("h1", "Almost done");
   }
 
+  @Test
+  void confirmingReplacesTheTokenAndKeepsTheViewAndItsStream() throws Exception {
+    Phone kim = withPasskey("kim", true).load("/login").act("passkey").has("body.signed-in");
+    kim.says("h1", "Home");
+    Object before = tokenIds(kim);
+    Object failure =
+        kim.reader()
+            .runAsync(
+                """
+                window.view = document.querySelector('main > *');
+                (await import('/entrance/confirm-identity.js')).confirmIdentity().then(yes => window.confirmed = yes);
+                """);
+    assertThat(failure).isNull();
+
+    kim.has("dialog").checkBothWidths("confirm-identity").act("passkey").until("window.confirmed");
+
+    assertThat(tokenIds(kim)).hasSize(1).isNotEqualTo(before);
+    kim.call("POST", "/v1/users/kim/posts", "{'requestId': 'live', 'text': 'still live'}");
+    kim.reader().awaitRead(List.of("still live"));
+    kim.until("window.view.isConnected");
+  }
+
   /** Creates a user with a passkey, who is signed out. */
   private Phone withPasskey(String name, boolean verifiesUser) throws Exception {
     Phone phone = member(name);
@@ -122,6 +144,17 @@ class SecondFactorSignInIT extends SingleHost {
 
   private static Phone useRecoveryCode(Phone phone, Object code) {
     return phone.tap("[data-method=recovery_code]").fill(CODE, (String) code).tap(CONTINUE);
+  }
+
+  private static List<String> tokenIds(Phone phone) {
+    Object ids =
+        phone
+            .reader()
+            .runAsync(
+                "return (await (await import('/net.js')).call('GET',"
+                    + " arguments[0])).tokens.map(token => token.id)",
+                "/v1/users/" + phone.username() + "/tokens");
+    return ((List<?>) ids).stream().map(String::valueOf).toList();
   }
 
   /** Registers an app, and returns the path at which it asks for access. */
