@@ -57,6 +57,8 @@ public sealed interface Command {
 
     R of(SetSecondFactors set);
 
+    R of(UseSecondFactors use);
+
     R of(RemoveSecondFactors remove);
 
     R of(SetChallengeKey set);
@@ -691,16 +693,30 @@ public sealed interface Command {
    * @param factors an encoded {@code StoredFactors}
    * @param codeSecret the key of the one-time codes; empty for none, and zeros after a restore
    * @param operatorOnly whether no administrator can remove the factors
-   * @param replaces the index of the user's last such command; 0 without a second factor
+   * @param replaces the index of the last change or use of the factors; 0 without any
+   * @param usage an encoded {@code FactorUsage}
    */
   record SetSecondFactors(
-      String name, ByteString factors, ByteString codeSecret, boolean operatorOnly, long replaces)
+      String name,
+      ByteString factors,
+      ByteString codeSecret,
+      boolean operatorOnly,
+      long replaces,
+      ByteString usage)
       implements Command {
     /** Returns the size of the factors and the secret. */
     public int bytes() {
       return factors.size() + codeSecret.size();
     }
 
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Records the use of a second factor, or a wrong code. See {@link SetSecondFactors}. */
+  record UseSecondFactors(String name, ByteString usage, long replaces) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -41,6 +41,7 @@ public enum Lifetime {
           ADD_TOKEN,
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
+          USE_SECOND_FACTORS,
           REMOVE_SECOND_FACTORS,
           SET_CHALLENGE_KEY,
           MARK_READ,

@@ -90,6 +90,7 @@ public final class PostingKeys {
           ADD_TOKEN,
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
+          USE_SECOND_FACTORS,
           REMOVE_SECOND_FACTORS,
           SET_CHALLENGE_KEY,
           RAISE_FORMAT,

@@ -76,7 +76,12 @@ class CommunityCommandsTest extends ClusterCommandTest {
     lines("member ben --staff" + onHost);
     store.commit(
         new Command.SetSecondFactors(
-            "anna", ByteString.EMPTY, ByteString.copyFromUtf8("secret"), false, 0));
+            "anna",
+            ByteString.EMPTY,
+            ByteString.copyFromUtf8("secret"),
+            false,
+            0,
+            ByteString.EMPTY));
     assertThat(lines("member anna" + onHost))
         .containsExactly("anna is an administrator with a second factor");
 

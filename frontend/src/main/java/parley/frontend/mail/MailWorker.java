@@ -21,6 +21,7 @@ import parley.frontend.mail.smtp.MailTransport;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.RecordPage;
 import parley.frontend.replicas.UserRecord;
+import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.StoredEmail;
@@ -75,10 +76,6 @@ record MailWorker(
   Result run(Task task) {
     try {
       host.sync();
-      // The log refuses the records of other users, so their mails would repeat.
-      if (task.type().sends() && !isMember(task.owner())) {
-        return Result.of(Status.DONE);
-      }
       RecipientPages recipients = new RecipientPages(host, addresses);
       return switch (task.type()) {
         case SCAN -> scan();
@@ -89,7 +86,7 @@ record MailWorker(
         case LOAD -> load(task);
         case SWEEP -> sweep(task);
         case EXPIRY -> expire(task);
-        case NEWS -> sendNews(task);
+        case NEWS -> isMember(task.owner()) ? sendNews(task) : Result.of(Status.DONE);
         case ACCOUNT_MAIL, INVITATION -> sendJob(task);
       };
     } catch (StatusRuntimeException e) {
@@ -100,6 +97,7 @@ record MailWorker(
     return Result.of(Status.INTERRUPTED);
   }
 
+  /** The log refuses most records of other users, so their mails would repeat. */
   private boolean isMember(String user) {
     PrivateAccount account = host.account(user);
     return !account.equals(PrivateAccount.NOBODYS) && account.standing().isMember();
@@ -169,8 +167,17 @@ record MailWorker(
   private Result sendJob(Task task) {
     return host.record(task.owner(), RecordKind.MAIL_JOB, task.key())
         .filter(stored -> stored.index() == task.index())
-        .map(stored -> sendJob(Job.of(task.owner(), stored)))
+        .map(stored -> Job.of(task.owner(), stored))
+        .filter(job -> isTakeoverNotice(job) || isMember(job.owner()))
+        .map(this::sendJob)
         .orElse(Result.of(Status.DONE));
+  }
+
+  /** A suspension must not hide that an administrator has opened the account. */
+  private boolean isTakeoverNotice(Job job) {
+    MailJob.Kind kind = job.value().getKind();
+    return host.knows(EntryCodec.SECOND_FACTOR_FORMAT)
+        && (kind == MailJob.Kind.SECOND_FACTORS_RESET || kind == MailJob.Kind.ADDRESS_CHANGED);
   }
 
   private Result sendJob(Job job) {

@@ -177,6 +177,7 @@ public final class EventDecoder {
           MARK_PUSHED,
           SET_PUSH_KEY,
           SET_CHALLENGE_KEY,
+          USE_SECOND_FACTORS,
           END_POLL,
           SET_JOIN_REASON,
           VOTE,

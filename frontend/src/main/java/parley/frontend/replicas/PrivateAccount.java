@@ -33,13 +33,17 @@ public record PrivateAccount(
   /**
    * The fields of the user's last {@link Command.SetSecondFactors}.
    *
-   * @param index that of the command; 0 if the user has no second factor
+   * @param index that of the last change or use; 0 if the user has no second factor
    */
   public record SecondFactors(
-      long index, ByteString factors, ByteString codeSecret, boolean operatorOnly) {
+      long index,
+      ByteString factors,
+      ByteString codeSecret,
+      boolean operatorOnly,
+      ByteString usage) {
     /** Those of a user who has none. */
     public static final SecondFactors NONE =
-        new SecondFactors(0, ByteString.EMPTY, ByteString.EMPTY, false);
+        new SecondFactors(0, ByteString.EMPTY, ByteString.EMPTY, false, ByteString.EMPTY);
   }
 
   /** Stands for a user who does not exist. */

@@ -152,7 +152,8 @@ public final class ReplicaReader {
             reply.getSecondFactorsIndex(),
             reply.getSecondFactors().getFactors(),
             reply.getSecondFactors().getCodeSecret(),
-            reply.getSecondFactors().getOperatorOnly()));
+            reply.getSecondFactors().getOperatorOnly(),
+            reply.getSecondFactors().getUsage()));
   }
 
   private static PushAccount.Subscribed subscribed(AccountReply.Token token) {

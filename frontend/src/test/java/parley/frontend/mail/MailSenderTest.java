@@ -17,6 +17,7 @@ import parley.frontend.fake.Simulation;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.mail.smtp.MailException;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.records.MailJob;
@@ -223,7 +224,8 @@ class MailSenderTest {
   }
 
   @Test
-  void jobsOfASuspendedOwnerWait() {
+  void jobsOfASuspendedOwnerWaitWhileTheLogRefusesTheirResults() {
+    store.setFormat(EntryCodec.SECOND_FACTOR_FORMAT - 1);
     queue(1);
     store.setStanding("ann", Standing.SUSPENDED);
     advance(15);

@@ -11,8 +11,10 @@ import parley.proto.store.CommunityReply;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
+import parley.proto.store.SetSecondFactors;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Invitations;
+import parley.timelineservice.state.SecondFactors;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 
@@ -89,6 +91,13 @@ final class ReplyCodec {
         .setLinksLeft(invitation.linksLeft())
         .addAllGroups(invitation.command().groups())
         .setCluster(invitation.command().cluster());
+  }
+
+  /** Converts a user's second factors, with their latest usage. */
+  static SetSecondFactors.Builder toProto(SecondFactors.OfUser factors) {
+    SetSecondFactors.Builder set = EntryCodec.message(factors.set().command()).toBuilder();
+    factors.use().ifPresent(use -> set.setUsage(use.command().usage()));
+    return set;
   }
 
   /** Converts an account. Leaves out its user. */

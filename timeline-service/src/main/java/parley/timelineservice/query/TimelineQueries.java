@@ -222,7 +222,7 @@ public final class TimelineQueries {
         .ifPresent(
             factors ->
                 reply
-                    .setSecondFactors(EntryCodec.message(factors.command()))
+                    .setSecondFactors(ReplyCodec.toProto(factors))
                     .setSecondFactorsIndex(factors.index()));
     return reply
         .setStaff(graph.community().isStaff(name))

@@ -317,13 +317,26 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
+  public List<Change> of(Command.UseSecondFactors use) {
+    return join(
+        List.of(inForce()), withoutUse(community.secondFactors().of(use.name()).orElseThrow()));
+  }
+
+  private static List<Change> withoutUse(SecondFactors.OfUser factors) {
+    return ended(factors.use().map(Phones.InForce::index).orElse(0L));
+  }
+
+  @Override
   public List<Change> of(Command.RemoveSecondFactors remove) {
     return withoutSecondFactors(remove.name());
   }
 
   private List<Change> withoutSecondFactors(String user) {
-    long present = community.secondFactors().indexOf(user);
-    return present == 0 ? List.of() : erased(present);
+    return community
+        .secondFactors()
+        .of(user)
+        .map(factors -> join(withoutUse(factors), erased(factors.set().index())))
+        .orElse(List.of());
   }
 
   @Override

@@ -445,6 +445,13 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   @Override
+  public Outcome of(Command.UseSecondFactors use) {
+    return use.replaces() != 0 && use.replaces() == community.secondFactors().indexOf(use.name())
+        ? Outcome.DONE
+        : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
   public Outcome of(Command.RemoveSecondFactors remove) {
     long present = community.secondFactors().indexOf(remove.name());
     if (present == 0) {

@@ -395,6 +395,8 @@ public final class Community {
       return () -> phones.remove(index, set);
     } else if (command instanceof Command.SetSecondFactors set) {
       return secondFactors.begin(index, set);
+    } else if (command instanceof Command.UseSecondFactors use) {
+      return secondFactors.begin(index, use);
     } else if (command instanceof Command.SetChallengeKey set) {
       return secondFactors.begin(index, set);
     } else if (command instanceof Command.Put put) {

@@ -110,6 +110,11 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.UseSecondFactors use) {
+    return of(603, use.name(), use.replaces());
+  }
+
+  @Override
   public Long of(Command.RemoveSecondFactors remove) {
     return of(601, remove.name(), remove.replaces());
   }

@@ -63,6 +63,13 @@ final class Permissions {
     if (format >= EntryCodec.MAIL_FORMAT && erasesAddress(command)) {
       return true;
     }
+    // Otherwise an administrator could suspend a member to take over the account without a mail.
+    if (format >= EntryCodec.SECOND_FACTOR_FORMAT
+        && standing == Standing.SUSPENDED
+        && command instanceof Command.Put put
+        && put.kind() == RecordKind.MAIL_JOB.number()) {
+      return true;
+    }
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
       case SUSPENDED ->

@@ -12,13 +12,22 @@ import parley.timelineservice.state.Phones.InForce;
  * them meanwhile.
  */
 public final class SecondFactors {
-  private final Map<String, InForce<Command.SetSecondFactors>> byUser = new TreeMap<>();
+  /** A user's factors, and their last use unless they have changed since. */
+  public record OfUser(
+      InForce<Command.SetSecondFactors> set, Optional<InForce<Command.UseSecondFactors>> use) {
+    /** Returns the index of the last change or use. */
+    public long index() {
+      return use.map(InForce::index).orElse(set.index());
+    }
+  }
+
+  private final Map<String, OfUser> byUser = new TreeMap<>();
   private Optional<InForce<Command.SetChallengeKey>> challengeKey = Optional.empty();
 
   SecondFactors() {}
 
-  /** Finds the command that has a user's second factors. */
-  public synchronized Optional<InForce<Command.SetSecondFactors>> of(String user) {
+  /** Finds a user's second factors. */
+  public synchronized Optional<OfUser> of(String user) {
     return Optional.ofNullable(byUser.get(user));
   }
 
@@ -27,13 +36,13 @@ public final class SecondFactors {
     return challengeKey;
   }
 
-  /** Returns the index of {@link #of}; 0 for a user without a second factor. */
+  /** Returns {@link OfUser#index}; 0 for a user without a second factor. */
   long indexOf(String user) {
-    return of(user).map(InForce::index).orElse(0L);
+    return of(user).map(OfUser::index).orElse(0L);
   }
 
   boolean isOperatorOnly(String user) {
-    return of(user).filter(factors -> factors.command().operatorOnly()).isPresent();
+    return of(user).filter(factors -> factors.set().command().operatorOnly()).isPresent();
   }
 
   long challengeKeyIndex() {
@@ -42,8 +51,16 @@ public final class SecondFactors {
 
   /** Gives a command its effect, and returns what ends that effect. */
   synchronized Runnable begin(long index, Command.SetSecondFactors set) {
-    byUser.put(set.name(), new InForce<>(index, set));
+    byUser.put(set.name(), new OfUser(new InForce<>(index, set), Optional.empty()));
     return () -> end(set.name(), index);
+  }
+
+  /** A use ends only when a later command replaces it, or together with its factors. */
+  synchronized Runnable begin(long index, Command.UseSecondFactors use) {
+    byUser.computeIfPresent(
+        use.name(),
+        (user, before) -> new OfUser(before.set(), Optional.of(new InForce<>(index, use))));
+    return () -> {};
   }
 
   synchronized Runnable begin(long index, Command.SetChallengeKey set) {
@@ -52,8 +69,7 @@ public final class SecondFactors {
   }
 
   private synchronized void end(String user, long index) {
-    if (indexOf(user) == index) {
-      byUser.remove(user);
-    }
+    byUser.computeIfPresent(
+        user, (name, present) -> present.set().index() == index ? null : present);
   }
 }

@@ -45,7 +45,12 @@ class SecondFactorsTest extends TimelineTest {
 
   private static Command set(String name, boolean operatorOnly, long replaces) {
     return new Command.SetSecondFactors(
-        name, ByteString.copyFromUtf8("passkeys"), SECRET, operatorOnly, replaces);
+        name,
+        ByteString.copyFromUtf8("passkeys"),
+        SECRET,
+        operatorOnly,
+        replaces,
+        ByteString.EMPTY);
   }
 
   private static Command token(boolean secondFactor) {
@@ -90,6 +95,23 @@ class SecondFactorsTest extends TimelineTest {
     expectProven(OUT_OF_SEQUENCE, new Command.RemoveSecondFactors("ann", first));
     assertThat(timeline.removals().hasText(first)).isTrue();
     assertThat(factors.indexOf("ann")).isEqualTo(timeline.appliedIndex());
+  }
+
+  @Test
+  void signInErasesNothingSoARunningBackupKeepsTheFactors() {
+    expect(DONE, use("ann", first));
+    expect(DONE, use("ann", first + 1));
+    expect(OUT_OF_SEQUENCE, use("ann", first + 1), set("ann", false, first), use("bob", 0));
+    assertThat(timeline.removals().hasText(first)).isFalse();
+
+    expectProven(DONE, REMOVAL);
+    assertErased();
+    assertThat(timeline.graph().community().isInForce(first + 1)).isFalse();
+    assertThat(timeline.graph().community().isInForce(first + 2)).isFalse();
+  }
+
+  private static Command use(String name, long replaces) {
+    return new Command.UseSecondFactors(name, ByteString.copyFromUtf8("usage"), replaces);
   }
 
   @Test

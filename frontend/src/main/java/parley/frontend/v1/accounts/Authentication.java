@@ -27,7 +27,8 @@ record Authentication(Passwords passwords) {
         && request.getTicket().isEmpty()
         && !request.getPasskey().isEmpty()) {
       prepare(call);
-      SecondFactorCheck.Proven proven = factors.passkeyAlone(call, request.getPasskey());
+      SecondFactorCheck.Proven proven =
+          factors.passkeyAlone(call, request.getName(), request.getPasskey());
       admit.accept(proven.account());
       return proven;
     }

@@ -1,18 +1,15 @@
 package parley.frontend.v1.factors;
 
-import com.google.protobuf.ByteString;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.FairRateLimit;
 import parley.frontend.error.ApiError;
-import parley.proto.records.StoredFactors;
+import parley.proto.records.FactorUsage;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SecondFactors;
 
 /**
- * The result of checking a second factor. It counts only once its factors are saved, so parallel
+ * The result of checking a second factor. It counts only once its usage is saved, so parallel
  * guesses at different frontends share one limit. Example ({@code OneTimeCodesTest}):
  *
  * <ol>
@@ -55,8 +52,8 @@ record Attempt(Factors after, boolean isRight) {
     } else if (factors.authenticator() == SecondFactors.Authenticator.OFF) {
       throw wrong();
     }
-    StoredFactors stored = factors.stored();
-    long waitMs = waitMs(stored, nowMs);
+    FactorUsage usage = factors.usage();
+    long waitMs = waitMs(usage, nowMs);
     if (waitMs > 0) {
       throw FairRateLimit.refusal(
           ErrorReason.TOO_MANY_WRONG_CODES,
@@ -66,33 +63,33 @@ record Attempt(Factors after, boolean isRight) {
     OptionalLong step = Totp.stepOf(factors.codeSecret(), code, nowMs);
     if (step.isEmpty()) {
       return new Attempt(
-          factors.with(it -> it.setWrongCodes(it.getWrongCodes() + 1).setWrongCodeMs(nowMs)),
+          factors.withUsage(it -> it.setWrongCodes(it.getWrongCodes() + 1).setWrongCodeMs(nowMs)),
           false);
     }
-    if (step.getAsLong() <= stored.getLastStep()) {
+    if (step.getAsLong() <= usage.getLastStep()) {
       throw new ApiError(
               ErrorReason.CODE_ALREADY_USED, "this code was already used: wait for the next one")
           .at("code");
     }
     return new Attempt(
-        factors.with(it -> it.setLastStep(step.getAsLong()).clearWrongCodes()), true);
+        factors.withUsage(it -> it.setLastStep(step.getAsLong()).clearWrongCodes()), true);
   }
 
   /** The wait doubles with each wrong code. A clock that was far ahead causes none. */
-  private static long waitMs(StoredFactors stored, long nowMs) {
-    int excess = stored.getWrongCodes() - FREE_ATTEMPTS;
+  private static long waitMs(FactorUsage usage, long nowMs) {
+    int excess = usage.getWrongCodes() - FREE_ATTEMPTS;
     long totalMs = excess < 0 ? 0 : Math.min(WAIT_MS_MAX, FIRST_WAIT_MS << Math.min(excess, 20));
-    return totalMs - Math.abs(nowMs - stored.getWrongCodeMs());
+    return totalMs - Math.abs(nowMs - usage.getWrongCodeMs());
   }
 
   /** Has no limit, so that a thief with the password can't lock the owner out. */
   private static Attempt recoveryCode(Factors factors, String code) {
-    List<ByteString> left = new ArrayList<>(factors.stored().getRecoveryCodesList());
-    if (!left.remove(Secrets.recoveryHash(factors.user(), code))) {
+    int at =
+        factors.stored().getRecoveryCodesList().indexOf(Secrets.recoveryHash(factors.user(), code));
+    if (at < 0 || factors.usage().getUsedRecoveryCodesList().contains(at)) {
       throw wrong();
     }
     return new Attempt(
-        factors.with(it -> it.clearRecoveryCodes().addAllRecoveryCodes(left).clearWrongCodes()),
-        true);
+        factors.withUsage(it -> it.addUsedRecoveryCodes(at).clearWrongCodes()), true);
   }
 }

@@ -89,9 +89,9 @@ public final class CodeMethods {
     return own.add(
         now -> {
           // Setting the same secret again must not bring used codes back.
-          long used = secret.equals(now.codeSecret()) ? now.stored().getLastStep() : 0;
+          long used = secret.equals(now.codeSecret()) ? now.usage().getLastStep() : 0;
           return now.withCodeSecret(secret)
-              .with(it -> it.setLastStep(Math.max(step, used)).clearWrongCodes());
+              .withUsage(it -> it.setLastStep(Math.max(step, used)).clearWrongCodes());
         },
         request.getEndOtherSessions());
   }

@@ -2,6 +2,7 @@ package parley.frontend.v1.factors;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -12,6 +13,7 @@ import parley.frontend.v1.steps.CommandResult;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.records.FactorUsage;
 import parley.proto.records.StoredFactors;
 import parley.proto.v1.SecondFactors;
 
@@ -20,27 +22,47 @@ import parley.proto.v1.SecondFactors;
  *
  * @param codeSecret see {@link Command.SetSecondFactors}
  */
-record Factors(String user, PrivateAccount account, StoredFactors stored, ByteString codeSecret) {
+record Factors(
+    String user,
+    PrivateAccount account,
+    StoredFactors stored,
+    FactorUsage usage,
+    ByteString codeSecret) {
   static Factors of(String user, PrivateAccount account) {
     PrivateAccount.SecondFactors read = account.secondFactors();
-    return new Factors(user, account, decode(read.factors()), read.codeSecret());
+    return new Factors(
+        user,
+        account,
+        decode(read.factors(), StoredFactors.getDefaultInstance(), StoredFactors.parser()),
+        decode(read.usage(), FactorUsage.getDefaultInstance(), FactorUsage.parser()),
+        read.codeSecret());
   }
 
-  /** A value can only be damaged by its erasure. It is outdated then, so saving it fails. */
-  private static StoredFactors decode(ByteString value) {
+  /** Factors that were replaced while a backup ran are zeros in it. None of them works then. */
+  private static <T> T decode(ByteString value, T erased, Parser<T> parser) {
     try {
-      return StoredFactors.parseFrom(value);
+      return parser.parseFrom(value);
     } catch (InvalidProtocolBufferException e) {
-      return StoredFactors.getDefaultInstance();
+      return erased;
     }
   }
 
   Factors with(UnaryOperator<StoredFactors.Builder> change) {
-    return new Factors(user, account, change.apply(stored.toBuilder()).build(), codeSecret);
+    return new Factors(user, account, change.apply(stored.toBuilder()).build(), usage, codeSecret);
+  }
+
+  Factors withUsage(UnaryOperator<FactorUsage.Builder> change) {
+    return new Factors(user, account, stored, change.apply(usage.toBuilder()).build(), codeSecret);
   }
 
   Factors withCodeSecret(ByteString secret) {
-    return new Factors(user, account, stored, secret);
+    return new Factors(user, account, stored, usage, secret);
+  }
+
+  int recoveryCodesLeft() {
+    return isEmpty()
+        ? 0
+        : Math.max(0, stored.getRecoveryCodesCount() - usage.getUsedRecoveryCodesCount());
   }
 
   /** Returns whether only recovery codes are left, which are no factor by themselves. */
@@ -69,20 +91,38 @@ record Factors(String user, PrivateAccount account, StoredFactors stored, ByteSt
    * the account has changed since it was read.
    */
   OptionalLong save(Call call) {
-    return save(call, account.secondFactors().operatorOnly());
+    PrivateAccount.SecondFactors read = account.secondFactors();
+    if (isEmpty()) {
+      return saved(call, call.submit(new Command.RemoveSecondFactors(user, read.index())));
+    }
+    Command set = command(read.operatorOnly());
+    call.services().checkFits("passkey", call.caller(), set);
+    return saved(call, call.submitAsFrontend(GroupRef.NONE, set));
   }
 
-  OptionalLong save(Call call, boolean operatorOnly) {
-    long replaces = account.secondFactors().index();
-    Command command =
-        isEmpty()
-            ? new Command.RemoveSecondFactors(user, replaces)
-            : new Command.SetSecondFactors(
-                user, stored.toByteString(), codeSecret, operatorOnly, replaces);
-    call.services().checkFits("passkey", call.caller(), command);
-    // A user who signs in has no token yet, and may be suspended.
-    CommandResult result =
-        isEmpty() ? call.submit(command) : call.submitAsFrontend(GroupRef.NONE, command);
+  /** Does the same for the usage alone. It needs no token, and works during a suspension. */
+  OptionalLong saveUsage(Call call) {
+    Command use =
+        new Command.UseSecondFactors(user, usage.toByteString(), account.secondFactors().index());
+    return saved(call, call.submitAsFrontend(GroupRef.NONE, use));
+  }
+
+  /** Does the same, and keeps administrators from removing the factors. */
+  OptionalLong saveForOperatorOnly(Call call) {
+    return saved(call, call.submitAsFrontend(GroupRef.NONE, command(true)));
+  }
+
+  private Command command(boolean operatorOnly) {
+    return new Command.SetSecondFactors(
+        user,
+        stored.toByteString(),
+        codeSecret,
+        operatorOnly,
+        account.secondFactors().index(),
+        usage.toByteString());
+  }
+
+  private static OptionalLong saved(Call call, CommandResult result) {
     call.sync();
     return result.check(
             Outcome.OUT_OF_SEQUENCE,

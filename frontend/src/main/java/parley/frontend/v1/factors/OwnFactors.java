@@ -14,6 +14,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.proto.records.FactorUsage;
 import parley.proto.records.StoredPasskey;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SecondFactors;
@@ -94,7 +95,9 @@ record OwnFactors(Call call, NamedUser user) {
   static Factors withRecoveryCodes(Factors factors, List<String> codes) {
     List<ByteString> hashes =
         codes.stream().map(code -> Secrets.recoveryHash(factors.user(), code)).toList();
-    return factors.with(it -> it.clearRecoveryCodes().addAllRecoveryCodes(hashes));
+    return factors
+        .with(it -> it.clearRecoveryCodes().addAllRecoveryCodes(hashes))
+        .withUsage(FactorUsage.Builder::clearUsedRecoveryCodes);
   }
 
   /** Reads the tokens after the change, because the password has earned tokens until then. */
@@ -146,11 +149,13 @@ record OwnFactors(Call call, NamedUser user) {
         SecondFactors.newBuilder()
             .setEnabled(!factors.isEmpty())
             .setAuthenticator(factors.authenticator())
-            .setRecoveryCodesLeft(factors.isEmpty() ? 0 : factors.stored().getRecoveryCodesCount())
+            .setRecoveryCodesLeft(factors.recoveryCodesLeft())
             .addAllRecoveryCodes(newCodes)
             .setRequired(isRequired(factors))
             .setFreshSignIn(isFresh(factors));
-    for (StoredPasskey stored : factors.stored().getPasskeysList()) {
+    for (int at = 0; at < factors.stored().getPasskeysCount(); at++) {
+      StoredPasskey stored = factors.stored().getPasskeys(at);
+      long usedMs = factors.usage().getPasskeys(at).getChallengeMs();
       SecondFactors.Passkey.Builder passkey =
           described
               .addPasskeysBuilder()
@@ -158,8 +163,8 @@ record OwnFactors(Call call, NamedUser user) {
               .setLabel(stored.getLabel())
               .setCreateTime(PostMapping.time(stored.getCreatedMs()))
               .setUserVerified(stored.getUserVerified());
-      if (stored.getChallengeMs() != 0) {
-        passkey.setLastUseTime(PostMapping.time(stored.getChallengeMs()));
+      if (usedMs != 0) {
+        passkey.setLastUseTime(PostMapping.time(usedMs));
       }
     }
     return described.build();

@@ -10,6 +10,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
+import parley.proto.records.PasskeyUsage;
 import parley.proto.records.StoredPasskey;
 import parley.proto.v1.AddPasskeyRequest;
 import parley.proto.v1.CreatePasskeyChallengeRequest;
@@ -92,19 +93,22 @@ public record PasskeyMethods(Worker worker) {
   private SecondFactors add(Call call, AddPasskeyRequest request) {
     String label = label(call, request.getLabel());
     OwnFactors own = OwnFactors.open(call, request.getUser());
+    WebAuthn.Registration registration =
+        new Passkeys(call, worker).register(own.user().name(), request.getPasskey());
     StoredPasskey passkey =
-        new Passkeys(call, worker)
-            .register(own.user().name(), request.getPasskey()).toBuilder()
-                .setLabel(label)
-                .setCreatedMs(call.services().time().nowMs())
-                .build();
+        registration.passkey().toBuilder()
+            .setLabel(label)
+            .setCreatedMs(call.services().time().nowMs())
+            .build();
+    PasskeyUsage usage = PasskeyUsage.newBuilder().setSignCount(registration.signCount()).build();
+    // A retry after a failover finds the passkey, and must still end the other sessions.
     return own.add(
-        now -> {
-          if (now.passkey(WebAuthn.id(passkey)).isPresent()) {
-            throw Passkeys.refused("you have already added it");
-          }
-          return withRoom(now).with(it -> it.addPasskeys(passkey));
-        },
+        now ->
+            now.passkey(WebAuthn.id(passkey)).isPresent()
+                ? now
+                : withRoom(now)
+                    .with(it -> it.addPasskeys(passkey))
+                    .withUsage(it -> it.addPasskeys(usage)),
         request.getEndOtherSessions());
   }
 
@@ -135,7 +139,10 @@ public record PasskeyMethods(Worker worker) {
     Factors saved =
         own.update(
             own::readToChange,
-            now -> now.with(it -> it.removePasskeys(find(now, request.getId()))));
+            now -> {
+              int at = find(now, request.getId());
+              return now.with(it -> it.removePasskeys(at)).withUsage(it -> it.removePasskeys(at));
+            });
     return own.describe(saved, List.of());
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import parley.frontend.error.ApiError;
 import parley.frontend.v1.steps.Call;
+import parley.proto.records.PasskeyUsage;
 import parley.proto.records.StoredPasskey;
 import parley.proto.v1.ErrorReason;
 
@@ -57,11 +58,11 @@ final class Passkeys {
   }
 
   /** Returns the passkey in a response to {@link #creationOptions}. */
-  StoredPasskey register(String user, String json) {
+  WebAuthn.Registration register(String user, String json) {
     checkSize(json);
     WebAuthn.Registration registration = checked(() -> webAuthn.register(json));
     issuedMs(adding(user), registration.challenge());
-    return registration.passkey();
+    return registration;
   }
 
   WebAuthn.Assertion parse(String json) {
@@ -77,9 +78,10 @@ final class Passkeys {
     long issuedMs = issuedMs(SIGN_IN, assertion.challenge());
     int at = factors.passkey(assertion.id()).orElseThrow(Passkeys::unknown);
     StoredPasskey passkey = factors.stored().getPasskeys(at);
-    checked(() -> webAuthn.verify(assertion, passkey));
+    PasskeyUsage last = factors.usage().getPasskeys(at);
+    checked(() -> webAuthn.verify(assertion, passkey, last.getSignCount()));
     // A challenge from a clock that was far ahead must not block the passkey.
-    long aheadMs = passkey.getChallengeMs() - issuedMs;
+    long aheadMs = last.getChallengeMs() - issuedMs;
     if (aheadMs >= 0 && aheadMs < 2 * Challenges.LIFETIME_MS) {
       throw refused("its response was already used; try again");
     }
@@ -89,9 +91,9 @@ final class Passkeys {
           ErrorReason.PASSKEY_NEEDS_PASSWORD,
           "this passkey has not verified you with a PIN or biometrics: enter your password first");
     }
-    StoredPasskey.Builder used =
-        passkey.toBuilder().setChallengeMs(issuedMs).setSignCount(assertion.signCount());
-    return factors.with(it -> it.setPasskeys(at, used).clearWrongCodes());
+    PasskeyUsage.Builder used =
+        PasskeyUsage.newBuilder().setChallengeMs(issuedMs).setSignCount(assertion.signCount());
+    return factors.withUsage(it -> it.setPasskeys(at, used).clearWrongCodes());
   }
 
   private long issuedMs(String purpose, String challenge) {

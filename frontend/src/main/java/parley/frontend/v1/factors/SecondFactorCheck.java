@@ -66,18 +66,26 @@ public record SecondFactorCheck(Worker worker) {
         .with("ticket", Challenges.of(call).issue(ticketOf(name), request.getPassword()));
   }
 
-  /** Checks a passkey that must sign in by itself. */
-  public Proven passkeyAlone(Call call, String passkey) {
+  /**
+   * Checks a passkey that must sign in by itself.
+   *
+   * @param givenName may be empty, unless the passkey does not store its user
+   */
+  public Proven passkeyAlone(Call call, String givenName, String passkey) {
     Passkeys passkeys = new Passkeys(call, worker);
     WebAuthn.Assertion assertion = passkeys.parse(passkey);
-    List<Integer> ids = assertion.user().stream().filter(id -> id >= 0).boxed().toList();
     String name =
-        call.profiles(Reader.HOST, List.of(), ids, "").stream()
-            .map(PublicProfile::name)
-            .findFirst()
-            .orElse("");
+        givenName.isEmpty() ? ownerOf(call, assertion) : call.user("name", givenName).name();
     PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
     return use(call, name, account, now -> new Attempt(passkeys.use(now, assertion, true), true));
+  }
+
+  private static String ownerOf(Call call, WebAuthn.Assertion assertion) {
+    List<Integer> ids = assertion.user().stream().filter(id -> id >= 0).boxed().toList();
+    return call.profiles(Reader.HOST, List.of(), ids, "").stream()
+        .map(PublicProfile::name)
+        .findFirst()
+        .orElse("");
   }
 
   /**
@@ -99,7 +107,7 @@ public record SecondFactorCheck(Worker worker) {
           call.account(name)
               .filter(it -> it.standing() == Standing.ADMINISTRATOR && it.hasSecondFactor())
               .filter(it -> !it.secondFactors().operatorOnly())
-              .map(it -> Factors.of(name, it).save(call, true).isPresent())
+              .map(it -> Factors.of(name, it).saveForOperatorOnly(call).isPresent())
               .orElse(true);
     }
   }
@@ -110,7 +118,7 @@ public record SecondFactorCheck(Worker worker) {
     // Each conflict means that another call has succeeded, and the call's deadline ends the loop.
     while (true) {
       Attempt attempt = check.apply(Factors.of(name, account));
-      OptionalLong index = attempt.after().save(call);
+      OptionalLong index = attempt.after().saveUsage(call);
       if (index.isPresent() && attempt.isRight()) {
         return new Proven(name, proven, index.getAsLong());
       } else if (index.isPresent()) {
@@ -133,7 +141,7 @@ public record SecondFactorCheck(Worker worker) {
     if (factors.stored().getPasskeysCount() > 0) {
       methods.add("passkey");
     }
-    if (factors.stored().getRecoveryCodesCount() > 0) {
+    if (factors.recoveryCodesLeft() > 0) {
       methods.add("recovery_code");
     }
     return new ApiError(

@@ -57,7 +57,7 @@ record WebAuthn(String domain) {
   private static final List<Long> ALGORITHMS = List.of(-7L, -8L, -257L);
 
   /** A verified new passkey, without a label and a time. */
-  record Registration(StoredPasskey passkey, String challenge) {}
+  record Registration(StoredPasskey passkey, long signCount, String challenge) {}
 
   /**
    * A response to a sign-in challenge, which is not verified yet.
@@ -145,7 +145,6 @@ record WebAuthn(String domain) {
         StoredPasskey.newBuilder()
             .setCredentialId(ByteString.copyFrom(credential.getCredentialId()))
             .setCredentialData(ByteString.copyFrom(encoded))
-            .setSignCount(authenticator.getSignCount())
             .setUserVerified(authenticator.isFlagUV())
             .setBackupEligible(authenticator.isFlagBE());
     Stream.ofNullable(data.getTransports())
@@ -154,7 +153,8 @@ record WebAuthn(String domain) {
         .filter(TRANSPORTS::contains)
         .sorted()
         .forEach(passkey::addTransports);
-    return new Registration(passkey.build(), challenge(data.getCollectedClientData()));
+    return new Registration(
+        passkey.build(), authenticator.getSignCount(), challenge(data.getCollectedClientData()));
   }
 
   Assertion parse(String json) {
@@ -172,14 +172,14 @@ record WebAuthn(String domain) {
   }
 
   /** Returns the assertion if this passkey has signed it on the community's page. */
-  Assertion verify(Assertion assertion, StoredPasskey passkey) {
+  Assertion verify(Assertion assertion, StoredPasskey passkey, long lastSignCount) {
     var record =
         new CredentialRecordImpl(
             null,
             passkey.getUserVerified(),
             passkey.getBackupEligible(),
             false,
-            passkey.getSignCount(),
+            lastSignCount,
             Library.CREDENTIALS.convert(passkey.getCredentialData().toByteArray()),
             null,
             null,

@@ -19,7 +19,7 @@ async function ownPasskeys() {
 async function byPasskey(own) {
   const allowCredentials = own.map(({ id }) => ({ type: 'public-key', id }));
   const passkey = await getPasskey(JSON.stringify({ ...JSON.parse(await passkeyChallenge()), allowCredentials }));
-  return passkey ? (await requestToken({ passkey })).token : undefined;
+  return passkey ? (await requestToken({ name: me(), passkey })).token : undefined;
 }
 
 /** Returns no token if the reader cancels the second step. @param {string} password */

@@ -7,7 +7,7 @@ import { t } from '../i18n/translate.js';
 import { path, unlessGone } from '../net.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
 import { dayOf } from '../text.js';
-import { callFresh, factorHeading, lastFactorWarning, loadFactors, otherSessionsChoice } from './changes.js';
+import { callFresh, factorHeading, lastFactorWarning, otherSessionsChoice } from './changes.js';
 import { showFirstCodes } from './recovery-codes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
@@ -33,14 +33,7 @@ async function register({ label, endOtherSessions }) {
     throw new Error(t('No passkey was created. Try again, or use another device or security key.'));
   }
   const body = { passkey, label, endOtherSessions: Boolean(endOtherSessions) };
-  return callFresh('POST', '/passkeys', body).catch(async error => {
-    // A repeated call is refused if its first attempt has succeeded.
-    const now = error.unsure && (await loadFactors());
-    if (now?.passkeys?.some((/** @type {Passkey} */ { id }) => id === JSON.parse(passkey).id)) {
-      return now;
-    }
-    throw error;
-  });
+  return callFresh('POST', '/passkeys', body);
 }
 
 /** @param {Factors} factors */

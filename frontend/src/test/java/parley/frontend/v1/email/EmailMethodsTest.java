@@ -431,6 +431,18 @@ class EmailMethodsTest {
   }
 
   @Test
+  void suspensionDoesNotHideTheRemovalOfSecondFactors() {
+    setAddress("ann", HOME);
+    FakeAuthenticator.setUp(store, members.get("ann"), "ann");
+    store.setStanding("ann", Standing.SUSPENDED);
+
+    members.get("head").call(getResetSecondFactorsMethod(), "user: 'ann'");
+    assertThat(Iterables.getOnlyElement(newMails()).text()).contains("removed your second factor");
+    store.setStanding("ann", Standing.MEMBER);
+    assertThat(newMails()).isEmpty();
+  }
+
+  @Test
   void administratorsLinkTakesTheAccountFromItsMailbox() {
     setAddress("ann", HOME);
     setPasswordAndSignIn("ann", resetLink("ann"));
@@ -451,6 +463,7 @@ class EmailMethodsTest {
     setAddress("ann", HOME);
     store.setStanding("ann", Standing.SUSPENDED);
     cluster.operator(2).call(getSetPasswordMethod(), "name: 'ann' new_password: 'brand new'");
+    assertThat(Iterables.getOnlyElement(newMails()).text()).contains("no longer uses");
     store.setStanding("ann", Standing.MEMBER);
 
     requestReset("ann");

@@ -231,7 +231,12 @@ class OneTimeCodesTest extends FactorsFixture {
     Command.SetSecondFactors set = (Command.SetSecondFactors) store.command(store.index());
     store.commit(
         new Command.SetSecondFactors(
-            "ann", set.factors(), ByteString.copyFrom(new byte[20]), false, store.index()));
+            "ann",
+            set.factors(),
+            ByteString.copyFrom(new byte[20]),
+            false,
+            store.index(),
+            set.usage()));
     store.commit(new Command.SetChallengeKey(ByteString.copyFrom(new byte[32]), 0));
     FakeAuthenticator zeros = new FakeAuthenticator(store, "A".repeat(32), List.of());
     String forged =

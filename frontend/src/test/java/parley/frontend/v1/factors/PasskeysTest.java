@@ -147,6 +147,26 @@ class PasskeysTest extends FactorsFixture {
   }
 
   @Test
+  void keyThatDoesNotStoreItsUserSignsInWithTheName() {
+    phone.addTo(ann, "ann");
+    String response = phone.get(host1).replaceFirst("\"userHandle\":\"[^\"]*", "\"userHandle\":\"");
+    assertFails(PASSKEY_REFUSED, () -> alone(host1, response));
+    signIn(host1, "name: 'Ann' passkey: '%s'".formatted(response));
+  }
+
+  @Test
+  void retryAfterAFailoverAddsNothingButEndsOtherSessions() {
+    String other = store.signIn("ann");
+    String request = ANN + "label: 'key' passkey: '%s' ".formatted(phone.create(options()));
+    ann.call(ParleyGrpc.getAddPasskeyMethod(), request);
+    assertThat(
+            ann.call(ParleyGrpc.getAddPasskeyMethod(), request + "end_other_sessions: true")
+                .getPasskeysCount())
+        .isEqualTo(1);
+    assertFails(ErrorReason.SESSION_ENDED, () -> factors(withToken(other)));
+  }
+
+  @Test
   void cloneWithAnOldCounterIsRefused() {
     phone.countingFrom(10).addTo(ann, "ann");
     alone(host1, phone.get(host1));
@@ -158,7 +178,6 @@ class PasskeysTest extends FactorsFixture {
   void tenPasskeysCanBeNamedAndRemovedAndTheLastOneEndsTheRecoveryCodes() {
     phone.addTo(ann, "ann");
     assertThat(options()).contains(phone.id());
-    assertFails(PASSKEY_REFUSED, () -> phone.addTo(ann, "ann"));
     for (int i = 1; i < 10; i++) {
       assertThat(new FakePasskey().addTo(ann, "ann").getRecoveryCodesList()).isEmpty();
     }

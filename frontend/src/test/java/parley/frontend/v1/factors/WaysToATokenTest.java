@@ -263,7 +263,9 @@ class WaysToATokenTest {
     var signIn = thief.begin(ParleyGrpc.getSignInMethod(), WITH_PASSWORD.replace("ann", "bob"));
     Simulation.runUntil(() -> store.waiting() == 1);
     Command.SetSecondFactors anns = (Command.SetSecondFactors) store.command(protectedFrom);
-    store.commit(new Command.SetSecondFactors("bob", anns.factors(), anns.codeSecret(), false, 0));
+    store.commit(
+        new Command.SetSecondFactors(
+            "bob", anns.factors(), anns.codeSecret(), false, 0, anns.usage()));
     store.release();
     assertThat(FactorsFixture.result(signIn)).isEqualTo(ErrorReason.SIGN_IN_EXPIRED.name());
   }

@@ -107,7 +107,7 @@ public record EmailRecords(Call call, String user) {
   public void noteSecondFactorReset(long factorsIndex) {
     String address = call.services().sendsMail() ? email().getAddress() : "";
     if (!address.isEmpty()) {
-      // Every outcome is fine: a suspension or a full queue must not prevent the removal.
+      // Every outcome is fine: a full queue must not prevent the removal.
       write(
           MailJobs.queue(
               call.cluster(),
