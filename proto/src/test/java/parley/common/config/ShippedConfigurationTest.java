@@ -1,6 +1,7 @@
 package parley.common.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,27 @@ class ShippedConfigurationTest {
     // Unknown keys are refused, so as many lines as settings means: every key is there.
     assertThat(KeyValueFile.read(ZK_CONF.resolve("parley.conf")).values())
         .hasSize(keys(Settings.class) - 1); // MailSettings.origin has no key of its own.
+  }
+
+  @Test
+  void parleyConfStatesEachDefaultAndRange(@TempDir Path folder) throws Exception {
+    String comment = "";
+    for (String line : Files.readAllLines(ZK_CONF.resolve("parley.conf"))) {
+      if (line.isEmpty() || line.startsWith("#")) {
+        comment = line;
+        continue;
+      }
+      String[] setting = line.split("=", 2);
+      assertThat(comment)
+          .as(line)
+          .endsWith("Default: %s.".formatted(setting[1].isEmpty() ? "empty" : setting[1]));
+      if (setting[1].matches("\\d+")) {
+        String range = comment.replaceAll("# Range: (.*)\\. Default.*", "$1");
+        Path file = Files.writeString(folder.resolve("parley.conf"), setting[0] + "=-1");
+        assertThatThrownBy(() -> Settings.read(KeyValueFile.read(file)))
+            .hasMessageEndingWith("from %s.", range);
+      }
+    }
   }
 
   private static int keys(Class<?> type) {
