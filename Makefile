@@ -88,7 +88,7 @@ system: $(TESTED) ## Run the tests with real sockets, processes and time: whole 
 	@scripts/install_tools.sh system
 	$(VERIFY) -Dtest.tags=system
 
-operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
+operations: $(TESTED) target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 

@@ -33,7 +33,7 @@
          With one compiler, the default code cache has 48 MB, which the frontend's tests overflow. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.processes>2</test.processes>
-    <!-- The tests of make test. The other targets set system or operations: design/testing.md. -->
+    <!-- The tests of make test. The other targets set system or operations: design/contributors/testing.md. -->
     <test.tags>!system &amp; !operations</test.tags>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>

@@ -6,9 +6,9 @@ cd "$(dirname "$0")/.."
 
 number=${1:?usage: build_release.sh NUMBER}
 commit=$(awk -F '[|` ]+' -v number="$number" \
-  '$2 == number "" && $3 ~ /^[0-9a-f]+$/ && length($3) >= 7 { print $3 }' design/releases.md)
+  '$2 == number "" && $3 ~ /^[0-9a-f]+$/ && length($3) >= 7 { print $3 }' design/operators/releases.md)
 if [ -z "$commit" ]; then
-  echo "Release $number is not in the table of releases. Add it to design/releases.md." >&2
+  echo "Release $number is not in the table of releases. Add it to design/operators/releases.md." >&2
   exit 2
 fi
 

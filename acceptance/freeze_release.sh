@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Freezes the interfaces and the stored data of a release, for the tests named Released*.
-# First add the release to the table in design/releases.md. Files that are frozen already never change.
+# First add the release to the table in design/operators/releases.md. Files that are frozen already never change.
 # The release runs briefly on the ports of make run.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -8,7 +8,7 @@
 #       # With tls.certificate in parley.conf; the targets then need the names that the certificate has:
 #       # scheme: https
 #
-# design/monitoring.md says what each name means and what to do.
+# design/operators/monitoring.md says what each name means and what to do.
 groups:
   - name: parley
     rules:

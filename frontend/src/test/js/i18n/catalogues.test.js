@@ -10,7 +10,7 @@ test('each text is a literal, and gets its values', () => assert.deepEqual(uses.
 for (const language of LANGUAGES) {
   test(`${language}.json matches the sources`, () => {
     const problems = catalogueProblems(language, englishCatalogue(uses.filter(use => use.key)));
-    const advice = `${problems.length} problems; see design/languages.md. The first ones:`;
+    const advice = `${problems.length} problems; see design/contributors/web-ui.md. The first ones:`;
     assert.equal(problems.length, 0, [advice, ...problems.slice(0, 5)].join('\n'));
   });
 }

@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * Retention rules, and the clock by which they wait and posts age. The clock counts ticks of
- * monotonic time, so no wrong wall clock can hasten it. See {@code design/retention.md}. Immutable.
+ * monotonic time, so no wrong wall clock can hasten it. See {@code
+ * design/contributors/background.md}. Immutable.
  *
  * @param rules those that a question has selected
  */

@@ -81,7 +81,8 @@ public final class Determinism {
                 root, Determinism::isRunnable, name -> true));
     if (!violations.isEmpty()) {
       throw new AssertionError(
-          "Make these tests deterministic, or tag them \"system\" (design/testing.md):\n"
+          "Make these tests deterministic, or tag them \"system\""
+              + " (design/contributors/testing.md):\n"
               + String.join("\n", violations));
     }
   }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A row in the table of releases in design/releases.md, with the files that were frozen from it.
+ * A row in the table of releases in design/operators/releases.md, with the files that were frozen
+ * from it.
  *
  * @param format the newest log format that the release knows
  */
@@ -26,7 +27,7 @@ public record Release(String number, String commit, int format) {
 
   /** Returns all releases, oldest first. */
   public static List<Release> all() throws IOException {
-    return ROW.matcher(Files.readString(REPOSITORY.resolve("design/releases.md")))
+    return ROW.matcher(Files.readString(REPOSITORY.resolve("design/operators/releases.md")))
         .results()
         .map(row -> new Release(row.group(1), row.group(2), Integer.parseInt(row.group(3))))
         .toList();

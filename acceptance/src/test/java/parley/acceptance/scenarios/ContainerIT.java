@@ -17,7 +17,7 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
-/** Follows design/container.md with Podman. */
+/** Follows design/operators/installation.md with Podman. */
 @ExtendWith(Podman.class)
 @InLaboratory
 @Tag("operations")

@@ -23,7 +23,10 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.common.BackupState;
 
-/** Follows design/backups.md with a real restic, from the settings to the loss of every disk. */
+/**
+ * Follows design/operators/backups.md with a real restic, from the settings to the loss of every
+ * disk.
+ */
 @Tag("operations")
 class DailyBackupIT {
   /** Backups have low priority, and may wait for class archives. */

@@ -20,8 +20,8 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.RealHosts;
 
 /**
- * Follows "Moving to three machines" in design/one-machine.md on three loopback addresses. If root
- * runs it, the hosts have another user, as in the package.
+ * Follows "Moving to three machines" in design/operators/one-machine.md on three loopback
+ * addresses. If root runs it, the hosts have another user, as in the package.
  */
 @Tag("operations")
 class GrowIT {

@@ -14,8 +14,8 @@ import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.ProgressWait;
 
 /**
- * Follows design/maintenance.md while users post, and prints the longest pause of each step. Needs
- * namespaces, because hosts trust all loopback addresses.
+ * Follows design/operators/maintenance.md while users post, and prints the longest pause of each
+ * step. Needs namespaces, because hosts trust all loopback addresses.
  */
 @InLaboratory
 @Tag("operations")

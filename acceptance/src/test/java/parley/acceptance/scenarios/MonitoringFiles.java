@@ -19,7 +19,7 @@ final class MonitoringFiles {
   private MonitoringFiles() {}
 
   static Set<String> documented() throws IOException {
-    return found(DOCUMENTED, RealHosts.home().resolve("design/monitoring.md"));
+    return found(DOCUMENTED, RealHosts.home().resolve("design/operators/monitoring.md"));
   }
 
   static Set<String> usedBy(String file) throws IOException {

@@ -17,7 +17,8 @@ import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
 /**
- * Follows "Moving to three machines" in design/one-machine.md, with the package, systemd and HTTPS.
+ * Follows "Moving to three machines" in design/operators/one-machine.md, with the package, systemd
+ * and HTTPS.
  */
 @ExtendWith(DebianImage.Trixie.class)
 @InLaboratory

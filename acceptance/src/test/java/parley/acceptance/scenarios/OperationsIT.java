@@ -4,7 +4,8 @@ import org.junit.jupiter.api.Tag;
 import parley.acceptance.cluster.InLaboratory;
 
 /**
- * Operators can do what design/operations.md says, and hosts heal by themselves, whoever else does.
+ * Operators can do what design/operators/README.md says, and hosts heal by themselves, whoever else
+ * does.
  */
 @InLaboratory
 @Tag("operations")

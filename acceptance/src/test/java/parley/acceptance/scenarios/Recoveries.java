@@ -24,7 +24,10 @@ import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.common.config.HostFolder;
 
-/** What operators can do when a majority cannot help any more, as design/backups.md has it. */
+/**
+ * What operators can do when a majority cannot help any more, as design/operators/backups.md has
+ * it.
+ */
 interface Recoveries extends Scenario {
   Duration OPERATION_TIMEOUT = Duration.ofSeconds(120);
 

@@ -48,7 +48,8 @@ import parley.log.EntryCodec;
 import parley.testing.Release;
 
 /**
- * Hosts get another release one after the other, and users go on, as design/upgrading.md has it.
+ * Hosts get another release one after the other, and users go on, as design/operators/upgrading.md
+ * has it.
  */
 class UpgradeIT {
   /** The first release whose data and clients every later one has to serve. */

@@ -4,6 +4,6 @@
  * the address on a network interface, and runs of the operator's program.
  *
  * <p>Start with {@code HolderRule}, which {@link parley.coordinator.address.ServiceAddress} drives
- * in each frontend. See design/availability.md.
+ * in each frontend. See design/operators/availability.md.
  */
 package parley.coordinator.address;

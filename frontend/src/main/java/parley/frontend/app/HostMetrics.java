@@ -28,8 +28,9 @@ import parley.frontend.web.Router;
 /**
  * Answers {@code /metrics} for Prometheus with the state of all processes of this host.
  *
- * <p>The numbers are those of GetCluster and {@code parley status}. {@code design/monitoring.md}
- * explains each name. A counter is a plain field of the loop, so counting costs next to nothing.
+ * <p>The numbers are those of GetCluster and {@code parley status}. {@code
+ * design/operators/monitoring.md} explains each name. A counter is a plain field of the loop, so
+ * counting costs next to nothing.
  *
  * <p>A number that is unknown at the moment is left out. A 0 in its place would look like a change,
  * and would restart a counter. In a closed community, other machines get no number that tells how

@@ -19,8 +19,8 @@ import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
 /**
- * Writes one user's archive, as described in {@code design/my-data.md}. It reads the next page only
- * when the previous one is written. Use it once, on a thread that may block.
+ * Writes one user's archive, as described in {@code design/members/account.md}. It reads the next
+ * page only when the previous one is written. Use it once, on a thread that may block.
  */
 public abstract sealed class Archive permits MemberArchive, FormerMemberArchive {
   static final int PAGE_SIZE = 500;

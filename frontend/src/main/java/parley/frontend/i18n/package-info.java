@@ -1,2 +1,4 @@
-/** Translates the frontend's own texts with the page's catalogues (design/languages.md). */
+/**
+ * Translates the frontend's own texts with the page's catalogues (design/contributors/web-ui.md).
+ */
 package parley.frontend.i18n;

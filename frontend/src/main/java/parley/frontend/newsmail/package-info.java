@@ -1,5 +1,5 @@
 /**
  * Mails unread announcements, direct messages, mentions and replies to members, and lets them
- * unsubscribe. {@code parley.frontend.mail} sends the mails. See {@code design/email.md}.
+ * unsubscribe. {@code parley.frontend.mail} sends the mails. See {@code design/operators/email.md}.
  */
 package parley.frontend.newsmail;

@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
  * <p>If a secret stands beside text that an eavesdropper controls, the compressed size reveals
  * whether the two match (BREACH). So only the reads listed here are compressed, and a new route is
  * not. Never list one that returns a token, an invitation code, a push subscription, or the direct
- * messages of several conversations. See "Compression" in design/security.md.
+ * messages of several conversations. See "Compression" in design/operators/security.md.
  */
 final class Compression {
   /** A smaller response fits into one packet anyway. */

@@ -87,7 +87,7 @@ class RequestCostTest {
   @Test
   void noRequestCostsMoreInALargerCommunity() {
     assertThat(costs.stream().filter(cost -> cost.exemption().isEmpty() && cost.grows()))
-        .as("rows that need an index or an exemption (design/extending.md)")
+        .as("rows that need an index or an exemption (design/contributors/extending.md)")
         .isEmpty();
   }
 

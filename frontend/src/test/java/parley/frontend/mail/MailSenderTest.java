@@ -24,7 +24,7 @@ import parley.proto.records.MailJob;
 import parley.proto.records.StoredEmail;
 import parley.proto.v1.ParleyGrpc;
 
-/** Tests the failure table of {@code design/email.md}. */
+/** Tests the failure table of {@code design/operators/email.md}. */
 class MailSenderTest {
   private static final long NOW_MS = 1_800_000_000_000L;
   private static final long UNTIL_MS = NOW_MS + 3_600_000;

@@ -325,7 +325,7 @@ class MediaTest extends MastodonTest {
   void thePageAndTheManualNameTheSameFormats() throws Exception {
     assertThat(http.get("/").body())
         .contains("data-picture-types=\"image/jpeg,image/png,image/gif\"");
-    assertThat(Path.of("../design/pictures.md"))
+    assertThat(Path.of("../design/operators/storage.md"))
         .content(StandardCharsets.UTF_8)
         .contains("Users may send " + PictureFormats.NAMES + " of");
   }

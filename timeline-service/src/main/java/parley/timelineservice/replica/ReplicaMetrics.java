@@ -18,7 +18,7 @@ import parley.timelineservice.paxos.AcceptedBatch;
  * primary. It records once for each slot or sync, never for each post.
  *
  * <p>The replica's loop and its disk thread record. Any thread may read. {@code
- * design/monitoring.md} explains each name.
+ * design/operators/monitoring.md} explains each name.
  */
 public final class ReplicaMetrics {
 

@@ -1,2 +1,2 @@
-/** Members' email addresses, and password resets by email (design/email.md). */
+/** Members' email addresses, and password resets by email (design/operators/email.md). */
 package parley.frontend.v1.email;

@@ -1,5 +1,5 @@
 /**
- * Deletes posts and messages after a number of days: see {@code design/retention.md}.
+ * Deletes posts and messages after a number of days: see {@code design/contributors/background.md}.
  *
  * <p>Begin with {@code RetentionMethods}, which stores the rules. On the primary's frontend, {@code
  * RetentionWorker} deletes what has expired, and {@code ClockKeeper} measures the time.

@@ -1,5 +1,5 @@
 /**
- * Translates the page's texts. The English text is the key, and must be one string literal (design/languages.md).
+ * Translates the page's texts. The English text is the key, and must be one string literal (design/contributors/web-ui.md).
  *
  * The host chooses the language: it sets `lang` and `dir`, and adds a script with the catalogue, which runs before all
  * modules. English needs no catalogue, and replaces one that did not load.

@@ -305,7 +305,7 @@ public final class SearchIndexer implements AutoCloseable {
     if (current != null && current.hasPurgedSlowly()) {
       notices.add(
           ("purging the search index (%d MB) is slow, and it is rebuilt if removed texts cannot be"
-                  + " purged in %d minutes: see search.md")
+                  + " purged in %d minutes: see storage.md")
               .formatted(current.index().bytes() / MB, current.scaled(ERASURE_MINUTES)));
     }
     return new TimelineReads.SearchStatus(lag, String.join("; ", notices));
