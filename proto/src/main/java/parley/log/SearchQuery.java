@@ -45,7 +45,7 @@ public final class SearchQuery {
           "HAS:EMBED", SearchQuery::hasLink,
           "HAS:VIDEO", (post, more) -> false,
           "HAS:AUDIO", (post, more) -> false,
-          "HAS:QUOTE", (post, more) -> false,
+          "HAS:QUOTE", (post, more) -> more.isQuote(),
           "IS:REPLY", (post, more) -> more.isReply(),
           "IS:SENSITIVE",
               (post, more) -> more.message().getSensitive() || !more.warning().isEmpty());

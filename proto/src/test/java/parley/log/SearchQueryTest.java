@@ -133,6 +133,7 @@ class SearchQueryTest {
     "is:sensitive, false",
     "has:media, false",
     "has:video, false",
+    "has:quote, false",
     "language:en, true",
     "language:de, false",
     "before:1970-01-01, false",
@@ -150,6 +151,13 @@ class SearchQueryTest {
       assertThat(query.terms()).containsExactly("CONCERT");
       assertThat(query.matches(post)).as(sign).isEqualTo(matches != sign.equals("-"));
     }
+  }
+
+  @Test
+  void hasQuoteFindsAQuote() {
+    More quoting = new More(More.NONE.message().toBuilder().setQuoteOf(7).build());
+    Command.Post post = new Command.Post("ann", "Concert", 0, 0, false).with(quoting);
+    assertThat(SearchQuery.parse("concert has:quote", true).matches(post)).isTrue();
   }
 
   @Test
