@@ -109,7 +109,9 @@ class SecondFactorCommandTest extends ClusterCommandTest {
     String data = " --data " + operate();
     String halfDone = "alice has a new password, but is not signed in here";
     sitAt("host");
-    pipe(NEW_PASSWORD, "account alice --new-password" + data).assertSays(1, halfDone, "code");
+    CommandRun reset = pipe(NEW_PASSWORD, "account alice --new-password" + data);
+    assertThat(reset.exitCode()).isZero();
+    assertThat(reset.out()).contains("also needs the second factor");
 
     String link = lines("invite --for alice" + data).get(0);
     String command = "account alice --invitation " + link;

@@ -210,6 +210,7 @@ final class SignInSteps {
       if (host != null) {
         password = askNew();
         ParleyClient.await(host.accounts().setPassword(name, "", password));
+        return signInAsOperator(client, password);
       } else if (hasPassword) {
         String old = passwords.ask("Current password of " + name);
         password = passwords.askNew("New password");
@@ -224,6 +225,21 @@ final class SignInSteps {
       }
     }
     return signInAnew(client, password, () -> accounts.signIn(name, password, device()));
+  }
+
+  /** An operator does not have the user's second factor, and so is not asked for it. */
+  private String signInAsOperator(ParleyClient client, String password)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    CompletableFuture<String> token = client.accounts().signIn(name, password, device());
+    try {
+      ParleyClient.await(token);
+    } catch (ParleyException e) {
+      if (e.needsSecondFactor()) {
+        return name + " has a new password; signing in also needs the second factor";
+      }
+      // keep() reports the other failures.
+    }
+    return signInAnew(client, password, () -> token);
   }
 
   /** Signs in with a new password. If no code works, the error says that the password is set. */

@@ -114,7 +114,7 @@ public record PasskeyMethods(Worker worker) {
 
   private static String label(Call call, String label) {
     call.rules().checkLabel("label", label);
-    if (label.isBlank()) {
+    if (label.matches("[\\p{Z}\\p{C}]*")) {
       throw new InvalidInput("label", ErrorReason.FIELD_EMPTY, "the label is empty");
     }
     return label.strip();

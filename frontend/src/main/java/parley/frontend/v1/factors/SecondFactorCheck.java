@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
@@ -36,9 +36,22 @@ public record SecondFactorCheck(Worker worker) {
 
   /** Refuses oversized fields of a request. Call it first, before any slow work. */
   public static void checkSizes(String code, String ticket, String passkey) {
-    InputRules.checkChars("code", code, Secrets.TYPED_CHARS_MAX);
-    InputRules.checkChars("ticket", ticket, Secrets.TYPED_CHARS_MAX);
+    checkSize("code", code);
+    checkSize("ticket", ticket);
     Passkeys.checkSize(passkey);
+  }
+
+  /** The error does not repeat the value, which may contain a valid code. */
+  private static void checkSize(String field, String secret) {
+    if (secret.length() > Secrets.TYPED_CHARS_MAX) {
+      throw new InvalidInput(
+          field,
+          ErrorReason.TOO_MANY_CHARACTERS,
+          "the {} is too long: it has {size} characters, and the limit is {limit}",
+          field,
+          secret.length(),
+          Secrets.TYPED_CHARS_MAX);
+    }
   }
 
   /**

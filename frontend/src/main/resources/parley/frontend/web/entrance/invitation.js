@@ -1,6 +1,6 @@
 /** The view of a link. It lets a new member sign up, or a member choose a new password. */
 import { audience, community, communityKnown, isOperator, learnCommunity, takesPasswords } from '../community.js';
-import { field, form, h } from '../dom.js';
+import { field, form, h, say } from '../dom.js';
 import { invitationName, invitedGroups, joinForm } from '../group/invited.js';
 import { groupAddress } from '../group/labels.js';
 import { rich, t } from '../i18n/translate.js';
@@ -10,6 +10,7 @@ import { me, renewing, setNewcomer, tell } from '../session.js';
 import { signOnButton } from '../sign-on/views.js';
 import { entering } from './credentials.js';
 import { entrance, notice, orSignIn, signOutButton, USE_HTTPS, unencrypted, usernameInput } from './parts.js';
+import { Cancelled } from './second-step.js';
 import { signupForm } from './sign-up.js';
 
 const LINK_ENDED = t('This link no longer works. Ask the person who sent it for a new one.');
@@ -49,6 +50,10 @@ function newPasswordForm(name, invitation, done) {
       try {
         await renewing(enter(answer, name, newPassword));
       } catch (error) {
+        if (error instanceof Cancelled) {
+          say(t('Password changed. Sign in with your new password.')); // the link is used up
+          return tell('login', name);
+        }
         if (error instanceof Refused && error.reason === 'INVITATION_ENDED' && isRequestedLink()) {
           return tell('redraw');
         }

@@ -3,7 +3,7 @@ import { community } from '../community.js';
 import { ask, field, h, say, wrong } from '../dom.js';
 import { device } from '../entrance/credentials.js';
 import { createPasskey, passkeysWork } from '../entrance/webauthn.js';
-import { t } from '../i18n/translate.js';
+import { rich, t } from '../i18n/translate.js';
 import { path, unlessGone } from '../net.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
 import { dayOf } from '../text.js';
@@ -67,7 +67,7 @@ const rename = ({ id, label }) =>
 /** @param {Passkey} passkey @param {Factors} factors */
 const remove = ({ id, label }, factors) =>
   ask(
-    t('Remove the passkey “{name}”?', { name: label }),
+    rich('Remove the passkey “{name}”?', { name: label }),
     [h('p', {}, t('It will no longer sign you in.')), lastFactorWarning(factors)],
     t('Remove'),
     () => unlessGone(callFresh('DELETE', path`/passkeys/${id}`)),

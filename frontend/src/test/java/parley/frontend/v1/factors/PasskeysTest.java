@@ -189,6 +189,9 @@ class PasskeysTest extends FactorsFixture {
                 .getPasskeys(0)
                 .getLabel())
         .isEqualTo("Old phone");
+    assertFails(
+        ErrorReason.FIELD_EMPTY,
+        () -> ann.call(ParleyGrpc.getUpdatePasskeyMethod(), first + "label: ' \u200b'"));
     List<SecondFactors.Passkey> left =
         ann.call(ParleyGrpc.getDeletePasskeyMethod(), first).getPasskeysList();
     assertFails(PASSKEY_REFUSED, () -> alone(host2, phone.get(host2)));
