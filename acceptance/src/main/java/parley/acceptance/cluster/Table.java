@@ -5,7 +5,6 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -15,6 +14,18 @@ public final class Table {
   private static final int DIGITS = 3;
 
   private final List<Object[]> rows = new ArrayList<>();
+
+  /** A cell that shows the median and the range of repetitions. Plots use the median. */
+  public record Spread(Collection<Double> figures) {
+    @Override
+    public String toString() {
+      double median = median(figures);
+      double least = figures.stream().filter(Double::isFinite).min(Double::compare).orElse(median);
+      return Double.isNaN(median)
+          ? show(median)
+          : "%s (%s to %s)".formatted(show(median), show(least), show(worst(figures)));
+    }
+  }
 
   public Table(Object... columns) {
     row(columns);
@@ -32,13 +43,13 @@ public final class Table {
     return rows.stream()
         .skip(2)
         .filter(row -> row[0].equals(first))
-        .map(row -> ((Number) row[column]).doubleValue())
+        .map(row -> number(row[column]))
         .toList();
   }
 
   /** The numbers of a column, from 0. */
   public List<Double> column(int column) {
-    return rows.stream().skip(2).map(row -> ((Number) row[column]).doubleValue()).toList();
+    return rows.stream().skip(2).map(row -> number(row[column])).toList();
   }
 
   /** The figure in the middle, or between both; not a number if there is none. */
@@ -53,13 +64,8 @@ public final class Table {
     return sorted.length == 0 ? Double.NaN : (sorted[middle] + sorted[(sorted.length - 1) / 2]) / 2;
   }
 
-  /** Formats the median, and in parentheses the smallest and the largest figure. */
-  public static String medianAndRange(Collection<Double> figures) {
-    double median = median(figures);
-    return Double.isNaN(median)
-        ? show(median)
-        : "%s (%s to %s)"
-            .formatted(show(median), show(Collections.min(figures)), show(worst(figures)));
+  private static double number(Object cell) {
+    return cell instanceof Spread spread ? median(spread.figures) : ((Number) cell).doubleValue();
   }
 
   /** The largest figure; not a number if there is none. */

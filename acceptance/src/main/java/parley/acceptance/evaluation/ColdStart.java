@@ -52,8 +52,8 @@ final class ColdStart {
     for (String row : now.keySet()) {
       table.row(
           row,
-          Table.medianAndRange(before.get(row)),
-          Table.medianAndRange(now.get(row)),
+          new Table.Spread(before.get(row)),
+          new Table.Spread(now.get(row)),
           Table.median(now.get(row)) / Table.median(before.get(row)));
     }
     report.add("cold", table);

@@ -3,16 +3,17 @@ package parley.acceptance.evaluation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
+import parley.acceptance.evaluation.reading.Idleness;
 import parley.acceptance.load.PauseMeter;
 import parley.client.ServerAddress;
 
 /** How long posts take to their followers, beside the {@link NaiveServer}. */
 final class Deliveries {
-  private static final List<Integer> RATES =
-      List.of(50, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 40_000);
+  private static final List<Integer> RATES = List.of(200, 1_000, 5_000, 10_000, 20_000, 40_000);
   // A service that delivers less of its load is overloaded. Higher rates are not tried.
   private static final double DELIVERED_MIN = 0.9;
 
@@ -21,9 +22,11 @@ final class Deliveries {
       List.of(10, 30, 100, 300, 1_000, 3_000, 10_000, 30_000);
   private static final int REPETITIONS = 3;
 
+  record Latency(double deliveredPerSecond, double medianMs, double p99Ms) {}
+
   private Deliveries() {}
 
-  /** The more of them are posted every second. */
+  /** Measures the delay at rising rates. Parley and the naive server alternate. */
   static void latency(LocalCluster hosts, Report report, double seconds)
       throws IOException, InterruptedException {
     Table table =
@@ -36,22 +39,25 @@ final class Deliveries {
             "median, ms",
             "99 %, ms");
     try (NaiveServer.Running naive = NaiveServer.start(hosts)) {
-      boolean[] overloaded = new boolean[2];
       for (int rate : RATES) {
-        List<Object> row = new ArrayList<>(List.of(rate));
-        List<IntFunction<ServerAddress>> services =
-            List.of(hosts::frontend, host -> naive.address());
-        for (int i = 0; i < services.size(); i++) {
-          List<Double> figures =
-              overloaded[i]
-                  ? List.of(Double.NaN, Double.NaN, Double.NaN)
-                  : latency("latency" + rate, rate, services.get(i), seconds);
-          overloaded[i] |= figures.get(0) < DELIVERED_MIN * rate;
-          row.addAll(figures);
+        new Idleness(hosts).await();
+        List<Latency> own = new ArrayList<>();
+        List<Latency> other = new ArrayList<>();
+        for (int i = 0; i < REPETITIONS; i++) {
+          String name = "latency%d.%d.".formatted(rate, i);
+          own.add(latency(name, rate, hosts::frontend, seconds / 2));
+          other.add(latency(name, rate, host -> naive.address(), seconds / 2));
         }
         report.say("%,d posts a second", rate);
-        table.row(row.toArray());
-        if (overloaded[0] && overloaded[1]) {
+        table.row(
+            rate,
+            spread(own, Latency::deliveredPerSecond),
+            spread(own, Latency::medianMs),
+            spread(own, Latency::p99Ms),
+            spread(other, Latency::deliveredPerSecond),
+            spread(other, Latency::medianMs),
+            spread(other, Latency::p99Ms));
+        if (own.stream().allMatch(run -> run.deliveredPerSecond < DELIVERED_MIN * rate)) {
           break;
         }
       }
@@ -69,8 +75,12 @@ final class Deliveries {
             .line("a naive server, 99 %", table.column(4), table.column(6)));
   }
 
-  /** Returns posts delivered per second, and the median and 99th percentile in milliseconds. */
-  static List<Double> latency(
+  private static Table.Spread spread(List<Latency> runs, Function<Latency, Double> figure) {
+    return new Table.Spread(runs.stream().map(figure).toList());
+  }
+
+  /** Lets nine authors post at a rate, to three followers each. */
+  static Latency latency(
       String name, int rate, IntFunction<ServerAddress> frontends, double seconds)
       throws IOException, InterruptedException {
     List<Integer> authorsAt = List.of(1, 2, 3, 1, 2, 3, 1, 2, 3);
@@ -79,7 +89,7 @@ final class Deliveries {
     PauseMeter delays =
         new Fanout(authorsAt, List.of(1, 2, 3), posts, interval).run(name, frontends);
     double delivered = authorsAt.size() * posts / delays.seconds();
-    return List.of(delivered, delays.delayMs(0.5), delays.delayMs(0.99));
+    return new Latency(delivered, delays.delayMs(0.5), delays.delayMs(0.99));
   }
 
   /** N posts at an interval t by one user: when does the last follower have the last post? */
@@ -89,6 +99,7 @@ final class Deliveries {
         new Table("t, ms", "N", "N × t, s", "Parley, s", "a naive server, s", "Parley behind, ms");
     try (NaiveServer.Running naive = NaiveServer.start(hosts)) {
       for (int interval : INTERVALS_MS) {
+        new Idleness(hosts).await();
         for (int posts : POSTS) {
           double posting = (posts - 1) * interval / 1e3;
           if (posting > seconds / 2) {
@@ -104,7 +115,13 @@ final class Deliveries {
           }
           double took = Table.median(own);
           report.say("%,d posts, every %d ms: %.3f s", posts, interval, took);
-          table.row(interval, posts, posting, took, Table.median(other), 1e3 * (took - posting));
+          table.row(
+              interval,
+              posts,
+              posting,
+              new Table.Spread(own),
+              new Table.Spread(other),
+              new Table.Spread(own.stream().map(all -> 1e3 * (all - posting)).toList()));
         }
       }
     }

@@ -149,11 +149,12 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("latency", (hosts, report) -> Deliveries.latency(hosts, report, seconds));
     experiments.put("followers", (hosts, report) -> Deliveries.followers(hosts, report, seconds));
     experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds));
-    experiments.put("writes", (hosts, report) -> Writes.againstEtcd(hosts, report, seconds));
+    experiments.put("writes", (hosts, report) -> OrdinaryLoads.againstEtcd(hosts, report, seconds));
     experiments.put(
         "ordinary",
         (hosts, report) ->
-            OrdinaryLoads.run(hosts, baseline == null ? home : baseline, report, seconds));
+            OrdinaryLoads.againstBaseline(
+                hosts, baseline == null ? home : baseline, report, seconds));
     experiments.put(
         "cold",
         (hosts, report) -> ColdStart.compare(hosts, baseline == null ? home : baseline, report));
@@ -205,16 +206,25 @@ final class EvaluationMain implements Callable<Integer> {
         continue;
       }
       try (LocalCluster hosts = LocalCluster.create(home)) {
-        if (!List.of("pages", "ordinary", "cold", "warming")
-            .contains(name)) { // They start their own builds.
-          hosts.start();
-          hosts.awaitServing();
-          Fanout.warmUp(hosts::frontend);
-        }
+        prepare(hosts, name);
         experiments.get(name).run(hosts, report);
       }
     }
     return good ? 0 : 1;
+  }
+
+  private static void prepare(LocalCluster hosts, String experiment)
+      throws IOException, InterruptedException {
+    if (List.of("pages", "writes", "ordinary", "cold", "warming").contains(experiment)) {
+      return; // They start their own builds.
+    }
+    // The bare pipeline has only the compiler C1, like the laboratory's own settings.
+    if (!experiment.equals("costs")) {
+      hosts.useInstallationDefaults();
+    }
+    hosts.start();
+    hosts.awaitServing();
+    Fanout.warmUp(hosts);
   }
 
   private Million millionPlan() {

@@ -8,10 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
+import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.WarmUp;
+import parley.acceptance.evaluation.reading.Idleness;
 import parley.acceptance.history.HistoryCheck.Findings;
 import parley.acceptance.load.Judge;
 import parley.acceptance.load.Load;
@@ -32,6 +36,7 @@ import parley.client.v1.ParleyClient;
  */
 record Fanout(List<Integer> authorsAt, List<Integer> followersAt, int posts, long intervalNanos) {
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofSeconds(60));
+  private static final AtomicInteger WARM_UP_ROUNDS = new AtomicInteger();
   private static final Function<Set<Integer>, ParleyClient> NO_LIBRARY =
       hosts -> {
         throw new IllegalStateException("all users of this experiment are existing clients");
@@ -49,11 +54,18 @@ record Fanout(List<Integer> authorsAt, List<Integer> followersAt, int posts, lon
 
   record Outcome(PauseMeter delays, Findings findings) {}
 
-  /** Lets virtual machines compile the code before it is measured. */
-  static void warmUp(IntFunction<ServerAddress> frontends)
+  /** Posts until the hosts' compilers have finished, and waits for their background work. */
+  static void warmUp(LocalCluster hosts) throws IOException, InterruptedException {
+    WarmUp.run(hosts, () -> warmUpRound(hosts::frontend));
+    new Idleness(hosts).await();
+  }
+
+  /** Posts for {@link WarmUp#ROUND_SECONDS}, as new users. */
+  static void warmUpRound(IntFunction<ServerAddress> frontends)
       throws IOException, InterruptedException {
     List<Integer> all = List.of(1, 2, 3);
-    new Fanout(all, all, 2_000, TimeUnit.MILLISECONDS.toNanos(1)).run("warmup", frontends);
+    new Fanout(all, all, 500 * WarmUp.ROUND_SECONDS, TimeUnit.MILLISECONDS.toNanos(2))
+        .run("warmup%d.".formatted(WARM_UP_ROUNDS.incrementAndGet()), frontends);
   }
 
   /** Posts everything; all followers must get the same, and each author's posts once, in order. */

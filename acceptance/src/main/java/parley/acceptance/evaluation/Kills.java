@@ -2,7 +2,6 @@ package parley.acceptance.evaluation;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,7 @@ final class Kills {
         new Table(
             "killed in the middle",
             "until the last follower has the last post, s",
-            "longest delay of a post, ms: median (worst)",
+            "longest delay of a post, ms: median (range)",
             "posts lost by the author");
     Plot plot =
         new Plot(
@@ -70,8 +69,8 @@ final class Kills {
           List<Double> longest = runs.stream().map(run -> run.delays.delayMs(1)).toList();
           table.row(
               victim.words,
-              Table.median(runs.stream().map(run -> run.delays.seconds()).toList()),
-              "%.0f (%.0f)".formatted(Table.median(longest), Collections.max(longest)),
+              new Table.Spread(runs.stream().map(run -> run.delays.seconds()).toList()),
+              new Table.Spread(longest),
               runs.stream()
                   .map(run -> "%,d".formatted(run.lost))
                   .collect(Collectors.joining(", ")));
@@ -83,7 +82,7 @@ final class Kills {
   private static Run kill(LocalCluster hosts, Victim victim, String name, int posts)
       throws IOException, InterruptedException {
     hosts.awaitServing();
-    hosts.awaitLevel();
+    Fanout.warmUp(hosts); // The last victim has restarted cold.
     int primary = hosts.awaitPrimary();
     int author = primary % LocalCluster.COUNT + 1;
     int other = author % LocalCluster.COUNT + 1;

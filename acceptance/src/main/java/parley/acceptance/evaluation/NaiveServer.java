@@ -37,6 +37,7 @@ final class NaiveServer extends MessengerServerImplBase {
   private static final int PORT = 4055;
   private static final int SHOWN_MAX = 20;
   private static final int CLIENTS_ASK_EVERY_S = 5; // At most: they do so every ten seconds.
+  private static final int WARM_UP_ROUNDS = 5;
   private static final ProgressWait PATIENCE =
       new ProgressWait(Duration.ofSeconds(60)).lookingEvery(Duration.ofMillis(50));
 
@@ -75,7 +76,9 @@ final class NaiveServer extends MessengerServerImplBase {
     Running running = new Running(address, process);
     try {
       PATIENCE.await("the naive server listens", running::listens);
-      Fanout.warmUp(host -> address);
+      for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+        Fanout.warmUpRound(host -> address);
+      }
       return running;
     } catch (IOException | InterruptedException | RuntimeException e) {
       running.close();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
@@ -12,11 +13,13 @@ import parley.acceptance.evaluation.reading.Idleness;
 import parley.acceptance.load.PauseMeter;
 
 /**
- * Compares the write paths of two builds, warm and with an installation's defaults. They and etcd
- * take short turns, because a shared machine's speed drifts by more than they differ. The search
- * indexes catch up before each row, and pause during a heavy one. For one thread.
+ * Compares the write path with that of etcd, and perhaps of another build, warm and with an
+ * installation's defaults. They take short turns, because a shared machine's speed drifts by more
+ * than they differ. The search indexes catch up before each row, and pause during a heavy one. For
+ * one thread.
  */
 final class OrdinaryLoads {
+  private static final List<Integer> CLIENTS = List.of(1, 10, 100, 1_000);
   private static final int TURNS = 9;
   private static final int BURSTS = 5;
   private static final int RATE = 1_000;
@@ -27,47 +30,74 @@ final class OrdinaryLoads {
     double take(int turn) throws IOException, InterruptedException;
   }
 
+  private interface Workload {
+    Measurement on(Build build) throws IOException, InterruptedException;
+  }
+
+  private record Build(LocalCluster hosts, Posting posting) implements AutoCloseable {
+    static Build start(LocalCluster hosts) throws IOException, InterruptedException {
+      hosts.useInstallationDefaults();
+      hosts.start();
+      hosts.awaitServing();
+      new Idleness(hosts).await();
+      return new Build(hosts, new Posting(hosts, "writes"));
+    }
+
+    @Override
+    public void close() {
+      posting.close();
+    }
+  }
+
   private final Table table =
       new Table(
           "median of the turns (range)", "baseline", "this build", "etcd", "÷ baseline", "÷ etcd");
-  private final LocalCluster others;
-  private final LocalCluster hosts;
+  private final Optional<Build> baseline;
+  private final Build own;
   private final Report report;
   private final double turnSeconds;
   private int deliveries;
 
-  private OrdinaryLoads(LocalCluster others, LocalCluster hosts, Report report, double seconds) {
-    this.others = others;
-    this.hosts = hosts;
+  private OrdinaryLoads(Optional<Build> baseline, Build own, Report report, double seconds) {
+    this.baseline = baseline;
+    this.own = own;
     this.report = report;
     turnSeconds = seconds / TURNS;
   }
 
-  /** Starts these hosts, and as many of the baseline. */
-  static void run(LocalCluster hosts, Path baseline, Report report, double seconds)
+  /** Starts these hosts, and compares them with etcd. */
+  static void againstEtcd(LocalCluster hosts, Report report, double seconds)
       throws IOException, InterruptedException {
-    try (LocalCluster others = LocalCluster.create(baseline)) {
-      start(others);
-      start(hosts);
-      OrdinaryLoads loads = new OrdinaryLoads(others, hosts, report, seconds);
-      loads.measure();
-      report.add("ordinary", loads.table);
+    try (Build own = Build.start(hosts)) {
+      Table table = new OrdinaryLoads(Optional.empty(), own, report, seconds).measure();
+      List<Double> clients = CLIENTS.stream().map(Integer::doubleValue).toList();
+      report.add(
+          "writes",
+          table,
+          new Plot(
+                  "Writes that are safe on two of three hosts",
+                  "clients, each waiting for its last write",
+                  "writes per second")
+              .line("Parley", clients, table.column(2).subList(0, clients.size()))
+              .line("etcd", clients, table.column(3).subList(0, clients.size())));
     }
   }
 
-  private static void start(LocalCluster hosts) throws IOException, InterruptedException {
-    hosts.useInstallationDefaults();
-    hosts.start();
-    hosts.awaitServing();
-    new Idleness(hosts).await();
+  /** Also starts as many hosts of the baseline. */
+  static void againstBaseline(LocalCluster hosts, Path baseline, Report report, double seconds)
+      throws IOException, InterruptedException {
+    try (LocalCluster others = LocalCluster.create(baseline);
+        Build other = Build.start(others);
+        Build own = Build.start(hosts)) {
+      OrdinaryLoads loads = new OrdinaryLoads(Optional.of(other), own, report, seconds);
+      loads.row("delivery at 1,000 posts/s, ms", TURNS, loads::delivery, NONE);
+      report.add("ordinary", loads.measure());
+    }
   }
 
-  private void measure() throws IOException, InterruptedException {
-    try (Etcd etcd = Etcd.start(hosts);
-        Posting before = new Posting(others, "writes");
-        Posting now = new Posting(hosts, "writes")) {
-      row("delivery at 1,000 posts/s, ms", TURNS, delivery(others), delivery(hosts), NONE);
-      for (int clients : Writes.CLIENTS) {
+  private Table measure() throws IOException, InterruptedException {
+    try (Etcd etcd = Etcd.start(own.hosts)) {
+      for (int clients : CLIENTS) {
         int users = clients + LocalCluster.COUNT;
         List<Writers.Client> puts =
             IntStream.range(0, users)
@@ -76,18 +106,19 @@ final class OrdinaryLoads {
         row(
             "%,d clients, writes/s".formatted(clients),
             TURNS,
-            rate(before.writers(users), clients),
-            rate(now.writers(users), clients),
+            build -> rate(build.posting.writers(users), clients),
             rate(puts, clients));
       }
-      row("a burst, posts/s", BURSTS, burst(before), burst(now), NONE);
+      row("a burst, posts/s", BURSTS, OrdinaryLoads::burst, NONE);
     }
+    return table;
   }
 
-  private Measurement delivery(LocalCluster cluster) {
+  private Measurement delivery(Build build) {
     return turn ->
-        Deliveries.latency("turn" + deliveries++ + ".", RATE, cluster::frontend, 3 * turnSeconds)
-            .get(1);
+        Deliveries.latency(
+                "turn" + deliveries++ + ".", RATE, build.hosts::frontend, 3 * turnSeconds)
+            .medianMs();
   }
 
   /** Shifts the clients by one host each turn, so that it does not matter which host leads. */
@@ -99,33 +130,39 @@ final class OrdinaryLoads {
     };
   }
 
-  private static Measurement burst(Posting posting) {
-    return turn -> Writes.post(posting.outboxes(Writes.AUTHORS), Writes.SMALLEST);
+  private static Measurement burst(Build build) {
+    return turn -> Writes.post(build.posting.outboxes(Writes.AUTHORS), Writes.SMALLEST);
   }
 
-  private void row(String label, int turns, Measurement baseline, Measurement own, Measurement etcd)
+  private void row(String label, int turns, Workload workload, Measurement etcd)
       throws IOException, InterruptedException {
-    WarmUp.run(others, () -> takeAtEachHost(baseline));
-    WarmUp.run(hosts, () -> takeAtEachHost(own));
+    Measurement ofBaseline = baseline.isPresent() ? warm(baseline.get(), workload) : NONE;
+    Measurement ofOwn = warm(own, workload);
     takeAtEachHost(etcd);
-    new Idleness(others).await();
-    new Idleness(hosts).await();
     report.say("%s", label);
     List<Double> before = new ArrayList<>();
     List<Double> now = new ArrayList<>();
     List<Double> puts = new ArrayList<>();
     for (int turn = 0; turn < turns; turn++) {
-      before.add(baseline.take(turn));
-      now.add(own.take(turn));
+      before.add(ofBaseline.take(turn));
+      now.add(ofOwn.take(turn));
       puts.add(etcd.take(turn));
     }
     table.row(
         label,
-        Table.medianAndRange(before),
-        Table.medianAndRange(now),
-        Table.medianAndRange(puts),
+        new Table.Spread(before),
+        new Table.Spread(now),
+        new Table.Spread(puts),
         Table.median(now) / Table.median(before),
         Table.median(now) / Table.median(puts));
+  }
+
+  private static Measurement warm(Build build, Workload workload)
+      throws IOException, InterruptedException {
+    Measurement load = workload.on(build);
+    WarmUp.run(build.hosts, () -> takeAtEachHost(load));
+    new Idleness(build.hosts).await();
+    return load;
   }
 
   private static void takeAtEachHost(Measurement load) throws IOException, InterruptedException {

@@ -1,77 +1,23 @@
 package parley.acceptance.evaluation;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import parley.acceptance.cluster.HostUse;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
 import parley.acceptance.history.PostText;
-import parley.acceptance.load.PauseMeter;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.common.config.ProcessKind;
 
-/** Measures how many posts hosts take beside {@link Etcd}, and how much they hold of them. */
+/** Posts as fast as possible, and measures how much the hosts hold of it. */
 final class Writes {
   static final int SMALLEST = 100_000;
 
-  static final List<Integer> CLIENTS = List.of(1, 10, 100, 1_000);
-  private static final int REPETITIONS = 5;
   static final int AUTHORS = 6;
 
   private Writes() {}
-
-  /** Posts that are safe, against writes to etcd that are, by clients that wait for each. */
-  static void againstEtcd(LocalCluster hosts, Report report, double seconds)
-      throws IOException, InterruptedException {
-    Table table =
-        new Table(
-            "clients",
-            "etcd, writes/s",
-            "Parley, posts/s",
-            "ratio",
-            "etcd, median ms",
-            "Parley, median ms");
-    try (Etcd etcd = Etcd.start(hosts);
-        Posting posting = new Posting(hosts, "writes")) {
-      for (int clients : CLIENTS) {
-        List<Writers.Client> etcdClients =
-            IntStream.range(0, clients)
-                .<Writers.Client>mapToObj(i -> () -> etcd.put(i, "writes" + i, Posting.TEXT))
-                .toList();
-        List<PauseMeter> others = new ArrayList<>();
-        List<PauseMeter> own = new ArrayList<>();
-        for (int i = 0; i < REPETITIONS; i++) {
-          others.add(Writers.busy(etcdClients, seconds / REPETITIONS));
-          own.add(Writers.busy(posting.writers(clients), seconds / REPETITIONS));
-        }
-        report.say("%,d clients", clients);
-        table.row(
-            clients,
-            perSecond(others),
-            perSecond(own),
-            perSecond(own) / perSecond(others),
-            Table.median(others.stream().map(run -> run.delayMs(0.5)).toList()),
-            Table.median(own.stream().map(run -> run.delayMs(0.5)).toList()));
-      }
-    }
-    report.add(
-        "writes",
-        table,
-        new Plot(
-                "Writes that are safe on two of three hosts",
-                "clients, each waiting for its last write",
-                "writes per second")
-            .line("Parley", table.column(0), table.column(2))
-            .line("etcd", table.column(0), table.column(1)));
-  }
-
-  private static double perSecond(List<PauseMeter> runs) {
-    return Table.median(runs.stream().map(run -> run.count() / run.seconds()).toList());
-  }
 
   /**
    * Measures disk and memory of the primary's host as the number of posts grows.

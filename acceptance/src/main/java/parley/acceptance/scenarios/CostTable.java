@@ -3,7 +3,6 @@ package parley.acceptance.scenarios;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import parley.acceptance.cluster.Table;
@@ -35,7 +34,7 @@ final class CostTable {
   public String toString() {
     Table table =
         new Table(
-            "seconds: median (worst)",
+            "seconds: median (range)",
             "n",
             "pause without",
             "pause with",
@@ -47,16 +46,11 @@ final class CostTable {
         (name, all) -> {
           List<Object> row = new ArrayList<>(List.of(name, all.size()));
           FIGURES.forEach(
-              figure -> row.add(times(all.stream().map(figure::applyAsDouble).toList())));
+              figure ->
+                  row.add(new Table.Spread(all.stream().map(figure::applyAsDouble).toList())));
           row.add(remarks.getOrDefault(name, ""));
           table.row(row.toArray());
         });
     return table.toString();
-  }
-
-  private static String times(List<Double> all) {
-    return Double.isNaN(Table.median(all))
-        ? "–"
-        : String.format(Locale.ROOT, "%.3f (%.3f)", Table.median(all), Table.worst(all));
   }
 }

@@ -146,6 +146,7 @@ public final class FaultCosts {
       throws IOException, InterruptedException {
     progress.say("starting three hosts");
     try (LocalCluster hosts = LocalCluster.create(home, Network.ofThisProcess(), equipment)) {
+      hosts.useInstallationDefaults();
       hosts.start();
       hosts.awaitServing();
       boolean usable = true;

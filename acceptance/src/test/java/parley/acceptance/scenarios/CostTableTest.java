@@ -12,7 +12,7 @@ class CostTableTest {
   private final CostTable table = new CostTable();
 
   @Test
-  void showsMedianAndWorstOfWhatWasMeasured() {
+  void showsMedianAndRangeOfWhatWasMeasured() {
     table.add("kill-primary", new Measurement(0.1, 0.3, 0.1, 0.7, 4));
     table.add("kill-primary", new Measurement(0.1, 9, 0.1, 0.8, NONE));
     table.add("kill-primary", new Measurement(0.1, 0.4, 0.1, 0.6, 3));
@@ -21,9 +21,10 @@ class CostTableTest {
     table.remark("unplug-primary", "left out: no wires");
     assertThat(table.toString().lines().skip(2))
         .containsExactly(
-            "| kill-primary | 3 | 0.100 (0.100) | 0.400 (9.000) | 0.100 (0.100) | 0.700 (0.800)"
-                + " | 3.500 (4.000) | history right |",
-            "| kill-standby | 1 | 0.100 (0.100) | 0.100 (0.100) | – | – | 1.000 (1.000) |  |",
+            "| kill-primary | 3 | 0.100 (0.100 to 0.100) | 0.400 (0.300 to 9) | 0.100 (0.100 to"
+                + " 0.100) | 0.700 (0.600 to 0.800) | 3.5 (3 to 4) | history right |",
+            "| kill-standby | 1 | 0.100 (0.100 to 0.100) | 0.100 (0.100 to 0.100) | – | – | 1 (1 to"
+                + " 1) |  |",
             "| unplug-primary | 0 | – | – | – | – | – | left out: no wires |");
   }
 
