@@ -47,8 +47,9 @@ class SecondFactorSignInIT extends SingleHost {
         .fill("[name=newPassword]", newPassword)
         .submit();
     ann.says("dialog", "Your new password is set.").tap("dialog [type=button]");
-    ann.says("main .problem", "To sign in, you also need your second factor.");
-    useRecoveryCode(ann.lacks("body.signed-in").submit(), recovery.get(0)).has("body.signed-in");
+    ann.says("h1", "Sign in").says("body", "Password changed. Sign in with your new password.");
+    enterPassword(ann.lacks("body.signed-in"), newPassword);
+    useRecoveryCode(ann, recovery.get(0)).has("body.signed-in");
 
     signOut(ann);
     operate("PUT", "/v1/users/ann/standing", "{'standing': 'SUSPENDED', 'membershipEnded': true}");

@@ -4,9 +4,8 @@ import { field, form, h, openDialog, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, replaceToken, token } from '../session.js';
-import { requestToken, tokenForPassword } from './credentials.js';
+import { Cancelled, passkeyChallenge, requestToken, tokenForPassword } from './credentials.js';
 import { passkeyButton } from './passkey-sign-in.js';
-import { Cancelled, passkeyChallenge } from './second-step.js';
 import { getPasskey, passkeysWork } from './webauthn.js';
 
 /** Returns the reader's passkeys that work here without the password. @returns {Promise<{id: string}[]>} */

@@ -4,7 +4,19 @@ import { wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { setSession } from '../session.js';
-import { askForSecondFactor, Cancelled } from './second-step.js';
+import { load } from '../shell/modules.js';
+
+/** The reader has closed the dialog of the second step. */
+export class Cancelled extends Error {}
+
+/**
+ * Returns the options for `getPasskey`.
+ *
+ * @param {{name?: string, ticket?: string}} [body] empty for a passkey that signs in by itself
+ * @returns {Promise<string>}
+ */
+export const passkeyChallenge = async (body = {}) =>
+  (await call('POST', '/v1/passkey-challenges', { body, proving: true })).json;
 
 /**
  * Turns a refusal with this status into an error about a field.
@@ -74,8 +86,9 @@ export async function requestToken({ name, ...proof }) {
  * @param {{note?: string, refusal?: string}} texts for that dialog, and for a wrong password
  */
 export const tokenForPassword = (name, password, { note, refusal = t('Wrong username or password.') }) =>
-  requestToken({ name, password }).catch(error => {
+  requestToken({ name, password }).catch(async error => {
     if (error.reason === 'SECOND_FACTOR_REQUIRED') {
+      const { askForSecondFactor } = await load('secondStep');
       return askForSecondFactor(error.metadata, proof => requestToken({ name, ...proof }), note);
     }
     throw error.status === 401 ? wrong('password', refusal) : error;

@@ -8,9 +8,8 @@ import { call, path, query, Refused } from '../net.js';
 import { checkNewPassword, newPasswordField } from '../password/strength.js';
 import { me, renewing, setNewcomer, tell } from '../session.js';
 import { signOnButton } from '../sign-on/views.js';
-import { entering } from './credentials.js';
+import { Cancelled, entering } from './credentials.js';
 import { entrance, notice, orSignIn, signOutButton, USE_HTTPS, unencrypted, usernameInput } from './parts.js';
-import { Cancelled } from './second-step.js';
 import { signupForm } from './sign-up.js';
 
 const LINK_ENDED = t('This link no longer works. Ask the person who sent it for a new one.');

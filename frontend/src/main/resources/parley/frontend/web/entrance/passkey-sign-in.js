@@ -3,8 +3,7 @@ import { community, communityKnown } from '../community.js';
 import { form, h, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { setSession } from '../session.js';
-import { requestToken } from './credentials.js';
-import { passkeyChallenge } from './second-step.js';
+import { passkeyChallenge, requestToken } from './credentials.js';
 import { getPasskey, passkeysWork } from './webauthn.js';
 
 /** Half the lifetime of a challenge. */

@@ -2,22 +2,11 @@
 import { community } from '../community.js';
 import { field, form, h, openDialog, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
-import { call, Refused } from '../net.js';
+import { Refused } from '../net.js';
+import { Cancelled, passkeyChallenge } from './credentials.js';
 import { getPasskey, passkeysWork } from './webauthn.js';
 
 /** @typedef {{ticket: string, code?: string, passkey?: string}} Proof the fields of a SignInRequest */
-
-/** The reader has closed the dialog. */
-export class Cancelled extends Error {}
-
-/**
- * Returns the options for {@link getPasskey}.
- *
- * @param {{name?: string, ticket?: string}} [body] empty for a passkey that signs in by itself
- * @returns {Promise<string>}
- */
-export const passkeyChallenge = async (body = {}) =>
-  (await call('POST', '/v1/passkey-challenges', { body, proving: true })).json;
 
 /** @param {string} label @param {string} hint @param {object} attributes */
 const codeField = (label, hint, attributes) =>

@@ -2,10 +2,10 @@
 import { audience, community, isClosed, maySignUp } from '../community.js';
 import { field, form, h, say, wrong } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
-import { formerMemberForm } from '../my-data/download.js';
 import { path } from '../net.js';
 import { holdBack, unsent } from '../outbox.js';
 import { tell } from '../session.js';
+import { load } from '../shell/modules.js';
 import { signOnButton } from '../sign-on/views.js';
 import { signIn } from './credentials.js';
 import { entrance, linkTo, notice, usernameInput } from './parts.js';
@@ -39,13 +39,13 @@ const orSignUp = () =>
  * @param {string} password
  * @param {{message: string, metadata: {membership_ended?: string}}} refusal
  */
-function suspendedView(name, password, { message, metadata }) {
+async function suspendedView(name, password, { message, metadata }) {
   const hasLeft = Boolean(metadata.membership_ended);
   const posts = holdBack(name, hasLeft ? t('Your membership has ended.') : t('Your account was suspended.'));
   return entrance(
     hasLeft ? t('Membership ended') : t('Account suspended'),
     h('p', { class: 'notice sentence' }, message),
-    hasLeft && formerMemberForm(name, password),
+    hasLeft && (await load('formerMember')).formerMemberForm(name, password),
     posts.length > 0 && [
       h('p', {}, t('These posts weren’t sent. They stay in this browser:')),
       ...posts.map(({ text }) => h('blockquote', { class: 'text', dir: 'auto' }, text)),
@@ -107,7 +107,7 @@ export function loginView({ name = '', invitation, go }) {
           if (refusal.reason !== 'ACCOUNT_SUSPENDED') {
             throw error;
           }
-          view.element.replaceChildren(...suspendedView(name, values.password, refusal).element.children);
+          view.element.replaceChildren(...(await suspendedView(name, values.password, refusal)).element.children);
           say([]); // the request to sign in again is void
           return view.element.querySelector('h1').focus();
         }

@@ -1,6 +1,7 @@
 /** Downloads the archive of a member, or of a former member. */
 import { form, h, say } from '../dom.js';
-import { askForSecondFactor, Cancelled } from '../entrance/second-step.js';
+import { Cancelled } from '../entrance/credentials.js';
+import { askForSecondFactor } from '../entrance/second-step.js';
 import { language, t } from '../i18n/translate.js';
 import { call, cluster, fileAddress, path, Refused } from '../net.js';
 import { me, token } from '../session.js';
