@@ -16,9 +16,9 @@ import parley.testing.Determinism;
 /** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
 class PackageRulesTest {
-  /** These play foreign services and phones, which see hosts only from outside, too. */
+  /** These play foreign services and devices, which see hosts only from outside, too. */
   private static final String FOREIGN_SERVICES =
-      "parley\\.frontend\\.fake\\.(FakePushService|FakePhone|LoopbackMailServer).*";
+      "parley\\.frontend\\.fake\\.(FakePushService|FakePhone|FakePasskey|LoopbackMailServer).*";
 
   @ArchTest
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =

@@ -110,6 +110,9 @@ final class OpenApi {
         id = method.getName() + "By" + LOWER_CAMEL.to(UPPER_CAMEL, name);
       }
     }
+    if (ids.contains(id)) {
+      id += "ByBody"; // A second route without any parts.
+    }
     ids.add(id);
 
     JsonObject operation = new JsonObject();

@@ -17,7 +17,6 @@ import parley.frontend.fake.Simulation;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.mail.smtp.MailException;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.records.MailJob;
@@ -224,9 +223,8 @@ class MailSenderTest {
   }
 
   @Test
-  void jobsOfASuspendedOwnerWaitWhileTheLogRefusesTheirResults() {
-    store.setFormat(EntryCodec.SECOND_FACTOR_FORMAT - 1);
-    queue(1);
+  void jobsOfASuspendedOwnerWait() {
+    queue(MailJob.Kind.VERIFICATION, 1);
     store.setStanding("ann", Standing.SUSPENDED);
     advance(15);
     assertThat(server.attempts()).isEmpty();
@@ -253,12 +251,13 @@ class MailSenderTest {
   }
 
   private void queue(int... keys) {
+    queue(MailJob.Kind.ADDRESS_CHANGED, keys);
+  }
+
+  private void queue(MailJob.Kind kind, int... keys) {
     for (int key : keys) {
       MailJob.Builder job =
-          MailJob.newBuilder()
-              .setKind(MailJob.Kind.ADDRESS_CHANGED)
-              .setAddress(address(key))
-              .setUntilMs(UNTIL_MS);
+          MailJob.newBuilder().setKind(kind).setAddress(address(key)).setUntilMs(UNTIL_MS);
       store.commit(MailJobs.queue(store.identity(), "ann", key, job));
     }
   }
