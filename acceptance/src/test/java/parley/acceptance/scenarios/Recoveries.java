@@ -24,10 +24,7 @@ import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.common.config.HostFolder;
 
-/**
- * What operators can do when a majority cannot help any more, as design/operators/backups.md has
- * it.
- */
+/** Tests the recovery from a lost majority, as design/operators/backups.md describes it. */
 interface Recoveries extends Scenario {
   Duration OPERATION_TIMEOUT = Duration.ofSeconds(120);
 

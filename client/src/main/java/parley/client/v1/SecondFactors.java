@@ -37,7 +37,7 @@ public interface SecondFactors {
       boolean freshSignIn) {}
 
   /**
-   * What an authenticator app needs.
+   * The secret with which a user sets up an authenticator app.
    *
    * @param secret in Base32
    * @param uri the {@code otpauth:} URI with the secret
