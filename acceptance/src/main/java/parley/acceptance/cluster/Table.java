@@ -21,7 +21,7 @@ public final class Table {
     public String toString() {
       double median = median(figures);
       double least = figures.stream().filter(Double::isFinite).min(Double::compare).orElse(median);
-      return Double.isNaN(median)
+      return Double.isNaN(median) || figures.size() == 1
           ? show(median)
           : "%s (%s to %s)".formatted(show(median), show(least), show(worst(figures)));
     }

@@ -134,7 +134,6 @@ final class Deliveries {
       String name = interval == 0 ? "no pause" : "every %d ms".formatted(interval);
       plot.line(name, table.column(1, interval), table.column(3, interval));
     }
-    plot.line("no pause, a naive server", table.column(1, 0), table.column(4, 0));
     report.add("followers", table, plot);
   }
 }

@@ -76,7 +76,7 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--experiments",
       split = ",",
-      defaultValue = "latency,followers,kills,writes,growth,reading,streams,opening",
+      defaultValue = "followers,kills,writes,pages",
       paramLabel = "NAME",
       description = "Which of them (${DEFAULT-VALUE}).")
   private List<String> chosen;
@@ -224,7 +224,10 @@ final class EvaluationMain implements Callable<Integer> {
     }
     hosts.start();
     hosts.awaitServing();
-    Fanout.warmUp(hosts);
+    // The others warm up with their own load, or do not depend on it.
+    if (List.of("latency", "followers", "costs").contains(experiment)) {
+      Fanout.warmUp(hosts);
+    }
   }
 
   private Million millionPlan() {

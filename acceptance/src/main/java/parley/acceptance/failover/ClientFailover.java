@@ -99,9 +99,11 @@ public final class ClientFailover {
       hosts.useInstallationDefaults();
       deployment.start();
       Map<Cell, List<Trial>> trials = new LinkedHashMap<>();
-      for (Cell cell : cells) {
-        if (cell.setup() == setup) {
-          trials.put(cell, repeat(deployment, cell));
+      for (int repetition = 0; repetition < repetitions; repetition++) {
+        for (Cell cell : cells) {
+          if (cell.setup() == setup) {
+            trials.computeIfAbsent(cell, key -> new ArrayList<>()).add(run(deployment, cell));
+          }
         }
       }
       Multiset<String> stored = deployment.storedTexts();
@@ -123,28 +125,21 @@ public final class ClientFailover {
     }
   }
 
-  private List<Trial> repeat(Deployment deployment, Cell cell)
-      throws IOException, InterruptedException {
-    List<Trial> trials = new ArrayList<>();
-    while (trials.size() < repetitions) {
-      Trial trial = deployment.run(cell.fault(), LIMIT);
-      trials.add(trial);
-      progress.say(
-          "%s, at the host of %s, load average %.1f",
-          cell.id(),
-          trial.atPrimary() ? "the primary" : "a standby",
-          ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-      trial
-          .clients()
-          .forEach(
-              (name, client) ->
-                  progress.say(
-                      "  %-12s %s %s",
-                      name,
-                      longestWait(List.of(trial), name),
-                      HashMultiset.create(client.errors())));
-    }
-    return trials;
+  private Trial run(Deployment deployment, Cell cell) throws IOException, InterruptedException {
+    Trial trial = deployment.run(cell.fault(), LIMIT);
+    progress.say(
+        "%s, at the host of %s, load average %.1f",
+        cell.id(),
+        trial.atPrimary() ? "the primary" : "a standby",
+        ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+    trial
+        .clients()
+        .forEach(
+            (name, client) ->
+                progress.say(
+                    "  %-12s %s %s",
+                    name, longestWait(List.of(trial), name), HashMultiset.create(client.errors())));
+    return trial;
   }
 
   private static Table table(Map<Cell, List<Trial>> cells, Multiset<String> stored) {
@@ -153,7 +148,7 @@ public final class ClientFailover {
             "fault",
             "client",
             "runs",
-            "longest wait",
+            "longest wait, s",
             "errors",
             "hung requests",
             "posts",
@@ -180,14 +175,13 @@ public final class ClientFailover {
   }
 
   private static String longestWait(List<Trial> trials, String client) {
-    long millis =
+    List<Double> seconds =
         trials.stream()
-            .mapToLong(trial -> trial.clients().get(client).longestWait().toMillis())
-            .max()
-            .orElseThrow();
-    return millis > LIMIT.toMillis()
+            .map(trial -> trial.clients().get(client).longestWait().toMillis() / 1e3)
+            .toList();
+    return Table.worst(seconds) > LIMIT.toSeconds()
             || trials.stream().anyMatch(trial -> trial.unserved().contains(client))
-        ? "over " + LIMIT.toSeconds() + " s"
-        : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
+        ? "over " + LIMIT.toSeconds()
+        : new Table.Spread(seconds).toString();
   }
 }

@@ -23,8 +23,7 @@ class CostTableTest {
         .containsExactly(
             "| kill-primary | 3 | 0.100 (0.100 to 0.100) | 0.400 (0.300 to 9) | 0.100 (0.100 to"
                 + " 0.100) | 0.700 (0.600 to 0.800) | 3.5 (3 to 4) | history right |",
-            "| kill-standby | 1 | 0.100 (0.100 to 0.100) | 0.100 (0.100 to 0.100) | – | – | 1 (1 to"
-                + " 1) |  |",
+            "| kill-standby | 1 | 0.100 | 0.100 | – | – | 1 |  |",
             "| unplug-primary | 0 | – | – | – | – | – | left out: no wires |");
   }
 

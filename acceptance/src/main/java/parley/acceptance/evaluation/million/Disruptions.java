@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ServiceProcess;
-import parley.acceptance.cluster.Table;
 import parley.acceptance.evaluation.million.generator.Population;
 import parley.acceptance.evaluation.reading.ProcessorTime;
 import parley.common.config.ProcessKind;
@@ -20,7 +19,6 @@ import parley.proto.v1.DeleteUserRequest;
  * concerns the whole community. For one thread.
  */
 final class Disruptions {
-  private static final int KILLS = 3;
   private static final int MENTIONS = 3;
   private static final ProgressWait PUSH = new ProgressWait(Duration.ofSeconds(30));
 
@@ -41,33 +39,23 @@ final class Disruptions {
   }
 
   void failover() throws IOException, InterruptedException {
-    List<Double> pauses = new ArrayList<>();
-    List<Double> pushes = new ArrayList<>();
-    List<Double> restarts = new ArrayList<>();
     testbed.settle();
-    for (int kill = 1; kill <= KILLS; kill++) {
-      int recipient = nextRecipient();
-      int primary = hosts.awaitPrimary();
-      int other = primary % LocalCluster.COUNT + 1;
-      try (Clients bystander = testbed.bystander(other)) {
-        testbed.pass(0.2);
-        hosts.kill(hosts.running(ProcessKind.TIMELINE_SERVICE, primary));
-        figures.attempt(
-            "failover " + kill + ": mention's push",
-            () -> pushes.add(pushSeconds(other, recipient)));
-        testbed.pass(0.3);
-        pauses.add(bystander.stop().requireSuccess().waitMs(1));
-      }
-      testbed.awaitServing();
-      ServiceProcess restarted = hosts.running(ProcessKind.TIMELINE_SERVICE, primary);
-      restarts.add(ProcessorTime.of(hosts).totals().get(restarted).toMillis() / 1e3);
-      figures.note("failover " + kill + ": pause, ms", pauses.get(kill - 1));
+    int recipient = nextRecipient();
+    int primary = hosts.awaitPrimary();
+    int other = primary % LocalCluster.COUNT + 1;
+    try (Clients bystander = testbed.bystander(other)) {
+      testbed.pass(0.2);
+      hosts.kill(hosts.running(ProcessKind.TIMELINE_SERVICE, primary));
+      String row = "failover: mention's push, s";
+      figures.attempt(row, () -> figures.note(row, pushSeconds(other, recipient)));
+      testbed.pass(0.3);
+      figures.note("failover: pause, ms", bystander.stop().requireSuccess().waitMs(1));
     }
-    figures.note("failover: median pause, ms", Table.median(pauses));
+    testbed.awaitServing();
+    ServiceProcess restarted = hosts.running(ProcessKind.TIMELINE_SERVICE, primary);
     figures.note(
-        "failover: mention's push, worst, s",
-        pushes.size() == KILLS ? Table.worst(pushes) : Double.NaN);
-    figures.note("replica's restart until it serves, median CPU s", Table.median(restarts));
+        "replica's restart until it serves, CPU s",
+        ProcessorTime.of(hosts).totals().get(restarted).toMillis() / 1e3);
   }
 
   void deletion() throws IOException, InterruptedException {

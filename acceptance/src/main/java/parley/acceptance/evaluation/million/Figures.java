@@ -1,14 +1,19 @@
 package parley.acceptance.evaluation.million;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.Table;
 
-/** The results at one size. Each is printed as soon as it is known. For one thread. */
+/**
+ * The results at one size. Each is printed as soon as it is known. Results with the same name are
+ * repetitions. For one thread.
+ */
 final class Figures {
   @FunctionalInterface
   interface Step {
@@ -17,7 +22,7 @@ final class Figures {
 
   private final int people;
   private final Progress progress;
-  private final Map<String, Object> values = new LinkedHashMap<>();
+  private final ListMultimap<String, Object> values = LinkedListMultimap.create();
   private boolean isComplete = true;
 
   Figures(int people, Progress progress) {
@@ -63,16 +68,33 @@ final class Figures {
     Set<String> names = new LinkedHashSet<>(values.keySet());
     names.addAll(yardstick.values.keySet());
     for (String name : names) {
-      Object small = yardstick.values.getOrDefault(name, "");
-      Object large = values.getOrDefault(name, "");
+      List<Object> small = yardstick.values.get(name);
+      List<Object> large = values.get(name);
       table.row(
           name,
-          small,
-          large,
-          small instanceof Number divisor && large instanceof Number dividend
-              ? dividend.doubleValue() / divisor.doubleValue()
+          cell(small),
+          cell(large),
+          areNumbers(small) && areNumbers(large)
+              ? Table.median(numbers(large)) / Table.median(numbers(small))
               : "");
     }
     return table;
+  }
+
+  private static Object cell(List<Object> repetitions) {
+    if (repetitions.size() == 1) {
+      return repetitions.get(0);
+    }
+    return areNumbers(repetitions)
+        ? new Table.Spread(numbers(repetitions))
+        : repetitions.stream().map(Object::toString).collect(Collectors.joining("; "));
+  }
+
+  private static boolean areNumbers(List<Object> repetitions) {
+    return !repetitions.isEmpty() && repetitions.stream().allMatch(Number.class::isInstance);
+  }
+
+  private static List<Double> numbers(List<Object> repetitions) {
+    return repetitions.stream().map(value -> ((Number) value).doubleValue()).toList();
   }
 }

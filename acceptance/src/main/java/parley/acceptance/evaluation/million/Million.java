@@ -3,6 +3,7 @@ package parley.acceptance.evaluation.million;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -14,7 +15,7 @@ import parley.acceptance.evaluation.million.generator.Manifest;
 import parley.acceptance.evaluation.million.generator.Population;
 
 /**
- * Runs the chosen rows on copies of the yardstick, and then on copies of the whole community. A row
+ * Runs the chosen rows on a copy of the community, some in turn with a copy of the yardstick. A row
  * that fails or times out says so, and the others still run. For one thread.
  */
 public final class Million {
@@ -47,7 +48,16 @@ public final class Million {
    */
   public record Result(Table table, boolean isComplete) {}
 
+  /** The running hosts of one size. */
+  private record Subject(Testbed testbed, Disruptions disruptions) {}
+
+  private interface Use {
+    void of(Subject subject) throws IOException, InterruptedException;
+  }
+
   private static final Set<Row> WITH_YARDSTICK = Set.of(Row.PAGES, Row.MEMORY, Row.FAILOVER);
+  private static final Set<Row> REPEATED = Set.of(Row.PAGES, Row.ISOLATION, Row.FAILOVER, Row.PEAK);
+  private static final int REPETITIONS = 3;
 
   private final Path communities;
   private final Population population;
@@ -77,49 +87,84 @@ public final class Million {
 
   /** Measures a build. Generates the communities first, unless an earlier run has kept them. */
   public Result run(Path build, Progress progress) throws InterruptedException {
-    Population small = population.yardstick();
-    Figures yardstick = new Figures(small.people(), progress);
-    List<Row> compared = rows.stream().filter(WITH_YARDSTICK::contains).toList();
-    if (!compared.isEmpty() && !small.equals(population)) {
-      yardstick.attempt("starting", () -> measure(build, small, compared, yardstick));
-    }
+    Figures yardstick = new Figures(population.yardstick().people(), progress);
     Figures whole = new Figures(population.people(), progress);
-    whole.attempt("starting", () -> measure(build, population, rows, whole));
+    if (rows.contains(Row.BACKUP)) {
+      whole.attempt(Row.BACKUP.label(), () -> measureBackups(build, whole));
+    }
+    if (!rows.equals(List.of(Row.BACKUP))) {
+      whole.attempt("starting", () -> measureOnThreeHosts(build, whole, yardstick));
+    }
     return new Result(whole.against(yardstick), whole.isComplete() && yardstick.isComplete());
   }
 
-  private void measure(Path build, Population size, List<Row> chosen, Figures figures)
+  private void measureOnThreeHosts(Path build, Figures whole, Figures yardstick)
       throws IOException, InterruptedException {
-    KeptCommunity kept =
-        new KeptCommunity(communities.resolve(Integer.toString(size.people())), build);
-    Manifest manifest = kept.generateIfMissing(size);
-    if (chosen.contains(Row.BACKUP)) {
-      figures.attempt(Row.BACKUP.label(), () -> measureBackups(build, kept, figures));
-      if (chosen.size() == 1) {
-        return;
-      }
-    }
+    Population small = population.yardstick();
+    boolean compares = !small.equals(population) && !Collections.disjoint(rows, WITH_YARDSTICK);
     try (MockPushService push = new MockPushService();
-        MockMailServer mail = new MockMailServer();
-        LocalCluster hosts = LocalCluster.create(build);
+        MockMailServer mail = new MockMailServer()) {
+      withHosts(
+          build,
+          population,
+          whole,
+          push,
+          mail,
+          large -> {
+            if (compares) {
+              withHosts(
+                  build,
+                  small,
+                  yardstick,
+                  push,
+                  mail,
+                  other -> inTurn(large, List.of(other, large)));
+            } else {
+              inTurn(large, List.of(large));
+            }
+          });
+    }
+  }
+
+  private void withHosts(
+      Path build,
+      Population size,
+      Figures figures,
+      MockPushService push,
+      MockMailServer mail,
+      Use use)
+      throws IOException, InterruptedException {
+    KeptCommunity kept = kept(build, size);
+    Manifest manifest = kept.generateIfMissing(size);
+    try (LocalCluster hosts = LocalCluster.create(build);
         Members members = new Members(hosts)) {
       kept.copyTo(hosts);
       configure(hosts, mail);
       Testbed testbed = new Testbed(hosts, size, manifest, members, figures, seconds);
       try {
         testbed.start();
-        Disruptions disruptions = new Disruptions(testbed, push, mail);
-        for (Row row : chosen) {
-          figures.attempt(row.label(), () -> measure(row, testbed, disruptions));
-        }
+        use.of(new Subject(testbed, new Disruptions(testbed, push, mail)));
       } finally {
         kept.saveLogs(hosts);
       }
     }
   }
 
-  private void measureBackups(Path build, KeptCommunity kept, Figures figures)
+  /** The sizes alternate, because a shared machine's speed drifts by more than they differ. */
+  private void inTurn(Subject large, List<Subject> allSizes) throws InterruptedException {
+    for (Row row : rows) {
+      for (int turn = 0; turn < (REPEATED.contains(row) ? REPETITIONS : 1); turn++) {
+        for (Subject subject : WITH_YARDSTICK.contains(row) ? allSizes : List.of(large)) {
+          subject.testbed.figures().attempt(row.label(), () -> measure(row, subject));
+        }
+      }
+    }
+  }
+
+  private void measureBackups(Path build, Figures figures)
       throws IOException, InterruptedException {
+    KeptCommunity kept = kept(build, population);
+    kept.generateIfMissing(population);
     try (MockMailServer mail = new MockMailServer();
         LocalCluster hosts = LocalCluster.create(build)) {
       kept.copyTo(hosts, 1);
@@ -128,8 +173,13 @@ public final class Million {
     }
   }
 
-  private static void measure(Row row, Testbed testbed, Disruptions disruptions)
-      throws IOException, InterruptedException {
+  private KeptCommunity kept(Path build, Population size) {
+    return new KeptCommunity(communities.resolve(Integer.toString(size.people())), build);
+  }
+
+  private static void measure(Row row, Subject subject) throws IOException, InterruptedException {
+    Testbed testbed = subject.testbed;
+    Disruptions disruptions = subject.disruptions;
     testbed.awaitServing();
     switch (row) {
       case BACKUP -> {} // It has run on a host of its own.

@@ -34,14 +34,14 @@ record Peak(Testbed testbed) {
   private static final int PAGE_CLIENTS = 48;
   private static final int LIKE_CLIENTS = 48;
   private static final int HALF_UNITS = 4;
-  private static final String NAME = "peak";
 
   void run() throws IOException, InterruptedException {
     testbed.settle();
     Judge judge = new Judge(testbed.hosts());
+    String name = "peak" + judge.index() + ".";
     try (Workspace folder = Workspace.create()) {
       Path history = folder.path().resolve("history");
-      try (Load load = Load.start(NAME, testbed.hosts(), plans(), history)) {
+      try (Load load = Load.start(name, testbed.hosts(), plans(name), history)) {
         testbed.figures().attempt("peak: pages and likes", () -> offer(load));
         testbed
             .figures()
@@ -59,8 +59,8 @@ record Peak(Testbed testbed) {
     }
   }
 
-  private static List<UserPlan> plans() {
-    return UserPlans.steady(NAME, List.of(1, 2, 3), 1, HW2_POSTS_PER_HOST, List.of()).stream()
+  private static List<UserPlan> plans(String name) {
+    return UserPlans.steady(name, List.of(1, 2, 3), 1, HW2_POSTS_PER_HOST, List.of()).stream()
         .map(
             plan ->
                 plan.ofLibrary()

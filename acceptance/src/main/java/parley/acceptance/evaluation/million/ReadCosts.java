@@ -4,7 +4,6 @@ import com.google.common.collect.Ordering;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +25,6 @@ record ReadCosts(Testbed testbed) {
   /** These members have full pages of posts, followers and notifications in that yardstick, too. */
   private static final int POPULAR = 30;
 
-  private static final int ROUNDS = 3;
   private static final int PAGE_CLIENTS = 2;
   private static final int ISOLATION_CLIENTS = 16;
 
@@ -130,19 +128,15 @@ record ReadCosts(Testbed testbed) {
   void pages() throws IOException, InterruptedException {
     cost(home(), PAGE_CLIENTS, 1); // Warms up the code that all reads share.
     for (Read read : comparable()) {
-      testbed.figures().attempt(read.name() + ", CPU ms", () -> noteMedian(read));
+      testbed.figures().attempt(read.name() + ", CPU ms", () -> noteCost(read));
     }
   }
 
-  private void noteMedian(Read read) throws IOException, InterruptedException {
+  private void noteCost(Read read) throws IOException, InterruptedException {
     warmUp(read);
-    List<Cost> rounds = new ArrayList<>();
-    for (int i = 0; i < ROUNDS; i++) {
-      rounds.add(cost(read, PAGE_CLIENTS, 0.15));
-    }
-    rounds.sort(Comparator.comparingDouble(Cost::cpuMs));
-    testbed.figures().note(read.name() + ", CPU ms", rounds.get(ROUNDS / 2).cpuMs());
-    testbed.figures().note(read.name() + ", KB", rounds.get(ROUNDS / 2).kilobytes());
+    Cost cost = cost(read, PAGE_CLIENTS, 0.3);
+    testbed.figures().note(read.name() + ", CPU ms", cost.cpuMs());
+    testbed.figures().note(read.name() + ", KB", cost.kilobytes());
   }
 
   /** Calls once for each reader, unless that takes more than a time unit. */
