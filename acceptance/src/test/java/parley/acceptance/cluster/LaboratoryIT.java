@@ -123,7 +123,7 @@ class LaboratoryIT {
         "the experiment has begun",
         () -> Files.exists(folder.resolve("ready")) || !launcher.isAlive());
     assertThat(launcher.isAlive()).isTrue();
-    assertThat(namespaces()).hasSize(1 + LocalCluster.COUNT);
+    assertThat(namespaces()).as("clients, hosts and a spare").hasSize(1 + LocalCluster.COUNT + 1);
     assertThat(sleepers()).hasSize(LocalCluster.COUNT);
   }
 
