@@ -18,8 +18,8 @@ import parley.common.config.HostFolder;
  * would be a majority without the write.
  *
  * <p>ZooKeeper trusts an empty database only if there is a file {@code initialize}. This class
- * creates that file only as long as this host has never been part of a majority. The mark for that
- * is {@code DATA/hostN/zookeeper.joined}, which stands beside the data, not in it.
+ * creates that file if this host has never been part of a majority, or is the only voter. The mark
+ * for the former is {@code DATA/hostN/zookeeper.joined}, which stands beside the data, not in it.
  *
  * <ul>
  *   <li>First start: there is no mark. The peer may begin with an empty database, at each start
@@ -31,6 +31,7 @@ import parley.common.config.HostFolder;
  *   <li>{@code zookeeper/} was deleted on so many hosts that no majority is left: nobody could ever
  *       vote. The peer waits until all other peers were reachable for a while. If there is still no
  *       majority, it begins with an empty database. Only hints are lost.
+ *   <li>There is only one voter: no other peer has the data, so it begins anew without waiting.
  *   <li>The host's whole folder was deleted: this is a first start again.
  *   <li>zoo.cfg names other voters than before: this is a first start, too. The new ensemble reuses
  *       the old transaction ids, so ZooKeeper would take the old data for a part of its history.
@@ -52,7 +53,7 @@ final class PeerData {
     Files.createDirectories(folder);
     discardOtherEnsemble(voters.toString());
     Files.writeString(folder.resolve("myid"), hostId + "\n");
-    if (!Files.exists(joinedMark)) {
+    if (voters.size() == 1 || !Files.exists(joinedMark)) {
       trustEmptyDatabase();
     }
   }
