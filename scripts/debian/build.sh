@@ -26,6 +26,8 @@ cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"
 ln -s /var/lib/parley "$share/data"
+# The manual links to files in both folders.
+ln -s ../../parley/{scripts,zk-conf} "$root/usr/share/doc/parley"
 ln -s /var/cache/parley "$share/cache"
 ln -s /var/cache/parley/public.conf "$root/etc/parley/public.conf"
 chmod -R u=rwX,go=rX "$root"

@@ -60,7 +60,10 @@ class ManualLinksTest {
         "email",
         "availability",
         "backups",
-        "search"
+        "search",
+        "one-machine",
+        "https",
+        "administration"
       })
   void movedPageHasLeftAPointer(String page) {
     assertThat(MANUAL.resolve(page + ".md")).content().startsWith(POINTER);

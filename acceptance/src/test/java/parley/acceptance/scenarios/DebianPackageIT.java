@@ -153,7 +153,9 @@ class DebianPackageIT {
         dpkg-deb --contents '%2$s'/parley-*.deb
         """;
     String modes = bash(lines.formatted(RealHosts.home(), packages)).orThrow().output();
-    assertThat(modes).contains("/usr/share/doc/parley/design/page/pictures.png");
+    assertThat(modes)
+        .contains(
+            "/usr/share/doc/parley/design/page/pictures.png", "/usr/share/doc/parley/zk-conf");
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)
         .allMatch(line -> line.matches("(-rw-r--r--|-rwxr-xr-x|drwxr-xr-x|lrwxrwxrwx) .*"));
