@@ -108,7 +108,7 @@ evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the defau
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
 	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
 	  $(if $(COMMUNITIES),--communities '$(COMMUNITIES)') \
-	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS))
+	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS)) $(if $(RATE),--rate $(RATE)) $(if $(COLD),--cold)
 
 chaos: build ## Inject random faults under load for MINUTES=10, check what users saw, then run hostile clients; SEED=n repeats a run; SPARE=3 spares the processes of host 3 and reports their resource growth
 	$(LAB) parley.acceptance.scenarios.ChaosMain --home "$(CURDIR)/$(HOME_BUILT)" $(if $(ONLY),--only $(ONLY)) \
@@ -126,7 +126,7 @@ replay: EXPERIMENTS = replay
 faults: EXPERIMENTS = faults
 bench: evaluation ## Measure commit latency against a minimal pipeline, and peak throughput
 replay: evaluation ## Replay a real trace, kill the primary halfway, and check every delivery
-faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset; CELLS=clients-* measures what apps and browsers wait, in minutes, and with BASELINE=folder for another build too
+faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset; RATE=60 is the posts per second and host; COLD=yes skips the warm-up; CELLS=clients-* measures what apps and browsers wait, in minutes, and with BASELINE=folder for another build too
 fuzz: ONLY = clients
 fuzz: MINUTES = 5
 fuzz: chaos ## Run only the hostile clients, for MINUTES=5

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.LocalCluster;
@@ -21,6 +22,7 @@ import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ProgressWait.StallException;
+import parley.acceptance.cluster.WarmUp;
 import parley.acceptance.failover.ClientFailover;
 import parley.acceptance.history.HistoryCheck.Findings;
 import parley.acceptance.load.Judge;
@@ -74,6 +76,9 @@ public final class FaultCosts {
           "Posts per second and frontend during faults (${DEFAULT-VALUE}). More than the machine"
               + " has room for, and it is the queue for its processors that is measured.")
   private int rate;
+
+  @Option(names = "--cold", description = "Do not wait minutes for the hosts' JIT compilers.")
+  private boolean cold;
 
   @Option(names = "--keep", description = "Keep configuration, data and logs, and say where.")
   private boolean keep;
@@ -149,6 +154,9 @@ public final class FaultCosts {
       hosts.useInstallationDefaults();
       hosts.start();
       hosts.awaitServing();
+      if (!cold) {
+        warmUp(hosts);
+      }
       boolean usable = true;
       while (usable && !left.isEmpty() && posts(hosts) < POSTS_MAX) {
         Cell cell = left.remove();
@@ -161,6 +169,24 @@ public final class FaultCosts {
         }
       }
     }
+  }
+
+  /** Runs once for all trials: after each restart, it would add minutes for one JVM of nine. */
+  private void warmUp(LocalCluster hosts) throws IOException, InterruptedException {
+    progress.say("warming up");
+    Path history = Files.createTempFile("parley-history-warm-up-", ".gz");
+    long roundNanos = Duration.ofSeconds(WarmUp.ROUND_SECONDS).toNanos();
+    try (Load load = startLoad(hosts, "warmup.", Set.of(1, 2, 3), history)) {
+      WarmUp.run(hosts, () -> load.passUntil(System.nanoTime() + roundNanos));
+    } finally {
+      Files.delete(history);
+    }
+  }
+
+  private Load startLoad(LocalCluster hosts, String name, Set<Integer> clientsAt, Path history)
+      throws IOException, InterruptedException {
+    return Load.start(
+        name, hosts, UserPlans.steady(name, clientsAt, WRITERS, rate, List.of()), history);
   }
 
   private static long posts(LocalCluster hosts) throws InterruptedException {
@@ -196,12 +222,7 @@ public final class FaultCosts {
     List<Measurement> measured = new ArrayList<>();
     int busyPercent;
     try (ProcessCounter processCounter = new ProcessCounter(hosts, COUNT_EVERY);
-        Load load =
-            Load.start(
-                name,
-                hosts,
-                UserPlans.steady(name, cell.clientsAt(), WRITERS, rate, List.of()),
-                history)) {
+        Load load = startLoad(hosts, name, cell.clientsAt(), history)) {
       MACHINE.getCpuLoad(); // Each call tells of the time since the last one.
       for (int repetition = 1; repetition <= repetitions(); repetition++) {
         Measurement cost = new Trial(hosts, load, cell, progressWait).run();

@@ -14,7 +14,6 @@ import parley.acceptance.cluster.Fault.Together;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ServiceProcess;
-import parley.acceptance.cluster.WarmUp;
 import parley.acceptance.load.Load;
 import parley.client.ServerAddress;
 import parley.common.config.ProcessKind;
@@ -51,8 +50,6 @@ final class Trial {
     Fault fault = cell.fault().apply(hostRoles);
     Cell.Time time = cell.time();
     awaitGrownUp(GROWN_UP.minus(time.window()));
-    long roundNanos = Duration.ofSeconds(WarmUp.ROUND_SECONDS).toNanos();
-    WarmUp.run(hosts, () -> load.passUntil(System.nanoTime() + roundNanos));
     long quietFrom = System.nanoTime();
     long quietTo = quietFrom + time.window().toNanos();
     load.passUntil(quietTo);
