@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import parley.common.config.ProcessKind;
@@ -53,6 +54,10 @@ record OutputFile(Path path) {
   }
 
   private String whySilent() {
+    // A missing file has no usable space either.
+    if (Files.notExists(path)) {
+      return "The reason is unknown, because %s is missing.".formatted(path);
+    }
     return path.toFile().getUsableSpace() < ROOM_MIN
         ? "Its disk is full."
         : "It was killed by signal 9, by somebody or by the kernel for want of memory.";

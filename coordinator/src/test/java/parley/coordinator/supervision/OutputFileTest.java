@@ -54,6 +54,13 @@ class OutputFileTest {
   }
 
   @Test
+  void deletedFileIsNotReportedAsAFullDisk() {
+    Path file = folder.resolve("deleted/out");
+    assertThat(new OutputFile(file).whyEnded(ProcessKind.FRONTEND, 0))
+        .isEqualTo("The reason is unknown, because " + file + " is missing.");
+  }
+
+  @Test
   void largeFileIsEmptied() throws IOException {
     Path file = Files.write(folder.resolve("out"), new byte[(1 << 20) + 1]);
     new OutputFile(file).keepSmall();
