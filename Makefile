@@ -5,7 +5,9 @@ JAVA ?= $(if $(JAVA_HOME),$(JAVA_HOME)/bin/)java
 HOME_BUILT := target/parley
 # What tries whole hosts is never shipped.
 ACCEPTANCE = $(JAVA) -XX:+UseSerialGC -cp "target/acceptance/lib/*"
-LAB = $(ACCEPTANCE) -Xmx1g -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
+# Without a locale, as on a new Debian, Java would print "?" for signs such as "≤".
+UTF8_OUTPUT := -Dstdout.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8
+LAB = $(ACCEPTANCE) $(UTF8_OUTPUT) -Xmx1g -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
 TRACE := acceptance/src/main/resources/parley/acceptance/load/college-messages.txt.gz
 VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom.xml)
 # Where ip and iptables are: su leaves root without it.
