@@ -60,6 +60,7 @@ class UpgradeIT {
 
   private static final String WITHOUT_GROUPS = "0.3";
   private static final String WITHOUT_STAFF = "0.4";
+  private static final String WITHOUT_QUOTES = "1.0";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -184,6 +185,12 @@ class UpgradeIT {
   @Tag("operations")
   void staffAndLockedAccountsWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_STAFF));
+  }
+
+  @Test
+  @Tag("operations")
+  void formatsForQuotesAndSecondFactorsWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_QUOTES));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
