@@ -1,14 +1,9 @@
 package parley.frontend.i18n;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import com.google.common.io.Resources;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.frontend.resources.WebSources;
 
 /** A language with its catalogue, which is read on first use. Thread-safe. */
 public enum Language {
@@ -38,8 +34,8 @@ public enum Language {
   private final String tag;
   private final String direction;
 
-  @SuppressWarnings("ImmutableEnumChecker") // It always returns the same immutable map.
-  private final Supplier<Map<String, String>> catalogue = Suppliers.memoize(this::load);
+  @SuppressWarnings("ImmutableEnumChecker") // It returns an immutable map.
+  private final Supplier<Map<String, String>> catalogue = WebSources.memoize(this::load);
 
   Language(String tag, String direction) {
     this.tag = tag;
@@ -133,13 +129,7 @@ public enum Language {
   }
 
   private static Map<String, String> read(String tag) {
-    String path = "/parley/frontend/web/i18n/" + tag + ".json";
-    try {
-      String json =
-          Resources.toString(Resources.getResource(Language.class, path), StandardCharsets.UTF_8);
-      return new Gson().fromJson(json, new TypeToken<Map<String, String>>() {});
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + path + " from Parley's own files", e);
-    }
+    String json = WebSources.text("i18n/" + tag + ".json");
+    return new Gson().fromJson(json, new TypeToken<Map<String, String>>() {});
   }
 }

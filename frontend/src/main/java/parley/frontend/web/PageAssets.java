@@ -27,6 +27,9 @@ import parley.frontend.i18n.Language;
 final class PageAssets {
   static final String PAGE = "index.html";
 
+  /** Holds the {@link #folder} of each version. */
+  static final String FOLDERS = "static/";
+
   /** The one style sheet, which pages without scripts use too. */
   static final String STYLES = "style.css";
 
@@ -69,7 +72,7 @@ final class PageAssets {
     Language.offered()
         .forEach(
             tag -> hash.putString(read.apply("i18n/" + tag + ".json"), StandardCharsets.UTF_8));
-    folder = "static/" + hash.putString(page + boot, StandardCharsets.UTF_8).hash() + "/";
+    folder = FOLDERS + hash.putString(page + boot, StandardCharsets.UTF_8).hash() + "/";
   }
 
   private static String boot(UnaryOperator<String> read) {

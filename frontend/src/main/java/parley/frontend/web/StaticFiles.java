@@ -1,10 +1,5 @@
 package parley.frontend.web;
 
-import com.google.common.base.Suppliers;
-import com.google.common.io.Resources;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -20,10 +15,11 @@ import java.util.zip.Deflater;
 import parley.common.PictureFormats;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
+import parley.frontend.resources.WebSources;
 
 /**
- * Serves the page's files, which are next to this class. Browsers cache those in the folder of
- * {@link PageAssets} forever, icons for a day, and revalidate all others.
+ * Serves the page's files. Browsers cache those in the folder of {@link PageAssets} forever, icons
+ * for a day, and revalidate all others.
  */
 final class StaticFiles {
   private static final Map<String, String> TYPES =
@@ -45,7 +41,7 @@ final class StaticFiles {
 
   /** Read on first use, so that a restarted frontend opens its ports sooner. */
   private static final Supplier<PageAssets> ASSETS =
-      Suppliers.memoize(() -> new PageAssets(StaticFiles::text));
+      WebSources.memoize(() -> new PageAssets(WebSources::text));
 
   /** Finds the texts of the page's HTML, as src/test/js/i18n/sources.js does. */
   private static final Pattern TEXT =
@@ -57,7 +53,7 @@ final class StaticFiles {
   private static final Duration CHOICE_LIFETIME = Duration.ofDays(400);
 
   private final WebSettings settings;
-  private final Map<Version, Content> files = new ConcurrentHashMap<>();
+  private final Supplier<Map<Version, Content>> files = WebSources.memoize(ConcurrentHashMap::new);
 
   /**
    * A file for one kind of reader.
@@ -74,6 +70,9 @@ final class StaticFiles {
 
   /** Finds a file by its path in the folder, such as {@code index.html}. */
   Optional<Response> find(String path, Request request) {
+    if (!path.startsWith(PageAssets.FOLDERS)) {
+      WebSources.reload();
+    }
     String name = unversioned(path);
     if (name.equals(PAGE)) {
       return content(PAGE, request).map(page -> negotiated(answer(page, request), request));
@@ -94,16 +93,6 @@ final class StaticFiles {
   private static String unversioned(String path) {
     String folder = ASSETS.get().folder();
     return path.startsWith(folder) ? path.substring(folder.length()) : path;
-  }
-
-  /** Returns one of the page's source files. */
-  static String text(String path) {
-    try {
-      return Resources.toString(
-          Resources.getResource(StaticFiles.class, path), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + path + " from Parley's own files", e);
-    }
   }
 
   /** Also renews the choice of language, because Safari keeps a script's cookie for only a week. */
@@ -129,12 +118,11 @@ final class StaticFiles {
   }
 
   private Optional<Content> content(String path, Request request) {
-
     boolean takesPasswords =
         path.endsWith(".html") && (settings.takesPlaintext() || request.isSecret());
     Language language = path.equals(PAGE) ? request.language() : Language.ENGLISH;
     return Optional.ofNullable(
-        files.computeIfAbsent(new Version(path, takesPasswords, language), this::read));
+        files.get().computeIfAbsent(new Version(path, takesPasswords, language), this::read));
   }
 
   private static Response answer(Content file, Request request) {
@@ -207,17 +195,14 @@ final class StaticFiles {
       // instead of mixing two versions.
       return null;
     }
-    try (InputStream file = StaticFiles.class.getResourceAsStream(path)) {
-      if (file == null) {
-        return catalogue(path).orElse(null);
-      }
-      byte[] read = file.readAllBytes();
-      return path.equals("openapi.json")
-          ? OpenApi.complete(read)
-          : path.endsWith(".html") ? complete(read, version) : read;
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + path + " from Parley's own files", e);
-    }
+    return WebSources.find(path)
+        .map(
+            read ->
+                path.equals("openapi.json")
+                    ? OpenApi.complete(read)
+                    : path.endsWith(".html") ? complete(read, version) : read)
+        .or(() -> catalogue(path))
+        .orElse(null);
   }
 
   private Content read(Version version) {

@@ -20,11 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.frontend.call.Connections;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
+import parley.frontend.resources.WebSources;
 import parley.proto.v1.ErrorReason;
 
 /** Creates the parts of the HTTP interface and connects them. {@code app} opens its ports. */
@@ -87,7 +89,8 @@ public final class Web implements AutoCloseable {
   private final WebManifest manifest = new WebManifest();
   private final StreamAdmission streams = new StreamAdmission();
   private final Router router = new Router(this::file);
-  private volatile HttpHeaders headers = new DefaultHttpHeaders();
+  private final HttpHeaders constantHeaders = new DefaultHttpHeaders();
+  private volatile Supplier<HttpHeaders> headers;
   private List<String> hosts;
 
   /** The header is formatted once a second. */
@@ -143,7 +146,8 @@ public final class Web implements AutoCloseable {
             "*",
             "access-control-expose-headers",
             EXPOSED);
-    common.forEach((name, value) -> headers.add(AsciiString.of(name), AsciiString.of(value)));
+    common.forEach(
+        (name, value) -> constantHeaders.add(AsciiString.of(name), AsciiString.of(value)));
     setHosts(hosts);
     router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
@@ -159,11 +163,16 @@ public final class Web implements AutoCloseable {
 
   /** Lets pages fail over to these hosts' pages from now on. One thread at a time may call. */
   public void setHosts(Collection<String> present) {
-    if (!List.copyOf(present).equals(hosts)) {
-      hosts = List.copyOf(present);
-      String policy = policy(" " + PageAssets.bootHash(StaticFiles::text), present);
-      headers = headers.copy().set(AsciiString.of(POLICY), AsciiString.of(policy));
+    List<String> copy = List.copyOf(present);
+    if (!copy.equals(hosts)) {
+      hosts = copy;
+      headers = WebSources.memoize(() -> commonHeaders(copy));
     }
+  }
+
+  private HttpHeaders commonHeaders(List<String> present) {
+    String policy = policy(" " + PageAssets.bootHash(WebSources::text), present);
+    return constantHeaders.copy().set(AsciiString.of(POLICY), AsciiString.of(policy));
   }
 
   /** Returns a policy that lets a page load its own files, and data of these hosts. */
@@ -232,7 +241,7 @@ public final class Web implements AutoCloseable {
 
   /** Adds the headers that all answers have, and then those of this answer. */
   void addHeaders(Response response, HttpHeaders to) {
-    to.add(headers);
+    to.add(headers.get());
     long nowMs = clusterMs.getAsLong();
     if (nowMs != 0) {
       DateHeader now = date;

@@ -4,6 +4,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import parley.frontend.resources.WebSources;
 import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.ParleyGrpc;
 
@@ -16,7 +18,7 @@ final class WebManifest implements Router.Handler {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final String template = StaticFiles.text(PATH);
+  private final Supplier<String> template = WebSources.memoize(() -> WebSources.text(PATH));
 
   /**
    * Answers during an outage, because phones rename an installed page when its manifest changes.
@@ -33,7 +35,7 @@ final class WebManifest implements Router.Handler {
   }
 
   private Response named(String name) {
-    JsonObject manifest = JsonParser.parseString(template).getAsJsonObject();
+    JsonObject manifest = JsonParser.parseString(template.get()).getAsJsonObject();
     if (!name.isEmpty()) {
       manifest.addProperty("name", name);
       manifest.addProperty("short_name", name);

@@ -6,9 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.resources.WebSources;
 
 class PageAssetsTest {
-  private static final PageAssets ASSETS = new PageAssets(StaticFiles::text);
+  private static final PageAssets ASSETS = new PageAssets(WebSources::text);
 
   @Test
   void listsTheModulesThatLoadOnDemand() {
@@ -30,13 +31,13 @@ class PageAssetsTest {
       strings = {"index.html", "post/post.css", "group/view.js", "startup/boot.js", "i18n/ar.json"})
   void anyChangeIsAnotherVersion(String changed) {
     PageAssets other =
-        new PageAssets(path -> StaticFiles.text(path) + (path.equals(changed) ? ";" : ""));
+        new PageAssets(path -> WebSources.text(path) + (path.equals(changed) ? ";" : ""));
     assertThat(other.folder()).isNotEqualTo(ASSETS.folder());
   }
 
   @Test
   void preloadsEachImportOnceAndPostsOnlyForReaders() {
-    String page = ASSETS.link(StaticFiles.text(PageAssets.PAGE));
+    String page = ASSETS.link(WebSources.text(PageAssets.PAGE));
     assertThat(page)
         .containsOnlyOnce("/net.js")
         .containsOnlyOnce("/feed.js")

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import parley.frontend.resources.WebSources;
 
 class StaticFilesTest {
   private static final Path PAGE = Path.of("src/main/resources/parley/frontend/web");
@@ -26,7 +27,7 @@ class StaticFilesTest {
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     Request request = new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null);
     StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096));
-    String folder = new PageAssets(StaticFiles::text).folder();
+    String folder = new PageAssets(WebSources::text).folder();
     try (Stream<Path> all = Files.walk(PAGE)) {
       List<String> names =
           all.filter(Files::isRegularFile).map(file -> PAGE.relativize(file).toString()).toList();

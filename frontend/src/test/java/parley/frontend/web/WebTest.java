@@ -31,6 +31,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
+import parley.frontend.resources.WebSources;
 
 /** The page's files, and {@code parley.v1} in JSON. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -155,7 +156,7 @@ class WebTest {
 
   @Test
   void onlyTheFilesOfThisVersionAreImmutable() throws Exception {
-    String folder = "/" + new PageAssets(StaticFiles::text).folder();
+    String folder = "/" + new PageAssets(WebSources::text).folder();
     assertThat(browser.get("/", "accept-language", "de").body())
         .contains(folder + "app.js", folder + "i18n/de.js");
     for (String name : List.of("app.js", "style.css", "i18n/de.js")) {
