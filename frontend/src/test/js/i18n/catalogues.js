@@ -61,6 +61,20 @@ export function useProblems({ key, values, place }) {
   });
 }
 
+/** @type {Map<string, {allowed: string[], required: Set<string>}>} */
+const formsByLanguage = new Map();
+
+/** Returns the plural forms that a language has, and those that a text must have. @param {string} language */
+function pluralForms(language) {
+  if (!formsByLanguage.has(language)) {
+    const rules = new Intl.PluralRules(language.replaceAll('_', '-'));
+    // The "many" of French and Spanish is for whole millions, where "other" will do.
+    const required = new Set(Array.from({ length: 1_000 }, (_, number) => rules.select(number)));
+    formsByLanguage.set(language, { allowed: rules.resolvedOptions().pluralCategories, required });
+  }
+  return formsByLanguage.get(language);
+}
+
 /** Returns what is wrong with a translation. @param {string} language @param {string} source @param {string} message */
 export function messageProblems(language, source, message) {
   let parts;
@@ -71,10 +85,7 @@ export function messageProblems(language, source, message) {
   }
   const problems = /'[{}#<']/.test(message) ? ["write ’, because ICU takes this ' for an escape"] : [];
   const original = parse(source);
-  const rules = new Intl.PluralRules(language.replaceAll('_', '-'));
-  const allowed = rules.resolvedOptions().pluralCategories;
-  // The "many" of French and Spanish is for whole millions, where "other" will do.
-  const required = new Set(Array.from({ length: 1_000 }, (_, number) => rules.select(number)));
+  const { allowed, required } = pluralForms(language);
   const selectors = new Set(['other']);
   for (const { name, branches } of nodes(parts).filter(node => node.branches)) {
     const english = nodes(original).find(node => node.branches && node.name === name)?.branches ?? {};

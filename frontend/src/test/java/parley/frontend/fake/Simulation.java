@@ -41,6 +41,13 @@ public final class Simulation implements AutoCloseable {
     open--;
   }
 
+  /** Closes the simulation. Returns how many of its users had not done so, minus repetitions. */
+  static int closeAll() {
+    int unclosed = open;
+    open = 0;
+    return unclosed;
+  }
+
   public static ManualPlatform platform() {
     assertThat(open).as("open simulations").isPositive();
     return platform;

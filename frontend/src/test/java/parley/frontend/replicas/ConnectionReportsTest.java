@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.MemoryNetwork;
@@ -22,7 +23,7 @@ import parley.proto.store.HandoverGrpc;
 
 /** Only a holder reports connections, and only a new one takes over others. Time is simulated. */
 class ConnectionReportsTest {
-  private final MemoryNetwork network = new MemoryNetwork();
+  @AutoClose private final MemoryNetwork network = new MemoryNetwork();
   private final List<Throwable> errors = new ArrayList<>();
   private final FrontendLoop loop = new FrontendLoop(Simulation.platform(), 100, errors::add);
   private final List<ConnectionReport> received = new ArrayList<>();

@@ -63,14 +63,16 @@ record Probes(
     return COMPILED.computeIfAbsent(pattern, Pattern::compile).matcher(text).matches();
   }
 
-  /** Returns requests for all doors. */
-  List<Probe> all() {
+  /** Returns requests for all doors whose {@link Probe#route} matches a regular expression. */
+  List<Probe> of(String routes) {
     Stream<Probe> calls =
         Stream.of(ParleyGrpc.getServiceDescriptor(), MessengerServerGrpc.getServiceDescriptor())
             .flatMap(service -> service.getMethods().stream())
+            .filter(method -> matches(new Probe.Call(method, List.of(), false).route(), routes))
             .flatMap(method -> names.stream().flatMap(name -> calls(method, name)));
     Stream<Probe> requests =
         GateTest.routes().stream()
+            .filter(route -> matches(route, routes))
             .flatMap(route -> names.stream().flatMap(name -> requests(route, name)));
     return Stream.concat(calls, requests)
         .flatMap(probe -> Stream.concat(Stream.of(probe), variants(probe)))

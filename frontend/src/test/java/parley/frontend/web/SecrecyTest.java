@@ -471,13 +471,18 @@ class SecrecyTest {
    * as Alice, and as the caller or else as Bob.
    */
   private List<Probe> probes(Who who, long secrets) {
+    return probes(who, secrets, ".*");
+  }
+
+  /** Does the same for the routes that match a regular expression. */
+  private List<Probe> probes(Who who, long secrets, String routes) {
     boolean namesBob = who.user.isEmpty() || who == Who.AUTHOR;
     // A vote is Bob's secret, so strangers try his name in place of Alice's.
     boolean asksForVoter = with.secret == Secret.VOTERS && !namesBob && who != Who.READER;
     List<String> names = List.of(asksForVoter ? "bob" : "alice", namesBob ? "bob" : who.user);
     long index = who == Who.LEFT && with.secret == Secret.MESSAGES ? secrets + 1 : secrets;
     return new Probes(names, index, WORD, with.picture.name(), with.group, with.list)
-        .all().stream()
+        .of(routes).stream()
             // Mastodon's apps always ask for groups.
             .filter(probe -> who != Who.WITHOUT_HEADER || !probe.route().contains(" /api/"))
             .toList();
@@ -569,13 +574,11 @@ class SecrecyTest {
 
   /** Shows that the secrets are still there, and that the requests would find them. */
   private Stream<String> doorsThatTellTheReader(long secrets) {
-    return probes(Who.READER, secrets).stream()
-        .filter(
-            probe ->
-                probe
-                    .route()
-                    .matches(
-                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|polls|home|reactions|announcements|list|search).*"))
+    return probes(
+            Who.READER,
+            secrets,
+            "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|polls|home|reactions|announcements|list|search).*")
+        .stream()
         .filter(probe -> !isLive(probe))
         .filter(probe -> ask(Who.READER, probe).differs())
         .map(Probe::door);
@@ -623,8 +626,8 @@ class SecrecyTest {
     long quoted = with.commitQuotedSecret();
     without.commitQuotedSecret();
     List<Probe> reads =
-        probes(Who.FOLLOWER, quoted + 1).stream()
-            .filter(probe -> turn(probe) == 0 && !isLive(probe))
+        probes(Who.FOLLOWER, quoted + 1, "GET .*").stream()
+            .filter(probe -> !isLive(probe))
             .toList();
     // These reads also fill the caches.
     assertThat(reads.stream().filter(probe -> ask(Who.FOLLOWER, probe).differs()).map(Probe::door))
@@ -651,13 +654,8 @@ class SecrecyTest {
                 .strangers()
                 .flatMap(
                     who ->
-                        probes(who, vote).stream()
-                            .filter(
-                                probe ->
-                                    probe
-                                        .route()
-                                        .matches(
-                                            ".*(\\{index}|/(statuses|polls|notifications)/).*"))
+                        probes(who, vote, ".*(\\{index}|/(statuses|polls|notifications)/).*")
+                            .stream()
                             .map(probe -> ask(who, probe))))
         .isNotEmpty()
         .filteredOn(Asked::differs)
@@ -672,8 +670,7 @@ class SecrecyTest {
     for (long index = first + 1; index <= with.store.index() - Side.FANS.size(); index++) {
       for (Who who : List.of(Who.ADMINISTRATOR, Who.LEFT, Who.WITHOUT_HEADER)) {
         assertThat(
-                probes(who, index).stream()
-                    .filter(probe -> probe.route().matches("GET .*/(posts|statuses)/\\{.*"))
+                probes(who, index, "GET .*/(posts|statuses)/\\{.*").stream()
                     .map(probe -> ask(who, probe)))
             .isNotEmpty()
             .filteredOn(Asked::differs)
