@@ -15,7 +15,9 @@ export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 # Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap saves collections.
-export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m
+# With less inlining, the optimizing compiler needs half the work.
+export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:+UseTransparentHugePages -Xlog:pagesize=off \
+  -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
 
 .DEFAULT_GOAL := build
 .PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
@@ -24,16 +26,22 @@ export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m
 PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d'
 
 COMMA := ,
-PRODUCT := -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance'
+PRODUCT := -Dmaven.test.skip -pl '!acceptance'
 
-# Fills target/parley. The argument has further options for Maven.
+# Hashes the names, sizes and times of the files in some folders, which may be missing.
+digest = $$({ echo "$$JAVA_HOME"; find $(1) -type f -printf '%p %s %T@\n' 2>/dev/null | sort; } | md5sum)
+INPUT = $(call digest,pom.xml .mvn */pom.xml */src)
+OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance */target/*classes */target/*.jar)
+
+# Fills target/parley. The argument has further options for Maven, which runs only if a file has changed since this target or a whole build ran.
 define package
 	@scripts/install_tools.sh
 	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
 	@# Maven adds the new version of a library, and leaves the old one on the class path.
 	@[ ! pom.xml -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib
-	@set -o pipefail; $(MVN) package -DskipTests $(1) | $(PROGRESS)
-	@mkdir -p $(HOME_BUILT)
+	@set -o pipefail; input="$(MVN) $(INPUT)"; \
+	  grep -qsxF "$$input $(OUTPUT)" target/build.stamp target/$@.stamp || { \
+	    $(MVN) package -T 2 -DskipTests -Dspotless.check.skip $(1) | $(PROGRESS) && echo "$$input $(OUTPUT)" >target/$@.stamp; }
 	@rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
 	@cp -r scripts zk-conf design README.md $(HOME_BUILT)
 	@rm -rf $(HOME_BUILT)/zk-conf/state $(HOME_BUILT)/zk-conf/local/state
@@ -42,57 +50,67 @@ endef
 build: ## Build a runnable Parley in target/parley, the tests and the laboratory (the default)
 	$(call package)
 
-product: ## Build only target/parley, without any checks
+product: ## Build only target/parley
 	$(call package,$(PRODUCT))
 
-run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
+ifdef LIVE
+run: export PARLEY_JAVA_OPTIONS += -Dparley.web.folder="$(CURDIR)/frontend/src/main/resources/parley/frontend/web"
+endif
+run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users; LIVE=yes serves the web UI from its sources
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
-# In `make lint test system`, each target reuses the classes of an earlier one.
-LINTED = $(filter lint,$(MAKECMDGOALS))
-TESTED = $(filter test,$(MAKECMDGOALS))
-# The optimizing compiler pays off only while Maven compiles.
-COMPILED_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1' $(MVN) -Pcompiled
-VERIFY = $(if $(TESTED),$(COMPILED_MVN),$(MVN)) verify
+# Changes nothing that the build has made, so several can run at once. Concurrent downloads must not share partial files.
+COMPILED = -Pcompiled -Daether.connector.resumeDownloads=false
+# The optimizing compiler pays off only while Maven compiles much.
+SHORT_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1' $(MVN)
+# Reduces Maven's output to a line for each test class, warnings and errors.
+RESULTS = sed -u -e '/^\[INFO\] Tests run: .* -- in /s/^\[INFO\] //' -e '/\[INFO\]/d'
 
-lint: ## Check formatting, compile with Error Prone, and lint and type-check the web UI
+# Runs a command that tests, and totals the reports of the suite with this target's name.
+define suite
+	@rm -rf */target/reports/$@
+	@set -o pipefail; $(1); status=$$?; acceptance/count_tests.sh $@ && exit $$status
+endef
+tagged = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ $(1) | $(RESULTS)
+
+lint: build ## Check formatting, run Error Prone, and lint and type-check the web UI
 	@scripts/install_tools.sh test
 	$(MVN) -q spotless:check
 	frontend/check_page.sh --lint
-	@# Maven would skip classes that were compiled without Error Prone.
-	@rm -rf */target/classes */target/test-classes
-	$(call package,-T 2 -Perror-prone -Dspotless.check.skip)
+	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | $(PROGRESS)
 
-test: PAGE_TESTS = test-page
-test: $(LINTED) verify ## Run the deterministic tests and one smoke test on three hosts
+test: ## Run the deterministic tests and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
+ifdef ONLY
+	+$(call suite,acceptance/run_test.sh "$$ONLY" env $(SHORT_MVN) | $(RESULTS))
+else
+	@scripts/install_tools.sh test
+	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others)
+endif
 
 verify:
 	@scripts/install_tools.sh test
-	$(if $(LINTED),,$(call package,-T 2 -Dspotless.check.skip))
-	@rm -rf */target/surefire-reports */target/failsafe-reports frontend/target/page-tests.txt
-	@$(MAKE) --no-print-directory --keep-going -j 3 test-frontend test-others $(PAGE_TESTS); \
-	  status=$$?; acceptance/count_tests.sh; exit $$status
+	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 2 test-frontend test-others SUITE=$@)
 
-# Maven would test one module after another. The frontend's tests take longer than all others together, so they run beside those.
-# Each part gets half of the processors, because a further JVM would warm up anew. Concurrent downloads must not share partial files.
+# Maven would test one module after another. The frontend's tests take longer than all others together, so they run beside those,
+# with twice as many JVMs.
+SUITE := test
 define test-part
-	@set -o pipefail; $(COMPILED_MVN) verify -Dtest.processes=0.5C -Daether.connector.resumeDownloads=false $(1) | \
-	  sed -u -e '/^\[INFO\] Tests run: .* -- in /s/^\[INFO\] //' -e '/^\[INFO\]/d'
+	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) $(1) | $(RESULTS)
 endef
-test-frontend:
-	$(call test-part,-pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
-test-others:
-	$(call test-part,-Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+test-frontend: build
+	$(call test-part,-Dtest.processes=1C -pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
+test-others: build
+	$(call test-part,-Dtest.processes=0.5C -Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
 test-page:
 	@frontend/check_page.sh --test
 
-system: $(TESTED) ## Run the tests with real sockets, processes and time: whole clusters, ZooKeeper, browsers, an upgrade
+system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
-	$(VERIFY) -Dtest.tags=system
+	$(call suite,$(call tagged,))
 
-operations: $(TESTED) target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
+operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
-	$(VERIFY) -Dtest.tags=operations
+	$(call suite,$(call tagged,))
 
 KEYCLOAK := 26.5.6
 target/keycloak:
@@ -116,11 +134,14 @@ chaos: build ## Inject random faults under load for MINUTES=10, check what users
 	$(LAB) parley.acceptance.scenarios.ChaosMain --home "$(CURDIR)/$(HOME_BUILT)" $(if $(ONLY),--only $(ONLY)) \
 	  $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED)) $(if $(SPARE),--spare $(SPARE))
 
-simulate: build ## Search random schedules for MINUTES=1 on all cores, then run make crash with KILLS=50; SEED=n HOSTS=3 repeats one schedule
+simulate: build ## Search random schedules for MINUTES=1 on all cores, then run the long searches with fixed seeds, and make crash with KILLS=50; SEED=n HOSTS=3 repeats one schedule
 	$(JAVA) -XX:+UseSerialGC -Xmx1g -cp "timeline-service/target/test-classes:$(HOME_BUILT)/lib/*" \
 	  $(if $(MINUTES),-Dminutes=$(MINUTES)) $(if $(SEED),-Dseed=$(SEED)) $(if $(HOSTS),-Dhosts=$(HOSTS)) $(if $(OBSERVERS),-Dobservers=$(OBSERVERS)) \
 	  parley.timelineservice.simulation.Simulate
-	$(if $(SEED),,@$(MAKE) --no-print-directory -o build crash KILLS=$(or $(KILLS),50))
+ifndef SEED
+	$(call suite,$(call tagged,-pl timeline-service -am))
+	@$(MAKE) --no-print-directory -o build crash KILLS=$(or $(KILLS),50)
+endif
 
 # Shortcuts for single experiments.
 bench: EXPERIMENTS = costs

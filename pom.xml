@@ -30,11 +30,17 @@
     <parley.home>${maven.multiModuleProjectDirectory}/target/parley</parley.home>
 
     <!-- Tests are many short programs: compiling them well takes longer than running them.
-         With one compiler, the default code cache has 48 MB, which the frontend's tests overflow. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
+         With one compiler, the default code cache has 48 MB, which the frontend's tests overflow.
+         That compiler hashes slowly, and each key file would be hashed 30,000 times. -->
+    <test.jvm>
+      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages -Xlog:pagesize=off
+      -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1
+    </test.jvm>
     <test.processes>2</test.processes>
-    <!-- The tests of make test. The other targets set system or operations: design/contributors/testing.md. -->
-    <test.tags>!system &amp; !operations</test.tags>
+    <!-- The tests of make test. The other targets set their own name: design/contributors/testing.md. -->
+    <test.tags>none()</test.tags>
+    <test.suite>test</test.suite>
+    <test.reports>${project.build.directory}/reports/${test.suite}</test.reports>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>
 
@@ -45,6 +51,7 @@
     <!-- For the services. Their modules import Netty's BOM, because here it would also apply to programs that use the library. -->
     <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <protobufPlugin.version>3.10.3</protobufPlugin.version>
     <gson.version>2.14.0</gson.version>
     <caffeine.version>3.2.2</caffeine.version>
     <lucene.version>9.12.3</lucene.version> <!-- Lucene 10 needs Java 21. -->
@@ -454,6 +461,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <!-- Compiles the sources whose classes are missing or older. proto/pom.xml deletes all other stale ones first. -->
+            <useIncrementalCompilation>false</useIncrementalCompilation>
             <showWarnings>true</showWarnings>
             <failOnWarning>${parley.failOnWarning}</failOnWarning>
             <compilerArgs>
@@ -471,6 +480,7 @@
           <version>3.5.4</version>
           <configuration>
             <groups>${test.tags}</groups>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <forkCount>${test.processes}</forkCount>
             <runOrder>${test.order}</runOrder>
             <argLine>${test.jvm}</argLine>
@@ -485,6 +495,8 @@
           <version>3.5.4</version>
           <configuration>
             <groups>${test.tags}</groups>
+            <reportsDirectory>${test.reports}</reportsDirectory>
+            <summaryFile>${test.reports}/failsafe-summary.xml</summaryFile>
             <!-- One cluster at a time: a second one starves the first. -->
             <forkCount>1</forkCount>
             <argLine>${test.jvm}</argLine>
@@ -538,7 +550,6 @@
                     <groupId>${project.groupId}</groupId>
                     <artifactId>${project.artifactId}</artifactId>
                     <version>${project.version}</version>
-                    <overWrite>true</overWrite>
                   </artifactItem>
                 </artifactItems>
                 <outputDirectory>${parley.home}/lib</outputDirectory>
@@ -562,7 +573,7 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>${protobufPlugin.version}</version>
           <configuration>
             <protocVersion>${protobuf.version}</protocVersion>
             <binaryMavenPlugins>
@@ -634,7 +645,7 @@
   </build>
 
   <profiles>
-    <!-- For make lint: looks for mistakes that javac does not see. -->
+    <!-- For make lint: looks for mistakes that javac does not see. Its classes only record which files have passed. -->
     <profile>
       <id>error-prone</id>
       <build>
@@ -642,37 +653,50 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne
-                  -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*
-                  <!-- Taste: the code is formatted and written otherwise on purpose. -->
-                  -Xep:AnnotateFormatMethod:OFF -Xep:CanonicalDuration:OFF -Xep:InvalidParam:OFF
-                  -Xep:JavaLangClash:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF
-                  -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
-                  -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
-                  <!-- Values: nobody compares records with arrays, figures for people may be rounded.
-                       WriteCodec and EntryHash store enum ordinals on purpose, so only append constants. -->
-                  -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF
-                  -Xep:IntLongMath:OFF -Xep:JavaUtilDate:OFF -Xep:LongDoubleConversion:OFF
-                  -Xep:ReferenceEquality:OFF
-                  <!-- Threads: one thread writes a replica's storage, and H2 uses a file on one; failures of futures are told to listeners. -->
-                  -Xep:FutureReturnValueIgnored:OFF -Xep:LockNotBeforeTry:OFF -Xep:NonAtomicVolatileUpdate:OFF
-                  -Xep:StaticAssignmentOfThrowable:OFF -Xep:UnsynchronizedOverridesSynchronized:OFF
-                  <!-- Buffers and addresses here are made by the code that uses them. -->
-                  -Xep:AddressSelection:OFF -Xep:ByteBufferBackingArray:OFF
-                </arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorProne.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
+            <executions>
+              <execution>
+                <id>error-prone</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <compileSourceRoots>
+                    <root>${project.build.sourceDirectory}</root>
+                    <root>${project.build.testSourceDirectory}</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint</outputDirectory>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne
+                      <!-- Taste: the code is formatted and written otherwise on purpose. -->
+                      -Xep:AnnotateFormatMethod:OFF -Xep:CanonicalDuration:OFF -Xep:InvalidParam:OFF
+                      -Xep:JavaLangClash:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF
+                      -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
+                      -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
+                      <!-- Values: nobody compares records with arrays, figures for people may be rounded.
+                           WriteCodec and EntryHash store enum ordinals on purpose, so only append constants. -->
+                      -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF
+                      -Xep:IntLongMath:OFF -Xep:JavaUtilDate:OFF -Xep:LongDoubleConversion:OFF
+                      -Xep:ReferenceEquality:OFF
+                      <!-- Threads: one thread writes a replica's storage, and H2 uses a file on one; failures of futures are told to listeners. -->
+                      -Xep:FutureReturnValueIgnored:OFF -Xep:LockNotBeforeTry:OFF -Xep:NonAtomicVolatileUpdate:OFF
+                      -Xep:StaticAssignmentOfThrowable:OFF -Xep:UnsynchronizedOverridesSynchronized:OFF
+                      <!-- Buffers and addresses here are made by the code that uses them. -->
+                      -Xep:AddressSelection:OFF -Xep:ByteBufferBackingArray:OFF
+                    </arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorProne.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -705,6 +729,7 @@
       <id>compiled</id>
       <properties>
         <enforcer.skip>true</enforcer.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <mdep.skip>true</mdep.skip>
         <protobuf.skip>true</protobuf.skip>

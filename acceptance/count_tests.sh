@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints one line that totals the reports of all modules, and those of the page's tests.
+# Prints one line that totals the reports of a suite, such as test or system. Fails if there is no test in them.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 shopt -s nullglob
@@ -11,5 +11,8 @@ awk '
   /^  <testcase / { all++ }
   /^    <(failure|error)[ >]/ { failed++ }
   /^    <skipped/ { skipped++ }
-  END { printf "%d passed, %d failed, %d skipped\n", all - failed - skipped, failed, skipped }
-' /dev/null ./*/target/{surefire,failsafe}-reports/TEST-*.xml ./*/target/page-tests.txt
+  END {
+    if (!all) { print "No test has run."; exit 1 }
+    printf "%d passed, %d failed, %d skipped\n", all - failed - skipped, failed, skipped
+  }
+' /dev/null ./*/target/reports/"$1"/{TEST-*.xml,page-tests*.txt}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Lints and type-checks the page's JavaScript in feature folders, and runs the page's unit tests.
-# --lint and --test select one half. With --write, Biome first formats these files and applies its safe fixes.
+# --lint and --test select one half, and --test NAME.js the tests of one file. With --write, Biome first formats these files and applies its safe fixes.
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -31,8 +31,17 @@ if [[ $only != --test ]]; then
   node src/test/js/check-types.js
 fi
 if [[ $only != --lint ]]; then
-  shopt -s globstar
-  mkdir -p target
-  node --experimental-vm-modules --no-warnings --test --test-reporter=spec src/test/js/**/*.test.js |
-    tee target/page-tests.txt | sed -u '/^ *✔/d'
+  pattern='*'
+  if [[ $only == --test && -n ${1:-} ]]; then
+    name=${1%.js}
+    pattern=*/${name%.test}.test.js
+  fi
+  mapfile -t files < <(find "$PWD/src/test/js" -name '*.test.js' -path "$pattern" | sort)
+  if ((${#files[@]} == 0)); then
+    echo "No test of the web UI is named $1. Give a file in frontend/src/test/js, such as outbox.test.js." >&2
+    exit 1
+  fi
+  mkdir -p target/reports/test
+  node --experimental-vm-modules --no-warnings --test --test-reporter=spec "${files[@]}" |
+    tee target/reports/test/page-tests.txt | sed -u '/^ *✔/d'
 fi

@@ -12,6 +12,11 @@
   <artifactId>parley-proto</artifactId>
   <name>Parley: wire formats, and what all modules share</name>
 
+  <properties>
+    <parley.generated>${project.build.directory}/generated-sources/protobuf</parley.generated>
+    <parley.descriptors>${project.build.outputDirectory}/parley/proto/descriptors.binpb</parley.descriptors>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -57,32 +62,76 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Every module depends on this one, so this step runs once, before any of them is compiled. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>delete-stale-output</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <!-- It warns of each property that Maven has already, so .mvn/jvm.config silences this plugin. -->
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <java sourcefile="${project.basedir}/../acceptance/src/main/java/parley/acceptance/build/StaleOutput.java"
+                      fork="true" resultproperty="stale.status" outputproperty="stale.output">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <arg file="${project.basedir}/.."/>
+                  <arg value="${protobuf.version} ${grpc.version} ${protobufPlugin.version}"/>
+                </java>
+                <fail message="Could not delete the stale build output; try make clean. ${stale.output}">
+                  <condition>
+                    <isfailure code="${stale.status}"/>
+                  </condition>
+                </fail>
+                <!-- protoc writes the descriptors last. -->
+                <condition property="protobuf.skip">
+                  <and>
+                    <available file="${parley.generated}"/>
+                    <available file="${parley.descriptors}"/>
+                  </and>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <!-- A message that was renamed would stay, and not compile. -->
-          <cleanOutputDirectories>true</cleanOutputDirectories>
+          <outputDirectory>${parley.generated}</outputDirectory>
           <incrementalCompilation>false</incrementalCompilation>
           <!-- With the comments, which are the documentation of the HTTP interface, too. -->
-          <outputDescriptorFile>${project.build.outputDirectory}/parley/proto/descriptors.binpb</outputDescriptorFile>
+          <outputDescriptorFile>${parley.descriptors}</outputDescriptorFile>
           <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${grpc.version}</version>
-              <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
         </configuration>
         <executions>
           <execution>
             <goals>
               <goal>generate</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- A skipped generator does not add its folder. -->
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${parley.generated}</root>
+              </compileSourceRoots>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -46,7 +46,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Outer$Inner.method}. The rule does not look into product code. Not thread-safe.
  */
 public final class Determinism {
-  private static final Set<String> TARGETS = Set.of("system", "operations");
+  private static final Set<String> TARGETS = Set.of("system", "operations", "simulate");
 
   private final CallGraph graph = new CallGraph();
   private final List<String> forbidden = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class Determinism {
       tags.addAll(tagsOf(outer));
     }
     if (tags.size() > 1 || !TARGETS.containsAll(tags)) {
-      return Optional.of("has the tags " + tags + "; use system, operations or none");
+      return Optional.of("has the tags " + tags + "; use system, operations, simulate or none");
     }
     return tags.isEmpty() ? chainToHazard(graph.entryPoints(type, test)) : Optional.empty();
   }

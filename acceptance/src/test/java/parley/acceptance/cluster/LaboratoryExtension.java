@@ -50,7 +50,8 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
                 Laboratory.class.getName(),
                 TestsInLaboratoryMain.class.getName(),
                 tests.getName(),
-                resultsFile.toString()),
+                resultsFile.toString(),
+                selectedMethods()),
             folder);
     CommandRun.Result result = run.await(PATIENCE);
     System.out.println(result.output() + result.errors());
@@ -58,6 +59,14 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
     try (InputStream file = Files.newInputStream(resultsFile)) {
       results.load(file);
     }
+  }
+
+  /** Returns a regular expression for the methods of {@code -Dit.test=Class#one+other*}. */
+  private static String selectedMethods() {
+    String[] selection = System.getProperty("it.test", "").split("#");
+    return selection.length < 2
+        ? ".*"
+        : selection[1].split(",")[0].replace("+", "|").replace("*", ".*");
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Runs the tests of one class, in the laboratory, and writes what became of each of them: {@code
- * TestsInLaboratoryMain CLASS RESULTFILE}.
+ * TestsInLaboratoryMain CLASS RESULTFILE METHODS}. A regular expression selects the methods.
  */
 public final class TestsInLaboratoryMain {
   /** What may become of a test. */
@@ -44,9 +44,7 @@ public final class TestsInLaboratoryMain {
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(args[0]))
-                .filters(
-                    MethodFilter.includeMethodNamePatterns(
-                        ".*#(%s)".formatted(System.getenv().getOrDefault("LAB_METHODS", ".*"))))
+                .filters(MethodFilter.includeMethodNamePatterns(".*#(%s)".formatted(args[2])))
                 .build(),
             new Record(results));
     try (OutputStream file = Files.newOutputStream(Path.of(args[1]))) {
