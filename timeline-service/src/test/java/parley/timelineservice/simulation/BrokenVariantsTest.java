@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,10 +31,23 @@ class BrokenVariantsTest {
           "core");
 
   @Test
-  @Tag("system")
+  @Tag("simulate")
   void eachIsCaughtWithinItsRuns() {
+    assertCaught(Variant.all());
+  }
+
+  @Test
+  @Tag("system")
+  void eachCheckCatchesItsFirstVariant() {
+    Map<String, Variant> firstByCheck = new TreeMap<>();
+    Variant.all().forEach(variant -> firstByCheck.putIfAbsent(variant.caught().check(), variant));
+
+    assertCaught(List.copyOf(firstByCheck.values()));
+  }
+
+  private static void assertCaught(List<Variant> variants) {
     List<String> missed =
-        Variant.all().parallelStream()
+        variants.parallelStream()
             .map(BrokenVariantsTest::missed)
             .filter(each -> !each.isEmpty())
             .toList();

@@ -30,7 +30,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("clusters")
-  @Tag("system")
+  @Tag("simulate")
   void safeUnderEverySearchedScheduleAndLiveAfterIt(int voters, int observers) {
     Tally fixed = searchFixed(FIXED_RUNS, voters, observers);
     for (Tally.Fault fault : Tally.Fault.values()) {

@@ -27,7 +27,6 @@ import parley.timelineservice.store.tables.DatabaseFile;
  * and the settings and layers that this rests on are needed, since without each of them a cut soon
  * finds something lost.
  */
-@Tag("system")
 class PowerLossTest {
 
   /**
@@ -38,9 +37,20 @@ class PowerLossTest {
 
   @TempDir Path folder;
 
+  @Test
+  @Tag("system")
+  void everythingThatWriteReturnedForSurvivesPowerCuts() {
+    cutThePower(1);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
-  void everythingThatWriteReturnedForSurvivesPowerCuts(long seed) {
+  @ValueSource(longs = {2, 3, 4})
+  @Tag("simulate")
+  void theSameHoldsForFurtherSeeds(long seed) {
+    cutThePower(seed);
+  }
+
+  private void cutThePower(long seed) {
     int cuts = Integer.getInteger("parley.cuts", 200);
     long first = Long.getLong("parley.seed", 0);
     new PowerLoss(folder, H2ChecksumPath.PREFIX, DatabaseFile.OPTIONS, true, first + seed)
@@ -48,12 +58,14 @@ class PowerLossTest {
   }
 
   @Test
+  @Tag("system")
   void withoutChecksumsATornChunkIsTakenForWhole() {
     PowerLoss loss = new PowerLoss(folder, "", DatabaseFile.OPTIONS, true, 1);
     assertThatThrownBy(() -> loss.run(CUTS_TO_FIND_A_LOSS)).isInstanceOf(PowerLoss.Loss.class);
   }
 
   @Test
+  @Tag("system")
   void withoutSyncsWriteReturnsTooEarly() {
     PowerLoss loss = new PowerLoss(folder, H2ChecksumPath.PREFIX, DatabaseFile.OPTIONS, false, 1);
     assertThatThrownBy(() -> loss.run(CUTS_TO_FIND_A_LOSS)).isInstanceOf(PowerLoss.Loss.class);
@@ -61,6 +73,7 @@ class PowerLossTest {
 
   /** As thousands of random follows do: H2 writes it in parts, before its commit. */
   @Test
+  @Tag("system")
   void transactionLargerThanTheDatabasesMemoryIsThereAsAWholeOrNotAtAll() throws Exception {
     Random random = new Random(1);
     try (LossyDisk disk = LossyDisk.mount(folder.resolve("disk"), Map.of())) {
