@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -210,6 +211,14 @@ public final class LocalCluster implements AutoCloseable {
     Files.writeString(
         file,
         Files.readString(file).replaceAll("(?m)^(\\w+\\.memory\\.mb|jvm\\.compiler)=.*\\R", ""));
+  }
+
+  /** Appends lines to {@code parley.conf}, for processes that are started from now on. */
+  public void addSettings(String... lines) throws IOException {
+    Files.writeString(
+        conf().resolve("parley.conf"),
+        "\n" + String.join("\n", lines) + "\n",
+        StandardOpenOption.APPEND);
   }
 
   /** Gives further options for Java to hosts that are started from now on, as operators do. */

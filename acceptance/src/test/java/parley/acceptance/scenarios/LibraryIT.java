@@ -38,7 +38,8 @@ import parley.proto.v1.CreatePostRequest;
  * processes are killed meanwhile.
  */
 @Tag("system")
-class LibraryIT extends ExistingClients implements Basics, PlainStubs, ReleasedInterfaces {
+class LibraryIT extends ExistingClients
+    implements Basics, PlainStubs, ReleasedInterfaces, MastodonApps, Pushes {
   private static final int POSTS = 5_000;
   private static final int EARLY_POSTS = 200;
   private static final String LAST = "the last one";

@@ -18,7 +18,6 @@ import parley.acceptance.cluster.RealHosts;
  * Anna fills in her profile, locks her account, and posts to her followers, now and later. Ben is
  * declined, approved and removed. One host, on phones.
  */
-@Tag("operations")
 @ExtendWith(SoftAssertionsExtension.class)
 class ProtectedAccountIT {
   private static final String SECRET = "Wir ziehen im Mai um.";
@@ -33,11 +32,13 @@ class ProtectedAccountIT {
   private Phone ben;
 
   @Test
+  @Tag("system")
   void inGerman() throws Exception {
     play("de");
   }
 
   @Test
+  @Tag("operations")
   void inArabic() throws Exception {
     play("ar");
   }

@@ -143,6 +143,10 @@ final class Reader implements AutoCloseable {
                 "--window-size=1000,900",
                 "--disable-gpu",
                 "--disable-extensions",
+                // Preloaded parts of the browser's own UI, spare renderers, and a new frame for
+                // each page only cost processor time.
+                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,"
+                    + "SpareRendererForSitePerProcess,RenderDocument,OptimizationHints,Translate,AutofillServerCommunication",
                 // Rasters only visible tiles. Chromium 156 can lose a wake-up when a frame waits
                 // for a background raster task, and the tab then never draws again.
                 "--enable-features=SmallerInterestArea:size_in_pixels/0",

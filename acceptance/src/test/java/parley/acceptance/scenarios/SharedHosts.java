@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,22 +38,15 @@ abstract class SharedHosts implements Scenario {
     boolean setsClocks = scenarios.isAnnotationPresent(InLaboratory.class);
     Equipment equipment = setsClocks ? Equipment.PLAIN.withClocks() : Equipment.PLAIN;
     hosts = LocalCluster.create(RealHosts.home(), Network.ofThisProcess(), equipment);
-    pushService = Ringing.class.isAssignableFrom(scenarios) ? new FakePushService() : null;
-    if (pushService != null) {
-      Files.writeString(
-          hosts.conf().resolve("parley.conf"),
-          "push.local=" + pushService.origin() + "\n",
-          StandardOpenOption.APPEND);
-    }
+    pushService = new FakePushService();
+    hosts.addSettings("push.local=" + pushService.origin());
     hosts.start();
   }
 
   @AfterAll
   static void stopHosts() {
     hosts.close();
-    if (pushService != null) {
-      pushService.close();
-    }
+    pushService.close();
   }
 
   @BeforeEach
@@ -86,7 +78,7 @@ abstract class SharedHosts implements Scenario {
     return hosts;
   }
 
-  /** Returns the stand-in that the hosts may call as a push service; only for {@link Ringing}. */
+  /** Returns the stand-in that the hosts may call as a push service. */
   public final FakePushService pushService() {
     return pushService;
   }

@@ -41,7 +41,6 @@ import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 
 /** People enter and leave a closed community through a real OpenID provider. */
-@Tag("operations")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -105,6 +104,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("system")
   void newPersonChoosesANameAndReturnsToTheViewOfTheirGroup() throws Exception {
     createGroup("class5b");
     call(
@@ -137,6 +137,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void invitationToAGroupSurvivesSignOn() throws Exception {
     createGroup("choir");
     provider.enable("ivo", "pupils");
@@ -152,6 +153,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void linkingAnAccountNeedsItsPasswordAndEndsIt() throws Exception {
     String password = "{'password': 'correct horse'}";
     operate(
@@ -178,6 +180,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void twoPeopleWithOneEmailAddressStayTwo() throws Exception {
     assertThat(owner(1, join("mother", "pupils"))).isEqualTo("mother");
     assertThat(owner(1, join("father", "pupils"))).isEqualTo("father");
@@ -188,6 +191,7 @@ class SignOnIT implements Operated {
   }
 
   @ParameterizedTest
+  @Tag("operations")
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void flawedIdTokenIsRefused(Flaw flaw) throws Exception {
     provider.enable("fay", "pupils");
@@ -199,6 +203,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void callbackNeedsItsStateCookieAndIssuerAndWorksOnce() throws Exception {
     provider.enable("sam", "pupils");
     SignOnClient sam = new SignOnClient();
@@ -213,6 +218,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void onlyPeopleWithTheClaimOfMembersEnterAndStay() throws Exception {
     String token = join("alum", "pupils");
     provider.enable("alum", "alumni");
@@ -221,6 +227,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("system")
   void leaverLosesPageAppStreamAndPush() throws Exception {
     provider.enable("lea", "pupils");
     FakePhone control = subscribe("stan", join("stan", "pupils"));
@@ -260,6 +267,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void logoutAtTheProviderEndsThePageButNotTheApp() throws Exception {
     join("lou", "pupils");
     try (Reader lou = Reader.open(hosts.web(1), PATIENCE)) {
@@ -280,6 +288,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void providerThatIsDownSignsNobodyOut() throws Exception {
     provider.setDown(true);
     try {
@@ -293,6 +302,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void statusNamesAWrongSecretWhichSignsNobodyOut() throws Exception {
     provider.setSecret("another");
     try {
@@ -312,6 +322,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   @Order(Integer.MAX_VALUE) // the host stays down
   void signInAndChecksContinueAtOtherHostsAfterThePrimaryHasDied() throws Exception {
     int first = hosts.awaitPrimary();

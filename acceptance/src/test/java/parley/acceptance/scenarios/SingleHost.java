@@ -3,8 +3,6 @@ package parley.acceptance.scenarios;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.json.Json;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.RealHosts;
+import parley.frontend.fake.LoopbackMailServer;
 
 /** One host with an open community, for the browser tests of a class that inject no faults. */
 @ExtendWith(SoftAssertionsExtension.class)
@@ -30,7 +29,12 @@ abstract class SingleHost implements Operated {
   @Retention(RetentionPolicy.RUNTIME)
   @interface Localhost {}
 
+  /** Lets the host send email to {@link #mailServer}. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface WithMail {}
+
   private static LocalCluster cluster;
+  private static LoopbackMailServer mailServer;
   private static boolean isLocalhost;
 
   @InjectSoftAssertions private SoftAssertions findings;
@@ -39,13 +43,19 @@ abstract class SingleHost implements Operated {
   @BeforeAll
   static void startHost(TestInfo test) throws Exception {
     cluster = LocalCluster.create(RealHosts.home());
-    isLocalhost = test.getTestClass().orElseThrow().isAnnotationPresent(Localhost.class);
+    Class<?> tests = test.getTestClass().orElseThrow();
+    isLocalhost = tests.isAnnotationPresent(Localhost.class);
     if (isLocalhost) {
       Reader.endBrowsers();
-      Files.writeString(
-          cluster.conf().resolve("parley.conf"),
-          "\nweb.address=http://localhost:%d\n".formatted(cluster.web(1).port()),
-          StandardOpenOption.APPEND);
+      cluster.addSettings("web.address=http://localhost:" + cluster.web(1).port());
+    }
+    mailServer = tests.isAnnotationPresent(WithMail.class) ? new LoopbackMailServer() : null;
+    if (mailServer != null) {
+      cluster.addSettings(
+          mailServer.settings(),
+          "mail.delay.seconds=1",
+          "mail.per.hour=36000",
+          "web.address=http://" + cluster.web(1));
     }
     cluster.startSingleHost();
   }
@@ -61,12 +71,20 @@ abstract class SingleHost implements Operated {
       Reader.endBrowsers();
     } finally {
       cluster.close();
+      if (mailServer != null) {
+        mailServer.close();
+      }
     }
   }
 
   @Override
   public final LocalCluster hosts() {
     return cluster;
+  }
+
+  /** Returns the server that gets the host's email; only for {@link WithMail}. */
+  public final LoopbackMailServer mailServer() {
+    return mailServer;
   }
 
   /** Creates users without a password, for whom {@link #operate} can act. */
@@ -90,11 +108,16 @@ abstract class SingleHost implements Operated {
 
   /** Opens an English page that is not signed in. It closes after the test. */
   final Phone visitor(String username) throws IOException {
+    return phone(username, "en");
+  }
+
+  /** Does the same in any language. */
+  public final Phone phone(String username, String language) throws IOException {
     Reader reader =
         isLocalhost
             ? Reader.openAsLocalhost(cluster.web(1), PATIENCE)
             : Reader.open(cluster.web(1), PATIENCE);
-    Phone phone = new Phone(reader, username, "en", findings);
+    Phone phone = new Phone(reader, username, language, findings);
     phones.add(phone);
     return phone;
   }

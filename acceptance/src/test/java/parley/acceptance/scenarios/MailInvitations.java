@@ -6,31 +6,17 @@ import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.assertj.core.api.SoftAssertions;
-import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
-import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.json.Json;
-import parley.acceptance.cluster.LocalCluster;
-import parley.acceptance.cluster.RealHosts;
-import parley.frontend.fake.LoopbackMailServer;
 import parley.frontend.fake.LoopbackMailServer.Received;
 
-/** An office mails invitations to a class list from Excel. One host, on phones. */
-@Tag("operations")
-@ExtendWith(SoftAssertionsExtension.class)
-class MailInvitationsIT implements Operated {
-  private static final String CLASS_LIST =
+/** An office mails invitations to a class list from Excel. */
+interface MailInvitations extends School {
+  String CLASS_LIST =
       """
       Elternliste;;;
       Name;Klasse;E-Mail;Telefon
@@ -41,45 +27,27 @@ class MailInvitationsIT implements Operated {
       Udo Alt;Klasse 4b;udo.example.org;
       """;
 
-  @AutoClose private final LoopbackMailServer server = new LoopbackMailServer();
-  private final BlockingQueue<Received> inbox = new LinkedBlockingQueue<>();
-  @InjectSoftAssertions private SoftAssertions findings;
-  @TempDir private Path folder;
-  private LocalCluster cluster;
-
-  @Override
-  public LocalCluster hosts() {
-    return cluster;
-  }
-
   @Test
-  void aParentJoinsFromAClassListInGermanAndArabic() throws Exception {
-    server.beforeReply(inbox::add);
-    server.refuse("gone@example.org", "550 5.1.1 Unknown");
-    try (LocalCluster started = LocalCluster.create(RealHosts.home())) {
-      cluster = started;
-      String settings = "\n%sweb.address=http://%s\n".formatted(server.settings(), cluster.web(1));
-      Files.writeString(cluster.conf().resolve("parley.conf"), settings, StandardOpenOption.APPEND);
-      cluster.startSingleHost();
-      operate("PATCH", "/v1/community", "{'readers': 'MEMBERS', 'joiners': 'INVITED'}");
-      for (String language : List.of("de", "ar")) {
-        try (Phone office = new Phone(cluster.web(1), "office_" + language, language, findings);
-            Phone parent = new Phone(cluster.web(1), "berg_" + language, language, findings)) {
-          appoint(office);
-          if (language.equals("de")) {
-            office.call("POST", "/v1/groups", "{'group': '2031b', 'displayName': 'Klasse 4b'}");
-            importList(office, parent.username(), "Jörg Berg", "windows-1252");
-          } else {
-            importList(office, parent.username(), "ليلى حداد", "windows-1256");
-          }
-          join(office, parent);
-          resolveDoubts(office, parent);
-        }
+  @Tag("system")
+  default void aParentJoinsFromAClassListInGermanAndArabic(@TempDir Path folder) throws Exception {
+    mailServer().refuse("gone@example.org", "550 5.1.1 Unknown");
+    for (String language : List.of("de", "ar")) {
+      Phone office = phone("office_" + language, language);
+      Phone parent = phone("berg_" + language, language);
+      appoint(office);
+      if (language.equals("de")) {
+        office.call("POST", "/v1/groups", "{'group': '2031b', 'displayName': 'Klasse 4b'}");
+        importList(office, parent.username(), "Jörg Berg", "windows-1252", folder);
+      } else {
+        importList(office, parent.username(), "ليلى حداد", "windows-1256", folder);
       }
-      assertThat(server.mails()).hasSize(2);
-    } finally {
-      Reader.endBrowsers();
+      join(office, parent);
+      resolveDoubts(office, parent, folder);
     }
+    assertThat(mailServer().mails())
+        .extracting(Received::to)
+        .filteredOn(address -> !address.endsWith(EmailAddresses.DOMAIN))
+        .containsExactly("berg_de@example.org", "berg_ar@example.org");
   }
 
   private void appoint(Phone office) throws Exception {
@@ -92,7 +60,7 @@ class MailInvitationsIT implements Operated {
     operate("PUT", "/v1/users/" + office.username() + "/standing", "{'standing': 'ADMINISTRATOR'}");
   }
 
-  private void importList(Phone office, String mailbox, String name, String encoding)
+  private void importList(Phone office, String mailbox, String name, String encoding, Path folder)
       throws Exception {
     Path file = folder.resolve("class.csv");
     Files.writeString(file, CLASS_LIST.formatted(mailbox, name), Charset.forName(encoding));
@@ -116,8 +84,9 @@ class MailInvitationsIT implements Operated {
 
   private void join(Phone office, Phone parent) throws Exception {
     String address = parent.username() + "@example.org";
-    Received mail = inbox.poll(2, TimeUnit.MINUTES);
-    assertThat(mail).extracting(Received::to).isEqualTo(address);
+    Received mail =
+        PATIENCE.awaitPresent(
+            address + " has a mail", () -> mailServer().mailsTo(address).stream().findFirst());
     assertThat(mail.text())
         .contains(parent.message("Open this link to join. It works for one person."));
     String link =
@@ -140,7 +109,7 @@ class MailInvitationsIT implements Operated {
   }
 
   /** Previews a list from a Mac with two class columns, merged cells and a former member. */
-  private void resolveDoubts(Phone office, Phone parent) throws Exception {
+  private void resolveDoubts(Phone office, Phone parent, Path folder) throws Exception {
     String standing = "/v1/users/" + parent.username() + "/standing";
     operate("PUT", standing, "{'standing': 'SUSPENDED', 'membershipEnded': true}");
     Path file = folder.resolve("mac.csv");

@@ -6,11 +6,10 @@ import com.google.protobuf.Timestamp;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.Fault.Kind;
-import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ServiceProcess;
 import parley.common.config.ProcessKind;
@@ -26,31 +25,31 @@ import parley.proto.v1.SignInRequest;
 /**
  * Scheduled posts appear once and on time, although the primary has a wrong clock and is killed.
  */
-@InLaboratory
-@Tag("operations")
-class ScheduledPostsIT extends SharedHosts {
-  private static final String PASSWORD = "violet kettle march";
-  private static final int POSTS = 20;
+interface ScheduledPosts extends Scenario {
+  String PASSWORD = "violet kettle march";
+  int POSTS = 20;
 
   @Test
-  void thePrimaryIsKilledWhilePostsAreDue() throws Exception {
+  @Order(1) // WrongClocks sets all clocks ahead, and the cluster's time never falls
+  default void thePrimaryIsKilledWhilePostsAreDue() throws Exception {
     int primary = hosts().awaitPrimary();
     ActiveFault clock = inject(Kind.SET_CLOCK.of(primary, 10));
     try (PlainParley parley = new PlainParley(hosts().frontend(primary % LocalCluster.COUNT + 1))) {
       parley
           .call()
-          .createUser(CreateUserRequest.newBuilder().setName("ann").setPassword(PASSWORD).build());
+          .createUser(
+              CreateUserRequest.newBuilder().setName("planner").setPassword(PASSWORD).build());
       String token =
           parley
               .call()
-              .signIn(SignInRequest.newBuilder().setName("ann").setPassword(PASSWORD).build())
+              .signIn(SignInRequest.newBuilder().setName("planner").setPassword(PASSWORD).build())
               .getToken();
       ScheduledPost later =
           parley.call(token).schedulePost(request(System.currentTimeMillis() + 3_600_000));
       long firstMs = System.currentTimeMillis() + 20_000;
       List<Long> times = LongStream.range(0, POSTS).mapToObj(i -> firstMs + 100 * i).toList();
       times.forEach(dueMs -> parley.call(token).schedulePost(request(dueMs)));
-      var own = ListScheduledPostsRequest.newBuilder().setUser("ann").build();
+      var own = ListScheduledPostsRequest.newBuilder().setUser("planner").build();
       Supplier<List<ScheduledPost>> waiting =
           () -> parley.call(token).listScheduledPosts(own).getScheduledPostsList();
       ServiceProcess replica = hosts().running(ProcessKind.TIMELINE_SERVICE, primary);
@@ -64,7 +63,8 @@ class ScheduledPostsIT extends SharedHosts {
       List<Post> posts =
           parley
               .call()
-              .listPosts(ListPostsRequest.newBuilder().setAuthor("ann").setPageSize(100).build())
+              .listPosts(
+                  ListPostsRequest.newBuilder().setAuthor("planner").setPageSize(100).build())
               .getPostsList();
       assertThat(posts)
           .extracting(post -> Long.parseLong(post.getText()))
@@ -85,7 +85,8 @@ class ScheduledPostsIT extends SharedHosts {
   private static SchedulePostRequest request(long dueMs) {
     String text = Long.toString(dueMs);
     return SchedulePostRequest.newBuilder()
-        .setPost(CreatePostRequest.newBuilder().setAuthor("ann").setText(text).setRequestId(text))
+        .setPost(
+            CreatePostRequest.newBuilder().setAuthor("planner").setText(text).setRequestId(text))
         .setPublishTime(
             Timestamp.newBuilder()
                 .setSeconds(dueMs / 1_000)

@@ -3,85 +3,46 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import parley.acceptance.cluster.LocalCluster;
-import parley.acceptance.cluster.RealHosts;
-import parley.frontend.fake.LoopbackMailServer;
+import org.junit.jupiter.api.Test;
 
 /** A teacher adds her address on a phone, unsubscribes, and resets her password by email. */
-@Tag("operations")
-@Timeout(300)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EmailAddressIT implements Operated {
-  private static final String PASSWORD = "violet kettle march";
-  private static final String NOTICE = "[data-account-notice]";
-  private static final String SETTINGS = "/settings?show=email";
-  private static final String SWITCHES = "[data-email] [type=checkbox]";
+interface EmailAddresses extends School {
+  String PASSWORD = "violet kettle march";
+  String DOMAIN = "@mail.hill-school.example.org";
+  String NOTICE = "[data-account-notice]";
+  String SETTINGS = "/settings?show=email";
+  String SWITCHES = "[data-email] [type=checkbox]";
 
-  @AutoClose private LoopbackMailServer server;
-  @AutoClose private LocalCluster hosts;
-
-  @Override
-  public LocalCluster hosts() {
-    return hosts;
+  @Test
+  @Tag("system")
+  default void everyFlowWorksAfterAScannerHasOpenedItsLink() throws Exception {
+    playEveryFlow("en");
   }
 
-  @BeforeAll
-  void start() throws Exception {
-    server = new LoopbackMailServer();
-    hosts = LocalCluster.create(RealHosts.home());
-    Files.writeString(
-        hosts.conf().resolve("parley.conf"),
-        server.settings()
-            + "mail.delay.seconds=1\nmail.per.hour=36000\nweb.address="
-            + origin()
-            + "\n",
-        StandardOpenOption.APPEND);
-    hosts.start();
-    PATIENCE.await(
-        "email is on", () -> send(request(1, "/v1/community")).body().contains("sendsEmail"));
-    for (String name : List.of("head", "teacher-en", "teacher-ar")) {
+  @Test
+  @Tag("operations")
+  default void everyFlowWorksInArabic() throws Exception {
+    playEveryFlow("ar");
+  }
+
+  private void playEveryFlow(String language) throws Exception {
+    String head = "head-" + language;
+    for (String name : List.of(head, "teacher-" + language)) {
       operate("POST", "/v1/users", "{'name': '%s', 'password': '%s'}".formatted(name, PASSWORD));
       operate("PUT", "/v1/users/" + name + "/staff", "{'staff': true}");
     }
-    operate("PUT", "/v1/users/head/standing", "{'standing': 'ADMINISTRATOR'}");
-    operate(
-        "PATCH",
-        "/v1/community",
-        "{'readers': 'MEMBERS', 'joiners': 'INVITED', 'name': 'Hill School'}");
-  }
-
-  @AfterAll
-  void stop() {
-    Reader.endBrowsers();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"en", "ar"})
-  void everyFlowWorksAfterAScannerHasOpenedItsLink(String language) throws Exception {
-    SoftAssertions findings = new SoftAssertions();
-    try (Phone teacher = new Phone(hosts.web(1), "teacher-" + language, language, findings)) {
-      addAddress(teacher);
-      unsubscribe(teacher);
-      resetPassword(teacher);
-      pauseAndRemove(teacher);
-    }
-    findings.assertAll();
+    operate("PUT", "/v1/users/" + head + "/standing", "{'standing': 'ADMINISTRATOR'}");
+    Phone teacher = phone("teacher-" + language, language);
+    addAddress(teacher);
+    unsubscribe(teacher, head);
+    resetPassword(teacher);
+    pauseAndRemove(teacher);
   }
 
   private void addAddress(Phone teacher) throws Exception {
@@ -93,7 +54,7 @@ class EmailAddressIT implements Operated {
     teacher.says("dialog", "That’s not your current password.").checkDocument("email-address");
     teacher.fill("dialog [name=password]", PASSWORD).confirm();
     String code = awaitLine(teacher, "(\\d{8})");
-    assertThat(server.mailsTo(address(teacher)).get(0).text())
+    assertThat(mailServer().mailsTo(address(teacher)).get(0).text())
         .contains(teacher.message("If you didn’t ask for this, ignore this email."));
 
     // A phone may discard the page while its owner reads the mail.
@@ -103,15 +64,15 @@ class EmailAddressIT implements Operated {
     teacher.tap(NOTICE + " button").tap(SWITCHES + "[name=messages]").has(SWITCHES + ":checked", 2);
     teacher.checkDocument("email-switches");
 
-    teacher.act("change-email").fill("dialog [name=address]", "mistyped@example.org");
+    teacher.act("change-email").fill("dialog [name=address]", "mistyped" + DOMAIN);
     teacher.fill("dialog [name=password]", PASSWORD).confirm();
     teacher.act("cancel-email").lacks("[name=code]").has(SWITCHES + ":checked", 2);
   }
 
-  private void unsubscribe(Phone teacher) throws Exception {
+  private void unsubscribe(Phone teacher, String head) throws Exception {
     operate(
         "POST",
-        "/v1/users/head/posts",
+        "/v1/users/" + head + "/posts",
         "{'text': 'Hello @%1$s', 'requestId': '%1$s'}".formatted(teacher.username()));
     String link = awaitLine(teacher, origin() + "(/mail/unsubscribe/\\S+)");
     scan(link);
@@ -136,7 +97,7 @@ class EmailAddressIT implements Operated {
 
   private void pauseAndRemove(Phone teacher) throws Exception {
     String resource = "/v1/users/" + teacher.username() + "/email";
-    server.refuse(address(teacher), "550 5.1.1 Unknown");
+    mailServer().refuse(address(teacher), "550 5.1.1 Unknown");
     operate("POST", "/v1/password-resets", "{'account': '%s'}".formatted(teacher.username()));
     PATIENCE.await("the address is paused", () -> operate("GET", resource, "").contains("paused"));
     teacher.load(SETTINGS).has("[data-email] .notice").checkDocument("email-paused");
@@ -147,7 +108,7 @@ class EmailAddressIT implements Operated {
 
   /** Opens a link in another browser, as mail filters do. */
   private void scan(String path) {
-    try (Reader scanner = Reader.open(hosts.web(2), PATIENCE)) {
+    try (Reader scanner = Reader.open(hosts().web(1), PATIENCE)) {
       scanner.goTo(path);
       scanner.await("main form");
     }
@@ -157,7 +118,7 @@ class EmailAddressIT implements Operated {
   private String awaitLine(Phone teacher, String regex) {
     Supplier<Optional<String>> found =
         () ->
-            server.mailsTo(address(teacher)).stream()
+            mailServer().mailsTo(address(teacher)).stream()
                 .flatMap(mail -> mail.text().lines())
                 .map(Pattern.compile(regex)::matcher)
                 .filter(Matcher::matches)
@@ -168,10 +129,10 @@ class EmailAddressIT implements Operated {
   }
 
   private static String address(Phone teacher) {
-    return teacher.username() + "@mail.hill-school.example.org";
+    return teacher.username() + DOMAIN;
   }
 
   private String origin() {
-    return "http://" + hosts.web(1);
+    return "http://" + hosts().web(1);
   }
 }

@@ -6,47 +6,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.assertj.core.api.SoftAssertions;
-import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
-import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import parley.acceptance.cluster.CommandRun;
-import parley.acceptance.cluster.LocalCluster;
-import parley.acceptance.cluster.RealHosts;
 
-/** An administrator sets retention on a phone, and an operator on the command line. One host. */
-@Tag("operations")
-@ExtendWith(SoftAssertionsExtension.class)
-class RetentionIT implements Operated {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-  @InjectSoftAssertions private SoftAssertions findings;
-  private LocalCluster cluster;
-
-  @Override
-  public LocalCluster hosts() {
-    return cluster;
-  }
+/** An administrator sets retention on a phone, and an operator on the command line. */
+interface RetentionRules extends School {
+  Duration TIMEOUT = Duration.ofMinutes(2);
 
   @Test
-  void aRuleNeedsAConfirmationIsShownAndCanBeWithdrawn() throws Exception {
-    try (LocalCluster started = LocalCluster.create(RealHosts.home())) {
-      cluster = started;
-      cluster.startSingleHost();
-      try (Phone office = new Phone(cluster.web(1), "office", "de", findings)) {
-        signUp(office);
-        setOnThePage(office);
-        setForAGroup(office);
-      } finally {
-        Reader.endBrowsers();
-      }
-    }
+  @Tag("system")
+  default void aRuleNeedsAConfirmationIsShownAndCanBeWithdrawn() throws Exception {
+    Phone office = phone("office", "de");
+    signUp(office);
+    setOnThePage(office);
+    setForAGroup(office);
   }
 
   private void signUp(Phone office) throws Exception {
-    operate("PATCH", "/v1/community", "{'readers': 'MEMBERS'}");
+    operate("PATCH", "/v1/community", "{'joiners': 'EVERYBODY'}");
     office.load("/signup").fill("[name=displayName]", "Sekretariat").fill("[name=name]", "office");
     office.fill("[name=password]", "violet kettle 83 moon").submit().has("[data-welcome]");
     operate("PUT", "/v1/users/office/standing", "{'standing': 'ADMINISTRATOR'}");
@@ -81,8 +59,8 @@ class RetentionIT implements Operated {
   private CommandRun.Result retention(String... options) throws Exception {
     List<String> words = new ArrayList<>(List.of("retention"));
     words.addAll(
-        List.of("--conf", cluster.conf().toString(), "--data", cluster.data(1).toString()));
+        List.of("--conf", hosts().conf().toString(), "--data", hosts().data(1).toString()));
     words.addAll(List.of(options));
-    return cluster.script("parley", words.toArray(String[]::new)).await(TIMEOUT).orThrow();
+    return hosts().script("parley", words.toArray(String[]::new)).await(TIMEOUT).orThrow();
   }
 }
