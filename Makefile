@@ -38,7 +38,7 @@ define package
 	@scripts/install_tools.sh
 	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
 	@# Maven adds the new version of a library, and leaves the old one on the class path.
-	@[ ! pom.xml -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib
+	@for pom in pom.xml */pom.xml; do [ ! $$pom -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib; done
 	@set -o pipefail; input="$(MVN) $(INPUT)"; \
 	  grep -qsxF "$$input $(OUTPUT)" target/build.stamp target/$@.stamp || { \
 	    $(MVN) package -T 2 -DskipTests -Dspotless.check.skip $(1) | $(PROGRESS) && echo "$$input $(OUTPUT)" >target/$@.stamp; }

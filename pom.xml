@@ -471,6 +471,8 @@
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
               <!-- A process that starts would make code for each string that is put together. -->
               <arg>-XDstringConcat=inline</arg>
+              <!-- A file with an error gets no class at all, so it cannot pass for compiled. -->
+              <arg>-XDcompilePolicy=byfile</arg>
             </compilerArgs>
           </configuration>
         </plugin>

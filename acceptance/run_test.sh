@@ -8,7 +8,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-name=$1
+name=${1#"$PWD"/}
+name=${name#./}
 maven=("${@:2}")
 if [[ $name == *.js ]]; then
   scripts/install_tools.sh test
@@ -18,7 +19,6 @@ fi
 class=${name%%#*}
 method=${name:${#class}}
 class=${class%.java}
-class=${class#./}
 mapfile -t files < <(find ./*/src/test/java -path "*/${class//.//}.java" \( -name '*Test.java' -o -name '*IT.java' \))
 if ((${#files[@]} == 0)); then
   echo "No test class is named $class. Give a class whose name ends in Test or IT, such as PortsTest or PortsTest#method." >&2
@@ -36,6 +36,7 @@ for file in "${files[@]}"; do
     cluster_tests+=,$class$method
   else
     unit_tests+=,$class$method
+    [[ -z $method ]] || unit_tests+=",${class%.java}\$*$method" # nested classes
   fi
 done
 

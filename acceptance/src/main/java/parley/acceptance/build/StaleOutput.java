@@ -8,6 +8,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ImportTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
+import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
@@ -110,7 +111,7 @@ public final class StaleOutput {
         deleteClasses(changed.stream().filter(JAVA.asMatchPredicate()).toList());
       }
       for (String resource : changed.stream().filter(RESOURCE.asMatchPredicate()).toList()) {
-        deleteTree(output(resource), file -> true);
+        deleteTree(outputFolder(resource).resolve(resource.split("/", 5)[4]), file -> true);
         deleteJars(module(resource));
       }
     }
@@ -182,13 +183,14 @@ public final class StaleOutput {
 
   /** Deletes top-level classes of a source file with their nested ones, also from make lint. */
   private void deleteClasses(String source, Set<ClassName> classes) throws IOException {
-    Set<String> names = classes.stream().map(ClassName::simpleName).collect(toSet());
-    Path linted = module(source).resolve("target/lint").resolve(source.split("/", 5)[4]);
-    for (Path folder : List.of(output(source).getParent(), linted.getParent())) {
-      for (File file : children(folder)) {
-        if (file.getName().endsWith(".class")
-            && names.contains(file.getName().split("[$.]", 2)[0])) {
-          Files.delete(file.toPath());
+    for (Path top : List.of(outputFolder(source), module(source).resolve("target/lint"))) {
+      for (ClassName name : classes) {
+        // The compiler follows the declared package, even if the file is in another folder.
+        for (File file : children(top.resolve(name.packageName.replace('.', '/')))) {
+          if (file.getName().startsWith(name.simpleName + "$")
+              || file.getName().equals(name.simpleName + ".class")) {
+            Files.delete(file.toPath());
+          }
         }
       }
     }
@@ -242,11 +244,9 @@ public final class StaleOutput {
     return root.resolve(source.split("/", 2)[0]);
   }
 
-  /** Maps {@code MODULE/src/test/resources/PATH} to {@code MODULE/target/test-classes/PATH}. */
-  private Path output(String source) {
-    String[] parts = source.split("/", 5);
-    String folder = parts[2].equals("main") ? "target/classes" : "target/test-classes";
-    return module(source).resolve(folder).resolve(parts[4]);
+  private Path outputFolder(String source) {
+    boolean isTest = source.split("/", 4)[2].equals("test");
+    return module(source).resolve(isTest ? "target/test-classes" : "target/classes");
   }
 
   private Map<String, byte[]> readInputs(String generator) throws IOException {
@@ -374,7 +374,7 @@ public final class StaleOutput {
     /** The compiler copies a constant's value into each class that uses it. */
     private static boolean mayBeConstant(VariableTree field) {
       return field.getInitializer() != null
-          && (field.getType().getKind() == Tree.Kind.PRIMITIVE_TYPE
+          && (field.getType() instanceof PrimitiveTypeTree
               || field.getType().toString().endsWith("String"));
     }
 

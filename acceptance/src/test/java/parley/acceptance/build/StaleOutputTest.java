@@ -141,6 +141,18 @@ class StaleOutputTest {
   }
 
   @Test
+  void aCorrectedPackageLeavesNoClassInTheWrongOne() throws IOException {
+    write("app/src/main/java/q/Moved.java", "package p; class Moved {}");
+    StaleOutput.delete(root, GENERATOR);
+    write("app/target/classes/p/Moved.class", "");
+
+    write("app/src/main/java/q/Moved.java", "package q; class Moved {}");
+    StaleOutput.delete(root, GENERATOR);
+
+    assertThat(root.resolve("app/target/classes/p/Moved.class")).doesNotExist();
+  }
+
+  @Test
   void anOlderFileIsAChangeTooAndCountsOnce() throws IOException {
     write(BASE, SOURCES.get(BASE).replace("body", "other"));
     Files.setLastModifiedTime(root.resolve(BASE), FileTime.fromMillis(0));
