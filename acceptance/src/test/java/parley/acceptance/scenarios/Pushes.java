@@ -22,12 +22,12 @@ interface Pushes extends Scenario {
     FakePhone phone = pushService().phone();
     try (PlainParley one = new PlainParley(hosts().frontend(1));
         PlainParley other = new PlainParley(hosts().frontend(2))) {
-      String listener = signUp(one.call(), "listener");
-      String caller = signUp(other.call(), "caller");
+      String listener = signUp(one.call(), "push-reader");
+      String caller = signUp(other.call(), "push-author");
       one.call(listener)
           .setPush(
               SetPushRequest.newBuilder()
-                  .setUser("listener")
+                  .setUser("push-reader")
                   .setEndpoint(phone.endpoint())
                   .setP256Dh(phone.p256dh())
                   .setAuth(phone.auth())
@@ -35,14 +35,16 @@ interface Pushes extends Scenario {
                   .addAlerts("mention")
                   .build());
 
-      var mention = CreatePostRequest.newBuilder().setAuthor("caller").setText("Hello @listener");
+      var mention =
+          CreatePostRequest.newBuilder().setAuthor("push-author").setText("Hello @push-reader");
       other.call(caller).createPost(mention.setRequestId("1").build());
-      var message = SendMessageRequest.newBuilder().setAuthor("caller").addPeople("listener");
+      var message =
+          SendMessageRequest.newBuilder().setAuthor("push-author").addPeople("push-reader");
       other.call(caller).sendMessage(message.setText("Grüße").setRequestId("2").build());
     }
 
     PATIENCE.await("both notifications arrive", () -> bodies(phone).size() >= 2);
-    assertThat(bodies(phone)).containsExactly("Hello @listener", "Grüße");
+    assertThat(bodies(phone)).containsExactly("Hello @push-reader", "Grüße");
   }
 
   /** A failover may repeat a notification. */
