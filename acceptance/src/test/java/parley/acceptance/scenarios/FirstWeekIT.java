@@ -35,7 +35,6 @@ import parley.acceptance.cluster.RealHosts;
  * A school's first week in a closed community, on the phones of an administrator, a teacher and two
  * parents. The languages share one host, and each has its own people and group.
  */
-@Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(SoftAssertionsExtension.class)
 class FirstWeekIT implements Operated {
@@ -107,6 +106,7 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
+  @Tag("system")
   void inGerman() throws Exception {
     week(
         "de",
@@ -126,6 +126,7 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
+  @Tag("operations")
   void inArabic() throws Exception {
     week(
         "ar",
@@ -145,6 +146,7 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
+  @Tag("system")
   @Order(1) // the German names and posts would count as texts outside the catalogue
   void inThePseudoLanguageAllTextsComeFromTheCatalogue() throws Exception {
     week(
