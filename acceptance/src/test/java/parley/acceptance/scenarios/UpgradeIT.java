@@ -445,7 +445,9 @@ class UpgradeIT {
     stopWithTheNewScript(host);
     Path file = hosts.conf().resolve("parley.conf");
     String push = release.equals(old) ? "" : "push.local=" + pushService.origin() + "\n";
-    String compiler = release.equals(RealHosts.home()) ? "jvm.compiler=c1\n" : "";
+    boolean lacksCompiler =
+        release.equals(RealHosts.home()) && !commonSettings.contains("jvm.compiler=");
+    String compiler = lacksCompiler ? "jvm.compiler=c1\n" : "";
     Files.writeString(file, commonSettings + settings + push + compiler);
     hosts.install(host, release);
     if (release.equals(RealHosts.home())) {
