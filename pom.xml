@@ -44,31 +44,34 @@
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>
 
-    <zookeeper.version>3.9.7</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <curator.version>5.9.0</curator.version>
-    <commonProtos.version>2.64.1</commonProtos.version>
-    <grpc.version>1.85.1</grpc.version>
+    <commonProtos.version>2.64.1</commonProtos.version> <!-- The version that gRPC is built with. -->
+    <grpc.version>1.86.0</grpc.version>
     <!-- For the services. Their modules import Netty's BOM, because here it would also apply to programs that use the library. -->
-    <netty.version>4.2.21.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <protobufPlugin.version>3.10.3</protobufPlugin.version>
-    <gson.version>2.14.0</gson.version>
-    <caffeine.version>3.2.2</caffeine.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- Generated code refuses an older runtime, and programs that use the library may have pinned this one. -->
+    <protoc.version>4.36.2</protoc.version>
+    <protobufPlugin.version>3.10.3</protobufPlugin.version> <!-- Later ones need Maven 3.9. -->
+    <gson.version>2.15.0</gson.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <lucene.version>9.12.3</lucene.version> <!-- Lucene 10 needs Java 21. -->
-    <agrona.version>2.2.4</agrona.version>
-    <roaringBitmap.version>1.6.30</roaringBitmap.version>
+    <agrona.version>2.6.1</agrona.version>
+    <roaringBitmap.version>1.7.2</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <nimbusOidc.version>11.39</nimbusOidc.version>
+    <httpclient.version>5.7</httpclient.version>
+    <nimbusOidc.version>11.39.1</nimbusOidc.version>
     <jsoup.version>1.24.1</jsoup.version>
+    <neko.version>5.8.0</neko.version>
     <angusMail.version>2.0.5</angusMail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <snappy.version>1.1.10.12</snappy.version>
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -76,19 +79,19 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- ZooKeeper's own shell needs it; the version that ZooKeeper is built with. -->
     <commonsCli.version>1.5.0</commonsCli.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>3.30.17</jline.version> <!-- ZooKeeper's shell is built for JLine 3. -->
     <progressbar.version>0.10.2</progressbar.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <hdrHistogram.version>2.2.2</hdrHistogram.version>
     <xchart.version>4.0.3</xchart.version>
     <vectorGraphics2d.version>0.13</vectorGraphics2d.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
-    <selenium.version>4.40.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- The last version that runs on JDK 17. -->
     <errorProne.version>2.42.0</errorProne.version>
     <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
@@ -330,6 +333,11 @@
         <version>${jsoup.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.htmlunit</groupId>
+        <artifactId>neko-htmlunit</artifactId>
+        <version>${neko.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angusMail.version}</version>
@@ -444,22 +452,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- Compiles the sources whose classes are missing or older. proto/pom.xml deletes all other stale ones first. -->
             <useIncrementalCompilation>false</useIncrementalCompilation>
@@ -479,7 +487,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
@@ -494,7 +502,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
@@ -509,7 +517,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -525,7 +533,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <id>distribution</id>
@@ -577,7 +585,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobufPlugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protocVersion>${protoc.version}</protocVersion>
             <binaryMavenPlugins>
               <binaryMavenPlugin>
                 <groupId>io.grpc</groupId>
@@ -619,7 +627,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.6.3</version>
         <executions>
           <execution>
             <goals>

@@ -82,7 +82,7 @@
                       fork="true" resultproperty="stale.status" outputproperty="stale.output">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg file="${project.basedir}/.."/>
-                  <arg value="${protobuf.version} ${grpc.version} ${protobufPlugin.version}"/>
+                  <arg value="${protoc.version} ${grpc.version} ${protobufPlugin.version}"/>
                 </java>
                 <fail message="Could not delete the stale build output; try make clean. ${stale.output}">
                   <condition>

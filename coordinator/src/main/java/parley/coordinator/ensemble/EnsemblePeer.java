@@ -121,7 +121,7 @@ public final class EnsemblePeer implements AutoCloseable {
             peerConfig.getDataDir(),
             peerConfig.getDataLogDir(),
             peerConfig.getSnapRetainCount(),
-            peerConfig.getPurgeInterval());
+            peerConfig.getPurgeIntervalInMs());
     purge.start();
     launch();
     watch.scheduleWithFixedDelay(this::watchOnce, 200, 1000, TimeUnit.MILLISECONDS);
