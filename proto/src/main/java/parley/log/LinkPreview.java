@@ -6,7 +6,7 @@ import java.util.Optional;
  * The preview of the page behind a post's first link. It is a part of the post's {@link More}, so
  * it is read and erased with the post. Immutable.
  *
- * @param url the page's URL after all redirects, in ASCII
+ * @param url where the card leads, in ASCII
  * @param description may be empty
  */
 public record LinkPreview(String url, String title, String description, Optional<Picture> picture) {

@@ -142,7 +142,7 @@ class LinkPreviewsIT extends SingleHost {
     mia.write("Mine: " + site + "/own").tap("dialog button.primary");
     mia.has("[data-author=mia] .link-preview");
     assertThat(requests)
-        .allMatch(request -> request.endsWith(" Parley (link preview bot)"))
+        .allMatch(request -> request.matches(".* Parley/[1-9][\\d.]+ \\(link preview bot\\)"))
         .noneMatch(request -> request.startsWith("/old"));
 
     String file =

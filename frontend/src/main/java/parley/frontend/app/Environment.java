@@ -5,6 +5,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.common.config.MailSettings;
@@ -31,7 +32,8 @@ import parley.frontend.replicas.ReplicaChannels;
  * @param provider creates the transport to the OpenID provider, if one is configured; the frontend
  *     closes it if it is {@link AutoCloseable}
  * @param mail creates the transport to the mail server; the frontend closes it
- * @param pages creates the source of link previews, if they are on; the frontend closes it
+ * @param pages creates the source of link previews with the operator's contact, if they are on; the
+ *     frontend closes it
  */
 public record Environment(
     Platform platform,
@@ -40,7 +42,7 @@ public record Environment(
     Function<PushSettings, PushTransport> push,
     Supplier<HTTPRequestSender> provider,
     Function<MailSettings, MailTransport> mail,
-    Function<FetchRule, PageSource> pages) {
+    BiFunction<FetchRule, String, PageSource> pages) {
   /**
    * Uses real time, threads and sockets.
    *

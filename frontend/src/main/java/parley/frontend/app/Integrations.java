@@ -52,7 +52,10 @@ record Integrations(
             .map(
                 oidc -> new SingleSignOn(loop, services, role, oidc, environment.provider().get())),
         settings.linkPreviews()
-            ? Optional.of(environment.pages().apply(fetchRule(settings, hosts)))
+            ? Optional.of(
+                environment
+                    .pages()
+                    .apply(fetchRule(settings, hosts), settings.linkPreviewsContact()))
             : Optional.empty());
   }
 

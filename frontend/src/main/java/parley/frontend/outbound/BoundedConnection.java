@@ -33,14 +33,11 @@ final class BoundedConnection extends DefaultBHttpClientConnection
     implements ManagedHttpClientConnection {
   static final long IDLE_MS = 20_000;
 
-  /** The limit for all headers of a response, and again for its chunk sizes and trailers. */
-  private static final int HEAD_BYTES_MAX = 16_384;
-
   /** Raises the library's limits, so that only the total counts. */
   private static final Http1Config CONFIG =
       Http1Config.custom()
-          .setMaxHeaderCount(HEAD_BYTES_MAX)
-          .setMaxLineLength(HEAD_BYTES_MAX)
+          .setMaxHeaderCount(Integer.MAX_VALUE)
+          .setMaxLineLength(Integer.MAX_VALUE)
           .build();
 
   private final OutboundClient.Policy policy;
@@ -103,7 +100,7 @@ final class BoundedConnection extends DefaultBHttpClientConnection
 
   @Override
   public void sendRequestHeader(ClassicHttpRequest request) throws HttpException, IOException {
-    bytesLeft = HEAD_BYTES_MAX;
+    bytesLeft = policy.headBytesMax();
     if (isReused() && hasEnded()) {
       throw new StaleException();
     }
@@ -118,7 +115,7 @@ final class BoundedConnection extends DefaultBHttpClientConnection
   /** Data on an idle connection also ends it: some servers send status 408 before they close. */
   private boolean hasEnded() {
     try {
-      return super.isStale() || bytesLeft < HEAD_BYTES_MAX;
+      return super.isStale() || bytesLeft < policy.headBytesMax();
     } catch (IOException broken) {
       return true;
     }
@@ -132,7 +129,7 @@ final class BoundedConnection extends DefaultBHttpClientConnection
     } catch (HttpException | IllegalArgumentException e) {
       throw invalidResponse();
     } catch (IOException e) {
-      throw policy.mayResend() && isReused() && bytesLeft == HEAD_BYTES_MAX
+      throw policy.mayResend() && isReused() && bytesLeft == policy.headBytesMax()
           ? new StaleException()
           : e;
     }
@@ -147,7 +144,7 @@ final class BoundedConnection extends DefaultBHttpClientConnection
 
   @Override
   public void receiveResponseEntity(ClassicHttpResponse response) throws IOException {
-    bytesLeft = policy.bodyBytesMax() + HEAD_BYTES_MAX;
+    bytesLeft = policy.bodyBytesMax() + policy.headBytesMax();
     setSocketTimeout(Timeout.ofMilliseconds(policy.bodyPauseMsMax()));
     try {
       super.receiveResponseEntity(response);

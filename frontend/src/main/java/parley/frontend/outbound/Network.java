@@ -1,5 +1,7 @@
 package parley.frontend.outbound;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -7,11 +9,15 @@ import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.StandardConstants;
+import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 import parley.frontend.trust.WebTrust;
 
 /**
@@ -41,9 +47,20 @@ public record Network(Resolver resolver, Function<URI, Proxy> proxies, Tls tls) 
   public SSLSocket secure(Socket plain, String host, int port) throws IOException {
     SSLSocket socket = (SSLSocket) tls.sockets().createSocket(plain, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    // Browsers accept underscores in a host. Java neither sends nor verifies such a name.
+    boolean javaAcceptsName = !host.contains("_");
+    if (javaAcceptsName) {
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    } else {
+      parameters.setServerNames(
+          List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, host.getBytes(US_ASCII)) {}));
+    }
     socket.setSSLParameters(parameters);
     socket.startHandshake();
+    if (!javaAcceptsName) {
+      new DefaultHostnameVerifier(null)
+          .verify(host, (X509Certificate) socket.getSession().getPeerCertificates()[0]);
+    }
     return socket;
   }
 }

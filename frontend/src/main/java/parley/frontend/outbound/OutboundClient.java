@@ -1,10 +1,12 @@
 package parley.frontend.outbound;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.io.ByteStreams;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -68,12 +70,19 @@ public final class OutboundClient implements AutoCloseable {
    * The rules for each request.
    *
    * @param deadlineMs the limit for the whole request. It cannot interrupt a name lookup
+   * @param headBytesMax for all headers of a response, and again for its chunk sizes and trailers
    * @param bodyBytesMax a longer response body is truncated
    * @param bodyPauseMsMax a response body is truncated if it pauses for longer
    * @param mayResend whether to resend a request if a reused connection ends without a response.
    *     The server may then receive it twice
    */
-  public record Policy(int deadlineMs, int bodyBytesMax, int bodyPauseMsMax, boolean mayResend) {}
+  public record Policy(
+      int deadlineMs, int headBytesMax, int bodyBytesMax, int bodyPauseMsMax, boolean mayResend) {
+    /** Creates the rules for an API, whose responses have few headers. */
+    public Policy(int deadlineMs, int bodyBytesMax, int bodyPauseMsMax, boolean mayResend) {
+      this(deadlineMs, 16_384, bodyBytesMax, bodyPauseMsMax, mayResend);
+    }
+  }
 
   /** A request. The client adds {@code Host}, {@code User-Agent} and {@code Content-Length}. */
   public record Request(String method, URI uri, Map<String, String> headers, byte[] body) {
@@ -218,7 +227,7 @@ public final class OutboundClient implements AutoCloseable {
             new DnsResolver() {
               @Override
               public InetAddress[] resolve(String name) throws UnknownHostException {
-                return network.resolver().resolve(name).toArray(InetAddress[]::new);
+                return network.resolver().resolve(ascii(name)).toArray(InetAddress[]::new);
               }
 
               @Override
@@ -227,7 +236,7 @@ public final class OutboundClient implements AutoCloseable {
               }
             })
         .setTlsSocketStrategy(
-            (plain, host, port, config, context) -> network.secure(plain, host, port))
+            (plain, host, port, config, context) -> network.secure(plain, ascii(host), port))
         .setConnectionFactory(unbound -> new BoundedConnection(policy, timer))
         .setMaxConnTotal(CONNECTIONS_MAX)
         .setMaxConnPerRoute(CONNECTIONS_MAX)
@@ -241,6 +250,11 @@ public final class OutboundClient implements AutoCloseable {
                 .setHandshakeTimeout(policy.deadlineMs(), TimeUnit.MILLISECONDS)
                 .build())
         .build();
+  }
+
+  /** Undoes the library's decoding of Punycode, which name servers and certificates need. */
+  private static String ascii(String host) {
+    return CharMatcher.ascii().matchesAllOf(host) ? host : IDN.toASCII(host);
   }
 
   private static CloseableHttpClient createClient(PoolingHttpClientConnectionManager pool) {

@@ -11,13 +11,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.OutboundClient;
+import parley.frontend.outbound.OutboundClient.Response;
 
 /**
  * Fetches a page and its picture from sites that may be hostile. Each request passes the {@link
@@ -34,25 +37,41 @@ public final class PageFetcher implements PageSource {
   private static final Logger LOG = LoggerFactory.getLogger(PageFetcher.class);
   private static final int REQUEST_MS_MAX = 6_000;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-  private static final String AGENT = "Parley (link preview bot)";
-  private static final Map<String, String> PAGE_HEADERS =
-      Map.of("User-Agent", AGENT, "Accept", "text/html", "Accept-Encoding", "gzip");
-  private static final Map<String, String> PICTURE_HEADERS =
-      Map.of("User-Agent", AGENT, "Accept", "image/jpeg,image/png,image/gif");
+
+  /** Some sites send tens of kilobytes of cookies and security policies. */
+  private static final int HEAD_BYTES_MAX = 128 << 10;
 
   private final FetchRule rule;
+  private final YouTube youTube;
+  private final String agent;
   private final OutboundClient pages;
   private final OutboundClient pictures;
 
-  private record Fetched(WebUrl url, OutboundClient.Response response) {}
+  /**
+   * The end of a chain of redirects.
+   *
+   * @param hasLeftHost whether any redirect led to another host
+   * @param response empty if the chain stopped before {@code url} was requested
+   */
+  private record Fetched(WebUrl url, boolean hasLeftHost, Optional<Response> response) {}
 
-  /** Creates a fetcher without connecting. */
-  public PageFetcher(FetchRule rule) {
-    this(rule, REQUEST_MS_MAX);
+  /**
+   * Creates a fetcher without connecting.
+   *
+   * @param contact how sites reach the operator, for the user agent; may be empty
+   */
+  public PageFetcher(FetchRule rule, String contact) {
+    this(rule, contact, YouTube.PUBLIC, REQUEST_MS_MAX);
   }
 
-  PageFetcher(FetchRule rule, int requestMsMax) {
+  PageFetcher(FetchRule rule, String contact, YouTube youTube, int requestMsMax) {
     this.rule = rule;
+    this.youTube = youTube;
+    agent =
+        "Parley/%s (link preview bot%s)"
+            .formatted(
+                Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "0"),
+                contact.isEmpty() ? "" : "; " + contact);
     Network checked = new Network(rule::resolve, uri -> Proxy.NO_PROXY, rule.network().tls());
     pages = client(checked, requestMsMax, PAGE_BYTES_MAX);
     pictures = client(checked, requestMsMax, PICTURE_BYTES_MAX);
@@ -60,49 +79,71 @@ public final class PageFetcher implements PageSource {
 
   private static OutboundClient client(Network network, int msMax, int bytesMax) {
     return new OutboundClient(
-        network, new OutboundClient.Policy(msMax, bytesMax, msMax, /* mayResend= */ true));
+        network,
+        new OutboundClient.Policy(msMax, HEAD_BYTES_MAX, bytesMax, msMax, /* mayResend= */ true));
   }
 
   @Override
   public Page fetch(String link) throws IOException {
-    Fetched page = get(pages, valid(WebUrl.parse(link)), PAGE_HEADERS);
-    String type = page.response().header("content-type");
-    if (!type.matches("(?i)(text/html|application/xhtml\\+xml)\\s*(;.*)?")) {
-      throw new IOException("the response is not HTML");
-    }
-    PageSummary summary = PageSummary.of(decompress(page.response()), type);
+    WebUrl posted = valid(WebUrl.parse(link));
+    Map<String, String> headers =
+        Map.of("User-Agent", agent, "Accept", "text/html", "Accept-Encoding", "gzip");
+    Fetched page = follow(pages, posted, headers, url -> youTube.oEmbedOf(url).isPresent());
+    PageSummary summary =
+        page.response().isPresent()
+            ? summary(page.url(), page.response().get())
+            : YouTube.summary(
+                get(pages, valid(youTube.oEmbedOf(page.url())), "application/json").body());
     if (summary.title().isEmpty()) {
       throw new IOException("the page has no title");
     }
+    // A redirect within a site often leads into the fetcher's own session. After a detour over
+    // another host, the posted link could lead a browser elsewhere than the card says.
     return new Page(
-        page.url().toString(),
+        (page.hasLeftHost() ? page.url() : posted).toString(),
         summary.title(),
         summary.description(),
-        summary.picture().isEmpty()
-            ? Optional.empty()
-            : page.url().resolve(summary.picture()).flatMap(this::picture));
+        summary.pictures().stream().map(this::pictureAt).toList());
   }
 
-  private Optional<byte[]> picture(WebUrl url) {
-    try {
-      return Optional.of(get(pictures, url, PICTURE_HEADERS).response())
-          .filter(OutboundClient.Response::isComplete)
-          .map(OutboundClient.Response::bytes);
-    } catch (IOException e) {
-      LOG.debug("A link preview gets no picture: {}", e.toString());
-      return Optional.empty();
+  private static PageSummary summary(WebUrl url, Response response) throws IOException {
+    String type = response.header("content-type");
+    if (!type.matches("(?i)(text/html|application/xhtml\\+xml)\\s*(;.*)?")) {
+      throw new IOException("the response is not HTML");
     }
+    return PageSummary.of(url, decompress(response), type);
   }
 
-  private Fetched get(OutboundClient client, WebUrl first, Map<String, String> headers)
+  private Download pictureAt(WebUrl url) {
+    return () -> {
+      Response response = get(pictures, url, "image/jpeg,image/png,image/gif");
+      if (!response.isComplete()) {
+        throw new IOException("the picture is too large, or incomplete");
+      }
+      return response.bytes();
+    };
+  }
+
+  private Response get(OutboundClient client, WebUrl url, String accept) throws IOException {
+    return follow(client, url, Map.of("User-Agent", agent, "Accept", accept), any -> false)
+        .response()
+        .orElseThrow();
+  }
+
+  private Fetched follow(
+      OutboundClient client, WebUrl first, Map<String, String> headers, Predicate<WebUrl> stopsAt)
       throws IOException {
     WebUrl url = first;
+    boolean hasLeftHost = false;
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+      if (stopsAt.test(url)) {
+        return new Fetched(url, hasLeftHost, Optional.empty());
+      }
       rule.check(url);
-      OutboundClient.Response response =
+      Response response =
           client.send(new OutboundClient.Request("GET", url.uri(), headers, new byte[0]));
       if (response.status() == 200) {
-        return new Fetched(url, response);
+        return new Fetched(url, hasLeftHost, Optional.of(response));
       }
       // Servers send UTF-8, which the client reads byte by byte.
       String location = new String(response.header("location").getBytes(ISO_8859_1), UTF_8);
@@ -110,6 +151,7 @@ public final class PageFetcher implements PageSource {
         throw new IOException("the site answered with status " + response.status());
       }
       url = valid(url.redirect(location));
+      hasLeftHost |= !url.host().equals(first.host());
     }
     throw new IOException("the link has more than %d redirects".formatted(REDIRECTS_MAX));
   }
@@ -118,7 +160,7 @@ public final class PageFetcher implements PageSource {
     return url.orElseThrow(() -> new IOException("the link is not a plain HTTP or HTTPS URL"));
   }
 
-  private static byte[] decompress(OutboundClient.Response response) throws IOException {
+  private static byte[] decompress(Response response) throws IOException {
     if (!response.header("content-encoding").equalsIgnoreCase("gzip")) {
       return response.bytes();
     }

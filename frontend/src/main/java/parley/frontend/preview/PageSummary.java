@@ -1,14 +1,12 @@
 package parley.frontend.preview;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import java.io.IOException;
 import java.nio.charset.Charset;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
@@ -17,18 +15,27 @@ import org.jsoup.parser.StreamParser;
 import parley.log.LinkPreview;
 
 /**
- * The metadata of an HTML page, as plain text on one line. Missing parts are empty. The parser
- * ignores the URL and the name that a page claims to have.
+ * The metadata of a page, as plain text on one line. Missing parts are empty. The parser ignores
+ * the URL and the name that a page claims to have.
  *
- * @param picture a reference that may be relative
+ * @param pictures the candidates, the best first
  */
-record PageSummary(String title, String description, String picture) {
-  /** A short page of misnested tags can expand to millions of elements. */
-  private static final int ELEMENTS_MAX = 2_000;
+record PageSummary(String title, String description, List<WebUrl> pictures) {
+  static final int PICTURES_MAX = 4;
 
-  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-  private static final Pattern CHARSET =
-      Pattern.compile("(?i)charset\\s*=\\s*[\"']?([a-z0-9][\\w.:-]*)");
+  /** A short page of misnested tags can expand to millions of elements. */
+  private static final int ELEMENTS_MAX = 50_000;
+
+  /** Of one name. Each candidate for the picture costs the parsing of a URL. */
+  private static final int VALUES_MAX = PICTURES_MAX;
+
+  private static final String[] TITLES = {"og:title", "twitter:title", "<title>"};
+  private static final String[] DESCRIPTIONS = {
+    "og:description", "twitter:description", "description"
+  };
+  private static final String[] PICTURES = {
+    "og:image:secure_url", "og:image", "og:image:url", "twitter:image", "twitter:image:src"
+  };
 
   /** Matches controls, direction marks and fillers, but not the joiners that some scripts need. */
   private static final Pattern INVISIBLE =
@@ -37,76 +44,88 @@ record PageSummary(String title, String description, String picture) {
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
   private static final Pattern STACKED_MARKS = Pattern.compile("(\\p{M}{4})\\p{M}+");
 
+  PageSummary {
+    title = shorten(clean(title), LinkPreview.TITLE_CHARS_MAX);
+    description = shorten(clean(description), LinkPreview.DESCRIPTION_CHARS_MAX);
+  }
+
   /**
-   * Parses a page, which may be truncated. Tries UTF-8 first, because declared charsets are often
-   * wrong, and text in another charset is rarely valid UTF-8.
+   * Parses an HTML page, which may be truncated.
+   *
+   * @throws IOException if the page asks for a password, or its charset cannot be decoded
    */
-  static PageSummary of(byte[] page, String contentType) {
-    boolean isUtf16 = page.length > 1 && (page[0] ^ page[1]) == 1 && (page[0] | 1) == -1;
-    Map<String, String> tags = tags(page, isUtf16 ? UTF_16 : UTF_8);
-    PageSummary summary = of(tags);
-    return isUtf16 || !(summary.title + summary.description).contains("\uFFFD")
-        ? summary
-        : of(tags(page, legacyCharset(contentType, tags)));
-  }
-
-  private static PageSummary of(Map<String, String> tags) {
+  static PageSummary of(WebUrl url, byte[] page, String contentType) throws IOException {
+    PageCharset decoded = PageCharset.of(page);
+    Tags tags = Tags.of(decoded.asUtf8());
+    Optional<Charset> other =
+        decoded.other(
+            Stream.concat(Stream.of(contentType), tags.all("<charset>", "content-type")).toList(),
+            List.of(tags.text(TITLES), tags.text(DESCRIPTIONS)));
+    if (other.isPresent()) {
+      tags = Tags.of(new String(page, other.get()));
+    }
+    if (tags.values().containsKey("<password>")) {
+      throw new IOException("the page asks for a password");
+    }
+    WebUrl base = tags.all("<base>").findFirst().flatMap(url::resolve).orElse(url);
     return new PageSummary(
-        text(tags, LinkPreview.TITLE_CHARS_MAX, "og:title", "twitter:title", "<title>"),
-        text(
-            tags,
-            LinkPreview.DESCRIPTION_CHARS_MAX,
-            "og:description",
-            "twitter:description",
-            "description"),
-        tags.getOrDefault("og:image", tags.getOrDefault("twitter:image", "")).strip());
+        tags.text(TITLES),
+        tags.text(DESCRIPTIONS),
+        tags.all(PICTURES)
+            .flatMap(reference -> base.resolve(reference).stream())
+            .distinct()
+            .limit(PICTURES_MAX)
+            .toList());
   }
 
-  private static Charset legacyCharset(String contentType, Map<String, String> tags) {
-    return Stream.of(contentType, tags.get("<charset>"), tags.get("content-type"))
-        .map(declaration -> CHARSET.matcher(String.valueOf(declaration)))
-        .filter(Matcher::find)
-        .map(declared -> declared.group(1))
-        .filter(Charset::isSupported)
-        .map(Charset::forName)
-        // Browsers read ISO 8859-1 and ASCII as Windows-1252.
-        .filter(charset -> !charset.equals(ISO_8859_1) && !charset.name().matches("US-.*|UTF-.*"))
-        .findFirst()
-        .orElse(WINDOWS_1252);
-  }
-
-  /** Returns the first value of each meta tag by its name, and the title. */
-  private static Map<String, String> tags(byte[] page, Charset charset) {
-    Map<String, String> tags = new HashMap<>();
-    try (StreamParser parser =
-        new StreamParser(Parser.htmlParser()).parse(new String(page, charset), "")) {
-      parser.stream().limit(ELEMENTS_MAX).forEachOrdered(element -> add(element, tags));
+  /** The values of meta tags by their names, and of other elements by names in angle brackets. */
+  private record Tags(ListMultimap<String, String> values) {
+    static Tags of(String html) {
+      Tags tags = new Tags(ArrayListMultimap.create());
+      try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
+        parser.stream().limit(ELEMENTS_MAX).forEachOrdered(tags::add);
+      }
+      return tags;
     }
-    return tags;
-  }
 
-  private static void add(Element element, Map<String, String> tags) {
-    if (element.elementIs("title", Parser.NamespaceHtml)) {
-      tags.putIfAbsent("<title>", element.wholeText());
-    } else if (element.nameIs("meta") && element.hasAttr("charset")) {
-      tags.putIfAbsent("<charset>", "charset=" + element.attr("charset"));
-    } else if (element.nameIs("meta") && !element.attr("content").isBlank()) {
-      Stream.of("property", "name", "http-equiv")
-          .map(attribute -> element.attr(attribute).toLowerCase(Locale.ROOT))
-          .forEach(name -> tags.putIfAbsent(name, element.attr("content")));
+    private void add(Element element) {
+      if (element.elementIs("title", Parser.NamespaceHtml)) {
+        put("<title>", element.wholeText());
+      } else if (element.nameIs("base") && element.hasAttr("href")) {
+        put("<base>", element.attr("href"));
+      } else if (element.nameIs("input") && element.attr("type").equalsIgnoreCase("password")) {
+        put("<password>", "");
+      } else if (element.nameIs("meta") && element.hasAttr("charset")) {
+        put("<charset>", "charset=" + element.attr("charset"));
+      } else if (element.nameIs("meta") && !element.attr("content").isBlank()) {
+        Stream.of("property", "name", "http-equiv")
+            .map(attribute -> element.attr(attribute).toLowerCase(Locale.ROOT))
+            .filter(name -> !name.startsWith("<"))
+            .forEach(name -> put(name, element.attr("content")));
+      }
     }
-  }
 
-  private static String text(Map<String, String> tags, int charsMax, String... names) {
-    return Stream.of(names)
-        .map(name -> shorten(clean(tags.getOrDefault(name, "")), charsMax))
-        .filter(text -> !text.isEmpty())
-        .findFirst()
-        .orElse("");
+    private void put(String name, String value) {
+      if (values.get(name).size() < VALUES_MAX) {
+        values.put(name, value);
+      }
+    }
+
+    Stream<String> all(String... names) {
+      return Stream.of(names).flatMap(name -> values.get(name).stream());
+    }
+
+    /** Returns the first value that shows anything, or may do so in another charset. */
+    String text(String... names) {
+      return all(names)
+          .filter(text -> text.contains(PageCharset.MALFORMED) || !clean(text).isEmpty())
+          .findFirst()
+          .orElse("");
+    }
   }
 
   private static String clean(String text) {
-    String visible = INVISIBLE.matcher(text).replaceAll("");
+    String visible = INVISIBLE.matcher(text).replaceAll("").replace(PageCharset.MALFORMED, "");
     return STACKED_MARKS.matcher(SPACES.matcher(visible).replaceAll(" ")).replaceAll("$1").strip();
   }
 

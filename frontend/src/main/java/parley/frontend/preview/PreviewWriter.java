@@ -43,8 +43,9 @@ record PreviewWriter(
     }
     PageSource.Page page = pages.fetch(link);
     Optional<Picture> picture =
-        page.picture()
-            .flatMap(this::transcode)
+        page.pictures().stream()
+            .flatMap(candidate -> transcode(candidate).stream())
+            .findFirst()
             .flatMap(drawn -> read(index, link).flatMap(it -> store(it.post().author(), drawn)));
     LinkPreview preview = new LinkPreview(page.url(), page.title(), page.description(), picture);
     Outcome outcome = Outcome.OUT_OF_SEQUENCE;
@@ -71,14 +72,18 @@ record PreviewWriter(
     return Command.EditPost.amending(index, current.post(), more, current.readIndex());
   }
 
-  private Optional<TranscodedPicture> transcode(byte[] file) {
+  private Optional<TranscodedPicture> transcode(PageSource.Download candidate) {
     try {
+      byte[] file = candidate.fetch();
       return Optional.of(host.services().platform().await(transcoder.transcodePreview(file)));
+    } catch (IOException e) {
+      LOG.debug("A link preview skips a picture: {}", e.toString());
+      return Optional.empty();
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof UnreadablePictureException unreadable)) {
         throw e;
       }
-      LOG.debug("A link preview gets no picture: {}", unreadable.getMessage());
+      LOG.debug("A link preview skips a picture: {}", unreadable.getMessage());
       return Optional.empty();
     }
   }

@@ -3,7 +3,6 @@ package parley.frontend.preview;
 import com.google.common.net.InetAddresses;
 import com.google.common.net.InternetDomainName;
 import com.google.common.net.PercentEscaper;
-import java.net.IDN;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -11,21 +10,25 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
+import parley.common.DomainNames;
 import parley.log.LinkPreview;
 
 /**
  * An HTTP or HTTPS URL in which Java, browsers and people all see the same host. It is ASCII, and
  * has no user name.
+ *
+ * @param host may have underscores, for which {@link URI#getHost} returns null
  */
-record WebUrl(URI uri) {
+record WebUrl(URI uri, String host, int port) {
   private static final Pattern PARTS =
       Pattern.compile(
-          "(?i)(?<scheme>https?)://(?<host>[^/?#\\\\@:]+)(?<port>:\\d{1,5})?"
+          "(?i)(?<scheme>https?)://(?<host>[^/?#\\\\@:]+)(?::(?<port>\\d{1,5}))?"
               + "(?<rest>[/?][^#]*)?(?:#(?<fragment>.*))?");
 
   /** Browsers read a host that ends in a number as an IP address, also in octal or hexadecimal. */
-  private static final Pattern NAME = Pattern.compile("([a-z0-9-]+\\.)*[a-z][a-z0-9-]*");
+  private static final Pattern NAME = Pattern.compile("([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*");
 
+  private static final Pattern BEFORE_QUERY = Pattern.compile("^[^?#]*");
   private static final Pattern LONE_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~!$&'()*+,;=:@/?%", false);
   private static final int PORT_MAX = 65_535;
@@ -36,23 +39,28 @@ record WebUrl(URI uri) {
     if (text.length() > LinkPreview.URL_CHARS_MAX || !parts.matches()) {
       return Optional.empty();
     }
+    return DomainNames.toAscii(parts.group("host"))
+        .map(host -> host.replaceFirst("\\.$", ""))
+        .filter(host -> NAME.matcher(host).matches() || InetAddresses.isInetAddress(host))
+        .flatMap(host -> of(host, parts))
+        .filter(url -> url.port <= PORT_MAX)
+        .filter(url -> url.toString().length() <= LinkPreview.URL_CHARS_MAX);
+  }
+
+  private static Optional<WebUrl> of(String host, Matcher parts) {
+    String scheme = parts.group("scheme").toLowerCase(Locale.ROOT);
+    String port = parts.group("port");
     try {
-      String host =
-          IDN.toASCII(parts.group("host")).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-      String url =
-          parts.group("scheme").toLowerCase(Locale.ROOT)
-              + "://"
-              + host
-              + (parts.group("port") == null ? "" : parts.group("port"))
-              + (parts.group("rest") == null ? "/" : escape(parts.group("rest")))
-              + (parts.group("fragment") == null ? "" : "#" + escape(parts.group("fragment")));
-      URI uri = new URI(url).parseServerAuthority();
-      boolean isValid =
-          (NAME.matcher(host).matches() || InetAddresses.isInetAddress(host))
-              && host.equals(uri.getHost())
-              && uri.getPort() <= PORT_MAX
-              && url.length() <= LinkPreview.URL_CHARS_MAX;
-      return isValid ? Optional.of(new WebUrl(uri)) : Optional.empty();
+      URI uri =
+          new URI(
+              scheme
+                  + "://"
+                  + host
+                  + (port == null ? "" : ":" + port)
+                  + (parts.group("rest") == null ? "/" : escape(parts.group("rest")))
+                  + (parts.group("fragment") == null ? "" : "#" + escape(parts.group("fragment"))));
+      return Optional.of(
+          new WebUrl(uri, host, port == null ? usualPort(scheme) : Integer.parseInt(port)));
     } catch (IllegalArgumentException | URISyntaxException invalid) {
       return Optional.empty();
     }
@@ -64,7 +72,11 @@ record WebUrl(URI uri) {
 
   /** Resolves a reference as a browser does. {@link URI#resolve} refuses many that sites use. */
   Optional<WebUrl> resolve(String reference) {
-    Element link = new Element("a").attr("href", reference);
+    String slashed =
+        BEFORE_QUERY
+            .matcher(reference.strip())
+            .replaceFirst(path -> Matcher.quoteReplacement(path.group().replace('\\', '/')));
+    Element link = new Element("a").attr("href", slashed);
     link.setBaseUri(toString());
     return parse(link.absUrl("href"));
   }
@@ -75,21 +87,17 @@ record WebUrl(URI uri) {
     return resolve(inherits ? location + "#" + uri.getRawFragment() : location);
   }
 
-  String host() {
-    return uri.getHost();
-  }
-
   /** Returns the scheme, host and port, such as {@code https://example.org:443}. */
   String origin() {
-    return uri.getScheme() + "://" + host() + ":" + (uri.getPort() < 0 ? usual() : uri.getPort());
+    return uri.getScheme() + "://" + host + ":" + port;
   }
 
   boolean hasUsualPort() {
-    return uri.getPort() < 0 || uri.getPort() == usual();
+    return port == usualPort(uri.getScheme());
   }
 
-  private int usual() {
-    return uri.getScheme().equals("https") ? 443 : 80;
+  private static int usualPort(String scheme) {
+    return scheme.equals("https") ? 443 : 80;
   }
 
   /** Returns the registered domain, which all of a site's subdomains share. */

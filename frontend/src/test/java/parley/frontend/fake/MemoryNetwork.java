@@ -127,7 +127,7 @@ public final class MemoryNetwork implements TestNetwork {
             push -> new MemoryPushTransport(push, pushService, platform.timers()),
             () -> provider,
             mail -> mailServer,
-            rule -> pages);
+            (rule, contact) -> pages);
     Frontend frontend =
         new Frontend(
             environment,

@@ -15,7 +15,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A certificate for 127.0.0.1 that vouches for itself, and its key, as operators have them. */
+/**
+ * A certificate for 127.0.0.1, müller.test and *.site.test that vouches for itself, and its key, as
+ * operators have them.
+ */
 public record PemFiles(Path certificate, Path key) {
   /** How long each certificate is valid from now on. */
   public static final int DAYS = 45;
@@ -43,8 +46,8 @@ public record PemFiles(Path certificate, Path key) {
   private static KeyStore make(Path store, String name) throws Exception {
     String keytool = Path.of(System.getProperty("java.home"), "bin/keytool").toString();
     String options =
-        "-genkeypair -keyalg EC -alias own -validity %d -dname CN=%s -ext san=ip:127.0.0.1"
-                .formatted(DAYS, name)
+        "-genkeypair -keyalg EC -alias own -validity %d -dname CN=%s ".formatted(DAYS, name)
+            + "-ext san=ip:127.0.0.1,dns:xn--mller-kva.test,dns:*.site.test"
             + " -storepass %s -keystore".formatted(PASSWORD);
     List<String> command = new ArrayList<>(List.of(keytool));
     command.addAll(List.of(options.split(" ")));

@@ -14,19 +14,24 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.PemFiles;
 
 /** Plays the server at a loopback port. {@code PushClientTest} covers TLS, proxies and headers. */
 @Timeout(120)
@@ -198,6 +203,45 @@ class OutboundClientTest {
           .isInstanceOf(SocketTimeoutException.class);
     }
     assertThat(handshakes).hasValueLessThanOrEqualTo(1);
+  }
+
+  /** The server is Node.js, because Java's refuses a name with an underscore. */
+  @Test
+  void handshakeNamesAndVerifiesHostsInPunycodeOrWithUnderscores(@TempDir Path folder)
+      throws Exception {
+    PemFiles files = PemFiles.write(folder, "first");
+    String echoName =
+        """
+        const [cert, key] = process.argv.slice(1).map((file) => fs.readFileSync(file));
+        const server = https.createServer({ cert, key }, (request, response) => response.end(request.socket.servername));
+        server.listen(0, '127.0.0.1', () => console.log(String(server.address().port)));
+        """;
+    Process node =
+        new ProcessBuilder(
+                "node", "-e", echoName, files.certificate().toString(), files.key().toString())
+            .start();
+    SSLContext trust = PemFiles.trusting(files.certificate());
+    try (OutboundClient client =
+        new OutboundClient(
+            new Network(name -> List.of(LOOPBACK), network.proxies(), trust::getSocketFactory),
+            new OutboundClient.Policy(PATIENT_MS, 100, PATIENT_MS, false))) {
+      String port = node.inputReader(UTF_8).readLine();
+      for (String host : List.of("xn--mller-kva.test", "class_5b.site.test")) {
+        assertThat(client.send(get(host + ":" + port)).body()).isEqualTo(host);
+      }
+      for (String host : List.of("xn--mller-kva.other.test", "class_5b.other.test")) {
+        assertThatThrownBy(() -> client.send(get(host + ":" + port)))
+            .isInstanceOf(SSLException.class)
+            .hasMessageContaining(host);
+      }
+    } finally {
+      node.destroyForcibly().waitFor();
+    }
+  }
+
+  private static OutboundClient.Request get(String authority) {
+    return new OutboundClient.Request(
+        "GET", URI.create("https://" + authority), Map.of(), new byte[0]);
   }
 
   @Test

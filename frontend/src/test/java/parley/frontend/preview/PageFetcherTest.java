@@ -16,10 +16,10 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.outbound.Network;
 import parley.frontend.preview.PageSource.Page;
 
@@ -46,9 +48,14 @@ class PageFetcherTest {
   private final FetchRule rule =
       new FetchRule(
           new Network(name -> names.resolve(name), any -> Proxy.NO_PROXY, () -> null),
-          Set.of(site, shortener),
+          Set.of(
+              site,
+              shortener,
+              site.replace("site", "xn--mller-kva"),
+              site.replace("site", "class_5b")),
           Stream::empty);
-  @AutoClose private final PageFetcher fetcher = new PageFetcher(rule, 60_000);
+  private final YouTube youTube = new YouTube(site + "/oembed");
+  @AutoClose private final PageFetcher fetcher = new PageFetcher(rule, "", youTube, 60_000);
 
   PageFetcherTest() throws IOException {
     server.start();
@@ -118,11 +125,126 @@ class PageFetcherTest {
 
     assertThat(page.url()).isEqualTo(site + "/news/#top");
     assertThat(page.title()).isEqualTo("Tea");
-    assertThat(page.picture().orElseThrow()).asString(UTF_8).isEqualTo("pixels");
+    assertThat(page.pictures().get(0).fetch()).asString(UTF_8).isEqualTo("pixels");
     assertThat(requests)
         .hasSize(5)
         .flatMap(Headers::keySet)
         .containsOnly("Host", "User-agent", "Accept", "Accept-encoding", "Connection");
+  }
+
+  @Test
+  void cardLeadsToThePostedLinkUnlessARedirectLeftTheHost() throws IOException {
+    redirect("/doc", "/consent?state=1");
+    serve("/consent", 200, text(TEA));
+    redirect("/out", shortener + "/back");
+    redirect("/back", site + "/consent");
+
+    assertThat(fetcher.fetch(site + "/doc#top").url()).isEqualTo(site + "/doc#top");
+    assertThat(fetcher.fetch(site + "/out").url()).isEqualTo(site + "/consent");
+  }
+
+  @Test
+  void signInPageHasNoPreview() {
+    redirect("/doc", "/login?state=1");
+    serve("/login", 200, text("<title>Sign in</title><form><input type=Password></form>"));
+    serve("/basic", 401, text(TEA));
+    serve("/captcha", 403, text(TEA));
+
+    assertRefused(site + "/doc", "asks for a password");
+    assertRefused(site + "/basic", "status 401");
+    assertRefused(site + "/captcha", "status 403");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"müller, xn--mller-kva", "xn--mller-kva, xn--mller-kva", "class_5b, class_5b"})
+  void hostIsResolvedAndNamedInAscii(String written, String ascii) throws IOException {
+    List<String> resolved = new CopyOnWriteArrayList<>();
+    names =
+        name -> {
+          resolved.add(name);
+          return List.of(LOOPBACK);
+        };
+    serve("/", 200, text(TEA));
+
+    Page page = fetcher.fetch(site.replace("site", written));
+
+    assertThat(page.url()).isEqualTo(site.replace("site", ascii) + "/");
+    assertThat(resolved).containsOnly(ascii + ".test");
+    assertThat(requests.get(0).getFirst("Host")).startsWith(ascii + ".test:");
+  }
+
+  @Test
+  void videoIsDescribedByOEmbedAlsoAfterARedirect() throws IOException {
+    String video = "https://youtu.be/a-1?t=5";
+    List<String> queries = new CopyOnWriteArrayList<>();
+    server.createContext(
+        "/oembed",
+        exchange -> {
+          queries.add(exchange.getRequestURI().getQuery());
+          begin(exchange, 200, "Content-Type", "application/json");
+          text("""
+          {"title": "Tea\\u202E\\n2", "author_name": "Ann", "thumbnail_url": "%s/tea.jpg",
+           "html": "<iframe></iframe>"}\
+          """
+                  .formatted(site))
+              .write(exchange.getResponseBody());
+          exchange.close();
+        });
+    serve("/tea.jpg", 200, text("pixels"));
+    redirect("/x", video);
+
+    for (String link : List.of(video, shortener + "/x")) {
+      Page page = fetcher.fetch(link);
+      assertThat(page).isEqualTo(new Page(video, "Tea 2", "Ann", page.pictures()));
+      assertThat(page.pictures().get(0).fetch()).asString(UTF_8).isEqualTo("pixels");
+    }
+    assertThat(queries).hasSize(2).containsOnly("format=json&url=" + video);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "401, {}, status 401",
+    "200, <html>, not oEmbed",
+    "200, [], not oEmbed",
+    "200, {title: {}}, no title"
+  })
+  void privateOrUndescribedVideoHasNoPreview(int status, String body, String reason) {
+    serve("/oembed", status, text(body));
+    assertRefused("https://www.youtube.com/watch?v=a", reason);
+  }
+
+  @Test
+  void onlyVideosAndPlaylistsOfYouTubeUseOEmbed() {
+    Predicate<String> usesOEmbed =
+        link -> youTube.oEmbedOf(WebUrl.parse(link).orElseThrow()).isPresent();
+    assertThat(List.of("https://m.youtube.com/shorts/a", "http://youtube.com/playlist?list=a#b"))
+        .allMatch(usesOEmbed);
+    assertThat(
+            List.of(
+                "https://www.youtube.com/redirect?q=a",
+                "https://youtu.be.test/a",
+                "https://youtu.be:8443/a"))
+        .noneMatch(usesOEmbed);
+  }
+
+  @Test
+  void userAgentNamesTheVersionAndTheContact() throws IOException {
+    serve("/", 200, text(WITH_PICTURE));
+    try (PageFetcher named = new PageFetcher(rule, "it@school.test", youTube, 60_000)) {
+      named.fetch(site).pictures().get(0).fetch();
+    }
+    assertThat(requests)
+        .hasSize(2)
+        .map(headers -> headers.getFirst("User-Agent"))
+        .allMatch(agent -> agent.matches("Parley/[\\d.]+ \\(link preview bot; it@school.test\\)"));
+  }
+
+  @Test
+  void longHeadersAreReadUpToALimit() throws IOException {
+    serve("/long", 200, text(TEA), "Content-Security-Policy", "a".repeat(100_000));
+    serve("/endless", 200, text(TEA), "Content-Security-Policy", "a".repeat(140_000));
+    assertThat(fetcher.fetch(site + "/long").title()).isEqualTo("Tea");
+    assertRefused(site + "/endless", "too many headers");
   }
 
   @Test
@@ -143,7 +265,9 @@ class PageFetcherTest {
 
     assertRefused(site + "/away", "does not name " + unnamed);
     assertRefused(site + "/script", "not a plain HTTP or HTTPS URL");
-    assertThat(fetcher.fetch(site + "/page").picture()).isEmpty();
+    assertThatIOException()
+        .isThrownBy(fetcher.fetch(site + "/page").pictures().get(0)::fetch)
+        .withMessageContaining("does not name " + unnamed);
     assertThat(requests).hasSize(3);
   }
 
@@ -164,7 +288,7 @@ class PageFetcherTest {
   @Test
   void pageWithAWrongCharsetAndNoPictureHasAPreview() throws IOException {
     serve("/", 200, out -> out.write("<title>Grüße</title>".getBytes(ISO_8859_1)));
-    assertThat(fetcher.fetch(site)).isEqualTo(new Page(site + "/", "Grüße", "", Optional.empty()));
+    assertThat(fetcher.fetch(site)).isEqualTo(new Page(site + "/", "Grüße", "", List.of()));
   }
 
   @Test
@@ -183,8 +307,11 @@ class PageFetcherTest {
   void endlessPageIsCutAndEndlessPictureIsLeftOut() throws IOException {
     serve("/page", 200, endless(WITH_PICTURE));
     serve("/tea.jpg", 200, endless(""));
-    assertThat(fetcher.fetch(site + "/page"))
-        .isEqualTo(new Page(site + "/page", "Tea", "", Optional.empty()));
+    Page page = fetcher.fetch(site + "/page");
+    assertThat(page.title()).isEqualTo("Tea");
+    assertThatIOException()
+        .isThrownBy(page.pictures().get(0)::fetch)
+        .withMessageContaining("too large");
     assertThat(requests).hasSize(2);
   }
 
@@ -202,7 +329,7 @@ class PageFetcherTest {
   @Test
   void silentSiteTimesOut() {
     server.createContext("/", exchange -> {});
-    try (PageFetcher impatient = new PageFetcher(rule, 200)) {
+    try (PageFetcher impatient = new PageFetcher(rule, "", youTube, 200)) {
       assertThatIOException()
           .isThrownBy(() -> impatient.fetch(site))
           .withMessageContaining("no answer within 200 ms");

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +47,7 @@ class PreviewWorkerTest {
   private final FakeStore store = cluster.store();
   private final List<String> fetched = new ArrayList<>();
   private CompletableFuture<Boolean> siteAnswers = CompletableFuture.completedFuture(true);
-  private Optional<byte[]> picture = Optional.empty();
+  private List<PageSource.Download> pictures = List.of();
   private ParleyClient ann;
 
   private PageSource.Page fetch(String link) throws IOException {
@@ -56,7 +55,11 @@ class PreviewWorkerTest {
     if (!Simulation.platform().await(siteAnswers)) {
       throw new IOException("the site is down");
     }
-    return new PageSource.Page(link, "About " + link, "<b>Hot</b>", picture);
+    return new PageSource.Page(link, "About " + link, "<b>Hot</b>", pictures);
+  }
+
+  private void offer(byte[] picture) {
+    pictures = List.of(() -> picture);
   }
 
   @BeforeEach
@@ -93,7 +96,7 @@ class PreviewWorkerTest {
 
   @Test
   void firstLinkGetsACardWithAStoredPicture() throws Exception {
-    picture = Optional.of(Photos.jpeg(1_600, 400));
+    offer(Photos.jpeg(1_600, 400));
     long post = store.post("ann", "#tea at www.tea.test or " + COFFEE);
 
     LinkPreview preview = awaitPreview(post);
@@ -112,16 +115,34 @@ class PreviewWorkerTest {
 
   @Test
   void unreadablePictureOrFullDisksLeaveACardWithoutOne() throws Exception {
-    picture = Optional.of(new byte[] {'<', 's', 'v', 'g', '>'});
+    offer(new byte[] {'<', 's', 'v', 'g', '>'});
     assertThat(awaitPreview(store.post("ann", TEA)).hasPicture()).isFalse();
-    picture = Optional.of(Photos.jpeg(90, 60));
+    offer(Photos.jpeg(90, 60));
     List.of(1, 2, 3).forEach(host -> store.refusePictures(host, "the disk is full"));
     assertThat(awaitPreview(store.post("ann", TEA)).hasPicture()).isFalse();
   }
 
   @Test
+  void firstReadablePictureIsTakenAndNoFurtherOneFetched() throws Exception {
+    byte[] jpeg = Photos.jpeg(90, 60);
+    pictures =
+        List.of(
+            () -> {
+              throw new IOException("the site answered with status 404");
+            },
+            () -> new byte[] {'<', 's', 'v', 'g', '>'},
+            () -> jpeg,
+            () -> {
+              fetched.add("a further picture");
+              return jpeg;
+            });
+    assertThat(awaitPreview(store.post("ann", TEA)).getPicture().getWidth()).isEqualTo(90);
+    assertThat(fetched).containsExactly(TEA);
+  }
+
+  @Test
   void pictureIsNotTheAuthorsUpload() throws Exception {
-    picture = Optional.of(Photos.jpeg(90, 60));
+    offer(Photos.jpeg(90, 60));
     long post = store.post("ann", TEA);
     assertThat(awaitPreview(post).getPicture().getId()).isZero();
     parley.log.Picture added = ((Command.AddPicture) store.command(post + 1)).picture();
@@ -131,7 +152,7 @@ class PreviewWorkerTest {
         .isEqualTo(Status.Code.NOT_FOUND);
     parley.log.Picture huge = parley.log.Picture.ofPreview(added.file(), 1, 1, 2 << 20, "");
     store.commit(new Command.AddPicture("ann", huge, 0).at(store.timeMs()));
-    assertThat(ann.upload("ann", "mine", picture.get()).picture().getId()).isPositive();
+    assertThat(ann.upload("ann", "mine", pictures.get(0).fetch()).picture().getId()).isPositive();
   }
 
   @Test
@@ -212,7 +233,7 @@ class PreviewWorkerTest {
 
   @Test
   void postThatIsDeletedDuringTheFetchStoresNothing() throws Exception {
-    picture = Optional.of(Photos.jpeg(90, 60));
+    offer(Photos.jpeg(90, 60));
     ann.deletePost("ann", postAndHoldFetch());
     long deleted = store.index();
     siteAnswers.complete(true);

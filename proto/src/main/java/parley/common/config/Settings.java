@@ -1,6 +1,5 @@
 package parley.common.config;
 
-import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -16,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.common.DomainNames;
 
 /**
  * The settings of {@code parley.conf}. {@code zk-conf/parley.conf} shows and explains all of them,
@@ -47,6 +47,7 @@ import java.util.stream.Stream;
  * @param linkPreviews link.previews: whether this host fetches the pages that posts link to
  * @param linkPreviewsLocal link.previews.local: sites that need no public address, as in {@code
  *     pushLocal}
+ * @param linkPreviewsContact link.previews.contact: how sites reach the operator; may be empty
  * @param oidc oidc.*: single sign-on
  * @param mail mail.*: email
  * @param backup backup.*: daily backups
@@ -113,6 +114,7 @@ public record Settings(
     String pushContact,
     boolean linkPreviews,
     Set<String> linkPreviewsLocal,
+    String linkPreviewsContact,
     OidcSettings oidc,
     MailSettings mail,
     BackupSettings backup,
@@ -173,7 +175,10 @@ public record Settings(
 
   /** Matches a service with a port. It speaks HTTPS unless its scheme says otherwise. */
   private static final Pattern SERVICE =
-      Pattern.compile("(https?://)?([a-z\\d.-]+|\\[[\\da-f:.]+]):(?<port>[1-9]\\d{0,4})");
+      Pattern.compile("(https?://)?([a-z\\d._-]+|\\[[\\da-f:.]+]):(?<port>[1-9]\\d{0,4})");
+
+  private static final Pattern CONTACT =
+      Pattern.compile("(https?://|[\\w.+-]{1,64}@)[!-~&&[^()\\\\]]{3,200}");
 
   private static final Pattern ORIGIN =
       Pattern.compile(
@@ -220,6 +225,7 @@ public record Settings(
             keys.text("push.contact"),
             keys.word("link.previews", "no", "yes").equals("yes"),
             keys.services("link.previews.local"),
+            keys.contact("link.previews.contact"),
             OidcSettings.read(keys, file),
             MailSettings.read(keys, origin),
             BackupSettings.read(keys, file),
@@ -391,7 +397,10 @@ public record Settings(
       throw file.wrong(
           "https.name",
           "is no domain name; write it like %s, without https:// and without a port."
-              .formatted(inAscii(httpsName).orElse("talk.example.org")));
+              .formatted(
+                  DomainNames.toAscii(httpsName)
+                      .filter(DOMAIN_NAME.asMatchPredicate())
+                      .orElse("talk.example.org")));
     }
     if (!httpsAuthority.matches("https://[\\w.-]+(:\\d+)?/[\\w./?=&~-]*")) {
       throw file.wrong(
@@ -415,20 +424,6 @@ public record Settings(
           "https.name",
           "leads nowhere in public, so nobody certifies it; give tls.certificate and tls.key, or"
               + " name an authority of your own in https.authority.");
-    }
-  }
-
-  /**
-   * Returns the form of a domain name that authorities and name servers know, such as xn--…. Java
-   * takes ß for ss, which is another domain, so there is no form for such names.
-   */
-  private static Optional<String> inAscii(String name) {
-    try {
-      return Optional.of(IDN.toASCII(name))
-          .filter(ascii -> DOMAIN_NAME.matcher(ascii).matches())
-          .filter(ascii -> IDN.toUnicode(ascii).equals(name));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
     }
   }
 
@@ -518,6 +513,16 @@ public record Settings(
                 + " without a path.");
       }
       return parts.group("origin");
+    }
+
+    /** Returns an email address or a URL that fits into an HTTP header's comment; may be empty. */
+    String contact(String key) throws ConfigException {
+      String value = text(key);
+      if (!value.isEmpty() && !CONTACT.matcher(value).matches()) {
+        throw file.wrong(
+            key, "is no email address or URL in ASCII; write it like it@school.example.");
+      }
+      return value;
     }
 
     /** Returns services, which commas separate, each with its scheme and its port. */

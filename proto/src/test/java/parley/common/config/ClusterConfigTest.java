@@ -275,6 +275,7 @@ class ClusterConfigTest {
           web.plaintext=true        | parley.conf: web.plaintext=true is not possible; write no or yes.
           push.local=ntfy.lan       | parley.conf: push.local=ntfy.lan names 'ntfy.lan', which is no host with a port
           push.local=ntfy.lan:80800 | parley.conf: push.local=ntfy.lan:80800 names 'ntfy.lan:80800', which is no host with a port
+          link.previews.contact=IT (Ann) | parley.conf: link.previews.contact=IT (Ann) is no email address or URL
           oidc.client.id=a          | parley.conf: single sign-on also needs oidc.issuer and oidc.client.secret;
           oidc.members=staff        | parley.conf: oidc.members=staff needs a claim and its values
           oidc.groups=groups=5b     | parley.conf: oidc.groups=groups=5b names no group for '5b'
