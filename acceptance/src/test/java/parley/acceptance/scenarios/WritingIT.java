@@ -1,16 +1,60 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The composer: a reply's mentions, videos, scheduled posts and emoji. */
+/**
+ * The composer: its controls in each place, a reply's mentions, videos, scheduled posts and emoji.
+ */
 @Tag("system")
 class WritingIT extends SingleHost {
   private static final String TEXT = "[data-composer] [name=text]";
+
+  /** Answers the next file chooser with a file, as a member would. A PNG is drawn on a canvas. */
+  private static final String CHOOSE_FILE =
+      """
+      const [name, content] = arguments;
+      addEventListener('click', function choose(event) {
+        if (event.target.type === 'file') {
+          removeEventListener('click', choose);
+          event.preventDefault();
+          const give = bytes => {
+            const data = new DataTransfer();
+            data.items.add(new File([bytes], name, { type: bytes.type }));
+            Object.assign(event.target, { files: data.files }).dispatchEvent(new Event('change'));
+          };
+          const canvas = document.createElement('canvas');
+          Object.assign(canvas.getContext('2d'), { fillStyle: 'teal' }).fillRect(0, 0, 300, 150);
+          content ? give(content) : canvas.toBlob(give);
+        }
+      });
+      """;
+
+  /**
+   * Defines {@code unused()}, which names the controls that a form has had since now, and that
+   * nobody has operated. It counts those that a style hides.
+   */
+  private static final String WATCH_CONTROLS =
+      """
+      const form = document.querySelector(arguments[0]);
+      const [had, used] = [new Set(), new Set()];
+      const nameOf = control => control.dataset.action || control.name || control.ariaLabel || control.textContent;
+      for (const type of ['click', 'input']) {
+        form.addEventListener(type, ({ target }) => {
+          used.add(nameOf(target.closest('button') ?? target));
+          [...form.elements]
+            .filter(control => !control.matches('fieldset, output') && !control.closest('[hidden], [inert]'))
+            .forEach(control => had.add(nameOf(control)));
+        }, true);
+      }
+      window.unused = () => [...had].filter(name => !used.has(name));
+      """;
 
   private Phone ann;
 
@@ -22,6 +66,141 @@ class WritingIT extends SingleHost {
     scheduleAndEdit();
     completeEmoji();
     pickEmoji();
+  }
+
+  @Test
+  void eachControlWorksInEachPlace() throws Exception {
+    ann = member("anna");
+    createUsers("bea");
+    String question = post("bea", "'text': 'Who has a photo?'");
+    ann.call("POST", "/v1/groups", "{'user': 'anna', 'group': 'choir', 'displayName': 'Choir'}");
+    ann.reader().useDesktop();
+
+    ann.load("/");
+    useNewPost("[data-composer] ", "home", true);
+    ann.open("/groups/choir");
+    useNewPost("[data-composer=choir] ", "group", false);
+    ann.open("/@bea").act("quote").shows("dialog .draft-quote", "Who has a photo?");
+    ann.act("close").lacks("dialog").act("write").act("remove-quote").lacks("dialog .quote");
+    useNewPost("dialog .composer ", "dialog", true);
+
+    ann.lacks("dialog").act("reply");
+    useReply("reply");
+    ann.open("/@bea/" + question).tap(".reply-box");
+    useReply("thread");
+
+    ann.open("/groups/choir").act("edit");
+    useEdit();
+
+    operate("POST", "/v1/users", "{'name': 'cleo', 'password': '%s'}".formatted(PASSWORD));
+    ann.call(
+        "POST", "/v1/users/anna/messages", "{'requestId': 'r', 'people': ['cleo'], 'text': 'Hi'}");
+    ann.open("/messages").tap("main a[href^='/messages/']:not([href$=new])");
+    String message = "[data-message-form] ";
+    useCommonControls(message, "message");
+    useDocuments(message);
+    send(message, "send");
+    ann.shows(".message", "Written in message").has(".message .pictures img", 1);
+  }
+
+  private void useNewPost(String form, String place, boolean choosesAudience) throws IOException {
+    useCommonControls(form, place);
+    if (choosesAudience) {
+      ann.until("phone.select(...arguments)", form + "[name=group]", "choir");
+    }
+    ann.has(form + "[data-audience=choir]");
+    ann.tap(form + "[name=announce]")
+        .has(form + "[name=announce]:checked")
+        .tap(form + "[name=announce]");
+    useDocuments(form);
+    usePollAndClock(form);
+    send(form, "post");
+    awaitPosted("/v1/groups/choir/posts", place);
+  }
+
+  private void useReply(String place) throws IOException {
+    String form = "[data-answer] ";
+    useCommonControls(form, place);
+    useDocuments(form);
+    usePollAndClock(form);
+    send(form, "answer");
+    awaitPosted("/v1/users/anna/posts", place);
+  }
+
+  /** Replaces the picture of a post. */
+  private void useEdit() throws IOException {
+    String form = "[data-edit] ";
+    ann.tap(form + "[data-action=cancel]").lacks(form).act("edit");
+    ann.tap(form + "[data-action=remove-picture]").lacks(form + "li");
+    useCommonControls(form, "edit");
+    ann.tap(form + "[data-action=cancel]").says("dialog", "Discard your changes?");
+    ann.tap("dialog button:not(.danger)").lacks("dialog");
+    send(form, "save");
+    awaitPosted("/v1/groups/choir/posts", "edit");
+  }
+
+  /** Leaves a text and one picture in the form. */
+  private void useCommonControls(String form, String place) throws IOException {
+    ann.has(form + "[name=text]").reader().run(WATCH_CONTROLS, form);
+    ann.fill(form + "[name=text]", "Written in " + place);
+    ann.tap(form + "[data-action=emoji]").tap(".emoji-list button[aria-label='grinning face']");
+    holds(form + "[name=text]", "Written in " + place + "😀");
+    ann.tap(form + "[data-action=warn]").fill(form + "[name=warning]", "Loud");
+    ann.tap(form + "[data-action=warn]").lacks(form + "[name=warning]");
+
+    attach(form, "attach", "broken.png", "no picture");
+    ann.has(form + "li .problem").has(form + ".primary:disabled");
+    ann.tap(form + "[data-action=remove-picture]")
+        .lacks(form + "li")
+        .has(form + ".primary:enabled");
+    attach(form, "attach", "teal.png", "");
+    ann.fill(form + "li textarea", "Picture in " + place).lacks(form + "progress");
+    ann.tap(form + "[name=sensitive]")
+        .has(form + "[name=sensitive]:checked")
+        .tap(form + "[name=sensitive]");
+    if (List.of("reply", "edit").contains(place)) {
+      ann.checkDocument("composer-" + place);
+    }
+  }
+
+  private void attach(String form, String action, String name, String content) {
+    ann.reader().run(CHOOSE_FILE, name, content);
+    ann.tap(form + "[data-action=%s]".formatted(action));
+  }
+
+  private void useDocuments(String form) {
+    attach(form, "attach-document", "letter.pdf", "%PDF-1.7\n");
+    ann.tap(form + "[aria-label*='letter.pdf'].quiet").lacks(form + ".document");
+  }
+
+  private void usePollAndClock(String form) {
+    String option = form + "[name=option]";
+    ann.tap(form + "[data-action=poll]").fill(option, "Yes");
+    ann.tap(form + "[data-action=add-option]").has(option, 3);
+    ann.tap(form + "[data-action=remove-option]").has(option, 2);
+    ann.until("phone.select(...arguments)", form + "[name=duration]", "300");
+    ann.tap(form + "[name=multiple]")
+        .tap(form + "[name=hideTotals]")
+        .has(form + ".poll-editor input:checked", 2);
+    ann.tap(form + "[data-action=poll]").lacks(option);
+    ann.tap(form + "[data-action=schedule]").has("dialog [name=publishTime]");
+    ann.tap("dialog:has([name=publishTime]) [type=button]").lacks("[name=publishTime]");
+  }
+
+  private void send(String form, String action) {
+    ann.tap(form + "[data-action=%s]".formatted(action));
+    assertThat(ann.strings("unused()")).as("controls of %s that this test lacks", form).isEmpty();
+  }
+
+  private void awaitPosted(String list, String place) {
+    PATIENCE.await(
+        "the post from " + place + " has its picture",
+        () ->
+            String.valueOf(
+                    ann.reader()
+                        .runAsync(
+                            "return (await import('/net.js')).call('GET', arguments[0])", list))
+                .contains("Picture in " + place));
   }
 
   private void holds(String field, String text) {

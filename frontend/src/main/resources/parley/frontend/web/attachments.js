@@ -199,7 +199,7 @@ export class Attachments {
         {
           type: 'button',
           class: 'quiet',
-          'data-action': 'detach',
+          'data-action': 'remove-picture',
           'aria-label': t('Remove picture'),
           title: t('Remove'),
           onclick: () => this.#remove(item),
