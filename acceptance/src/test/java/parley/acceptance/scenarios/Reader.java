@@ -165,9 +165,14 @@ final class Reader implements AutoCloseable {
 
   /** Gives this tab a device that stores passkeys, and that consents to every prompt. */
   VirtualAuthenticator addAuthenticator(boolean verifiesUser) {
+    return addAuthenticator(verifiesUser, verifiesUser);
+  }
+
+  /** Does the same, with or without room for credentials that a browser finds by itself. */
+  VirtualAuthenticator addAuthenticator(boolean verifiesUser, boolean isResident) {
     return driver.addVirtualAuthenticator(
         new VirtualAuthenticatorOptions()
-            .setHasResidentKey(verifiesUser)
+            .setHasResidentKey(isResident)
             .setHasUserVerification(verifiesUser)
             .setIsUserVerified(verifiesUser));
   }

@@ -59,6 +59,7 @@ class SecondFactorSettingsIT extends SingleHost {
     VirtualAuthenticator device = ann.reader().addAuthenticator(true);
     ann.act("add-passkey").has("dialog").lacks("[name=endOtherSessions]").confirm();
     ann.shows("[data-passkey]", "Chrome on Linux")
+        .lacks("[data-passkey] small + small")
         .act("add-passkey")
         .act("confirm")
         .shows("dialog .problem", "already has a passkey")
@@ -66,9 +67,15 @@ class SecondFactorSettingsIT extends SingleHost {
         .tap("dialog button")
         .until("!document.querySelector('dialog')");
     ann.reader().removeAuthenticator(device);
+    VirtualAuthenticator withPin = ann.reader().addAuthenticator(true, false);
+    ann.act("add-passkey").fill("dialog [name=label]", "Key with a PIN").confirm();
+    ann.has("[data-passkey]", 2)
+        .shows("[data-passkey]:last-child", "Works only together with your password.");
+    ann.reader().removeAuthenticator(withPin);
     ann.reader().addAuthenticator(false);
     ann.act("add-passkey").fill("dialog [name=label]", "Yellow key").confirm();
-    ann.shows("[data-passkey]:last-child", "Works only together with your password.")
+    ann.has("[data-passkey]", 3)
+        .shows("[data-passkey]:last-child", "Works only together with your password.")
         .act("rename-passkey")
         .fill("dialog [name=label]", "My phone")
         .confirm()
@@ -81,6 +88,7 @@ class SecondFactorSettingsIT extends SingleHost {
     assertThat(codesOf(ann)).doesNotContainAnyElementsOf(codes);
     ann.act("codes-saved").shows("[data-factor=recovery-codes]", "10 codes left");
 
+    ann.act("remove-passkey").confirm().has("[data-passkey]", 2);
     ann.act("remove-passkey").confirm().has("[data-passkey]", 1);
     ann.act("remove-passkey").confirm().lacks("[data-passkey]");
     ann.act("turn-off-authenticator")

@@ -77,8 +77,13 @@ public final class ErrorTexts {
               "This server was restored from a backup, so your authenticator app no longer works"
                   + " here. Use a recovery code or a passkey, or ask an administrator.");
       case PASSKEY_REFUSED ->
-          Text.of(
-              "This passkey didn’t work. It may have been removed. Try again, or use another way.");
+          value.apply("cause").equals("counter")
+              ? Text.of(
+                  "This passkey was refused because it may have been copied. Sign in another way."
+                      + " Then remove the passkey in Settings, and add it again.")
+              : Text.of(
+                  "This passkey didn’t work. It may have been removed. Try again, or use another"
+                      + " way.");
       case PASSKEY_NEEDS_PASSWORD ->
           Text.of(
               "This passkey works only together with your password. Enter your username and"

@@ -7,10 +7,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.PemFiles.DAYS;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
@@ -46,13 +42,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.Ends;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.LogLines;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.PemFiles;
@@ -258,29 +254,6 @@ class PublicCertificateTest {
         certificate.renew();
       }
       return log.get();
-    }
-  }
-
-  /** Records what a class logs. */
-  private static final class LogLines implements AutoCloseable {
-    private final Logger log;
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-    LogLines(Class<?> writer) {
-      log = (Logger) LoggerFactory.getLogger(writer);
-      lines.start();
-      log.addAppender(lines);
-      log.setLevel(Level.INFO);
-    }
-
-    List<String> get() {
-      return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
-    }
-
-    @Override
-    public void close() {
-      log.setLevel(null);
-      log.detachAppender(lines);
     }
   }
 

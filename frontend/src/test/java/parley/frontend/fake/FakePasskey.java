@@ -29,12 +29,15 @@ public final class FakePasskey {
   private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
   private static final int PRESENT = 0x01;
   private static final int VERIFIED = 0x04;
+  private static final int BACKUP_ELIGIBLE = 0x08;
   private static final int ATTESTED = 0x40;
 
   private final KeyPair keys;
   private final byte[] id;
   private String origin = ORIGIN;
   private boolean verifiesUser = true;
+  private boolean isBackupEligible;
+  private Map<String, Object> properties;
   private String userHandle = "";
   private int signCount;
   private int signCountStep;
@@ -66,6 +69,24 @@ public final class FakePasskey {
   public FakePasskey countingFrom(int count) {
     signCount = count;
     signCountStep = 1;
+    return this;
+  }
+
+  /** Lets the signature counter stay at 0. */
+  public FakePasskey withoutCounter() {
+    signCount = 0;
+    signCountStep = 0;
+    return this;
+  }
+
+  public FakePasskey backupEligible(boolean isEligible) {
+    isBackupEligible = isEligible;
+    return this;
+  }
+
+  /** Sets the result of the extension {@code credProps}, for options that ask for it. */
+  public FakePasskey withProperties(Map<String, Object> credProps) {
+    properties = credProps;
     return this;
   }
 
@@ -103,7 +124,8 @@ public final class FakePasskey {
             "clientDataJSON", BASE64.encode(client),
             "authenticatorData", BASE64.encode(authenticator),
             "signature", BASE64.encode(sign(Bytes.concat(authenticator, sha256(client)))),
-            "userHandle", userHandle));
+            "userHandle", userHandle),
+        Map.of());
   }
 
   /** Plays {@code navigator.credentials.create}. */
@@ -128,22 +150,30 @@ public final class FakePasskey {
             hex("a363666d74646e6f6e656761747453746d74a068617574684461746158"),
             new byte[] {(byte) authenticator.length},
             authenticator);
+    boolean isAsked =
+        options.has("extensions") && options.getAsJsonObject("extensions").has("credProps");
     return credential(
         Map.of(
             "clientDataJSON", BASE64.encode(clientData("webauthn.create", options)),
             "attestationObject", BASE64.encode(attestation),
-            "transports", List.of("internal")));
+            "transports", List.of("internal")),
+        isAsked && properties != null ? Map.of("credProps", properties) : Map.of());
   }
 
-  private String credential(Map<String, Object> response) {
+  private String credential(Map<String, Object> response, Map<String, Object> extensions) {
     return new Gson()
         .toJson(
             Map.of(
-                "id", id(),
-                "rawId", id(),
-                "type", "public-key",
-                "response", response,
-                "clientExtensionResults", Map.of()));
+                "id",
+                id(),
+                "rawId",
+                id(),
+                "type",
+                "public-key",
+                "response",
+                response,
+                "clientExtensionResults",
+                extensions));
   }
 
   private byte[] clientData(String type, JsonObject options) {
@@ -157,7 +187,13 @@ public final class FakePasskey {
     signCount += signCountStep;
     return Bytes.concat(
         sha256(domain.getBytes(UTF_8)),
-        new byte[] {(byte) (flags | PRESENT | (verifiesUser ? VERIFIED : 0))},
+        new byte[] {
+          (byte)
+              (flags
+                  | PRESENT
+                  | (verifiesUser ? VERIFIED : 0)
+                  | (isBackupEligible ? BACKUP_ELIGIBLE : 0))
+        },
         Ints.toByteArray(signCount));
   }
 

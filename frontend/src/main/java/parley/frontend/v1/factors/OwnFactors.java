@@ -163,6 +163,9 @@ record OwnFactors(Call call, NamedUser user) {
               .setLabel(stored.getLabel())
               .setCreateTime(PostMapping.time(stored.getCreatedMs()))
               .setUserVerified(stored.getUserVerified());
+      if (stored.hasDiscoverable()) {
+        passkey.setDiscoverable(stored.getDiscoverable());
+      }
       if (usedMs != 0) {
         passkey.setLastUseTime(PostMapping.time(usedMs));
       }

@@ -18,9 +18,18 @@ import com.webauthn4j.data.attestation.authenticator.AttestedCredentialData;
 import com.webauthn4j.data.attestation.authenticator.AuthenticatorData;
 import com.webauthn4j.data.attestation.statement.COSEAlgorithmIdentifier;
 import com.webauthn4j.data.client.CollectedClientData;
+import com.webauthn4j.data.extension.client.CredentialPropertiesOutput;
 import com.webauthn4j.server.ServerProperty;
+import com.webauthn4j.verifier.exception.BadOriginException;
+import com.webauthn4j.verifier.exception.BadRpIdException;
+import com.webauthn4j.verifier.exception.BadSignatureException;
+import com.webauthn4j.verifier.exception.BadTopOriginException;
+import com.webauthn4j.verifier.exception.CrossOriginException;
+import com.webauthn4j.verifier.exception.NotAllowedAlgorithmException;
+import com.webauthn4j.verifier.exception.UserNotPresentException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -63,6 +72,7 @@ record WebAuthn(String domain) {
    * A response to a sign-in challenge, which is not verified yet.
    *
    * @param user the user's id; empty if the authenticator does not store it
+   * @param backupEligible whether the authenticator now says that the passkey can be backed up
    */
   record Assertion(
       AuthenticationData data,
@@ -70,6 +80,7 @@ record WebAuthn(String domain) {
       OptionalInt user,
       String challenge,
       boolean userVerified,
+      boolean backupEligible,
       long signCount) {}
 
   static String id(StoredPasskey passkey) {
@@ -89,6 +100,7 @@ record WebAuthn(String domain) {
             "authenticatorSelection",
                 Map.of("residentKey", "preferred", "userVerification", "preferred"),
             "attestation", "none",
+            "extensions", Map.of("credProps", true),
             "timeout", Challenges.LIFETIME_MS));
   }
 
@@ -153,8 +165,12 @@ record WebAuthn(String domain) {
         .filter(TRANSPORTS::contains)
         .sorted()
         .forEach(passkey::addTransports);
-    return new Registration(
-        passkey.build(), authenticator.getSignCount(), challenge(data.getCollectedClientData()));
+    Optional.ofNullable(data.getClientExtensions())
+        .map(extensions -> extensions.getCredProps())
+        .map(CredentialPropertiesOutput::getRk)
+        .ifPresent(passkey::setDiscoverable);
+    long signCount = authenticator.isFlagBE() ? 0 : authenticator.getSignCount();
+    return new Registration(passkey.build(), signCount, challenge(data.getCollectedClientData()));
   }
 
   Assertion parse(String json) {
@@ -168,18 +184,22 @@ record WebAuthn(String domain) {
             : OptionalInt.empty(),
         challenge(data.getCollectedClientData()),
         data.getAuthenticatorData().isFlagUV(),
+        data.getAuthenticatorData().isFlagBE(),
         data.getAuthenticatorData().getSignCount());
   }
 
-  /** Returns the assertion if this passkey has signed it on the community's page. */
-  Assertion verify(Assertion assertion, StoredPasskey passkey, long lastSignCount) {
+  /**
+   * Returns the assertion if this passkey has signed it on the community's page. It does not judge
+   * the signature counter. It accepts any backup flag, because passkey managers change that flag.
+   */
+  Assertion verify(Assertion assertion, StoredPasskey passkey) {
     var record =
         new CredentialRecordImpl(
             null,
             passkey.getUserVerified(),
-            passkey.getBackupEligible(),
+            assertion.backupEligible(),
             false,
-            lastSignCount,
+            0,
             Library.CREDENTIALS.convert(passkey.getCredentialData().toByteArray()),
             null,
             null,
@@ -189,6 +209,23 @@ record WebAuthn(String domain) {
     Library.MANAGER.verify(
         assertion.data(), new AuthenticationParameters(server, record, null, false, true));
     return assertion;
+  }
+
+  /** Tells the user why one of the three methods above has thrown, and what to do. */
+  String explain(RuntimeException failure) {
+    if (failure instanceof BadOriginException
+        || failure instanceof BadRpIdException
+        || failure instanceof CrossOriginException
+        || failure instanceof BadTopOriginException) {
+      return "it was used on another page; try again on the community's own page at " + domain;
+    } else if (failure instanceof BadSignatureException) {
+      return "its signature is wrong; try again, or use another way to sign in";
+    } else if (failure instanceof UserNotPresentException) {
+      return "nobody has confirmed its use; try again, and confirm on the device";
+    } else if (failure instanceof NotAllowedAlgorithmException) {
+      return "its algorithm is not ES256, EdDSA or RS256; use another device or security key";
+    }
+    return "its response is invalid; try again, or use another device or browser";
   }
 
   /** Accepts any port, because hosts on one machine have different ones. */

@@ -53,11 +53,12 @@ async function run(prompt, toJson, signal) {
     return undefined;
   }
   const { id, rawId, type, response } = credential;
+  const rk = credential.getClientExtensionResults?.().credProps?.rk;
   return JSON.stringify({
     id,
     rawId: encode(rawId),
     type,
-    clientExtensionResults: {},
+    clientExtensionResults: rk === undefined ? {} : { credProps: { rk } },
     response: { clientDataJSON: encode(response.clientDataJSON), ...toJson(/** @type {Response} */ (response)) },
   });
 }

@@ -6,7 +6,13 @@ import { call, path, Refused } from '../net.js';
 import { me } from '../session.js';
 
 /**
- * @typedef {{id: string, label: string, createTime: string, lastUseTime?: string, userVerified?: boolean}} Passkey
+ * @typedef {object} Passkey
+ * @property {string} id
+ * @property {string} label
+ * @property {string} createTime
+ * @property {string} [lastUseTime]
+ * @property {boolean} [userVerified]
+ * @property {boolean} [discoverable] undefined if the browser that created it did not tell
  *
  * @typedef {object} Factors a SecondFactors message
  * @property {boolean} [enabled]

@@ -75,7 +75,7 @@ const remove = ({ id, label }, factors) =>
 
 /** @param {Passkey} passkey @param {Factors} factors @param {Change} change */
 function passkeyRow(passkey, factors, change) {
-  const { id, label, createTime, lastUseTime, userVerified } = passkey;
+  const { id, label, createTime, lastUseTime, userVerified, discoverable = true } = passkey;
   return h(
     'li',
     { 'data-passkey': id },
@@ -90,7 +90,7 @@ function passkeyRow(passkey, factors, change) {
         ' · ',
         lastUseTime ? t('Last used {date}', { date: dayOf(lastUseTime) }) : t('Not used yet'),
       ),
-      !userVerified && h('small', {}, t('Works only together with your password.')),
+      !(userVerified && discoverable) && h('small', {}, t('Works only together with your password.')),
     ),
     actionMenu(
       menuItem('rename-passkey', 'write', t('Rename'), () => change(() => rename(passkey), { needsSignIn: false })),

@@ -295,7 +295,11 @@ export function explain(reason, metadata) {
         'This server was restored from a backup, so your authenticator app no longer works here. Use a recovery code or a passkey, or ask an administrator.',
       );
     case 'PASSKEY_REFUSED':
-      return t('This passkey didn’t work. It may have been removed. Try again, or use another way.');
+      return metadata.cause === 'counter'
+        ? t(
+            'This passkey was refused because it may have been copied. Sign in another way. Then remove the passkey in Settings, and add it again.',
+          )
+        : t('This passkey didn’t work. It may have been removed. Try again, or use another way.');
     case 'PASSKEY_NEEDS_PASSWORD':
       return t('This passkey works only together with your password. Enter your username and password first.');
     case 'PASSKEY_NOT_FOUND':

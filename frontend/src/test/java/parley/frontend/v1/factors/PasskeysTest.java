@@ -1,18 +1,26 @@
 package parley.frontend.v1.factors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static parley.proto.v1.ErrorReason.PASSKEY_NEEDS_PASSWORD;
 import static parley.proto.v1.ErrorReason.PASSKEY_REFUSED;
 import static parley.proto.v1.ErrorReason.SECOND_FACTOR_REQUIRED;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.error.ErrorTexts;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakePasskey;
+import parley.frontend.fake.LogLines;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.i18n.Language;
 import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
@@ -166,12 +174,104 @@ class PasskeysTest extends FactorsFixture {
     assertFails(ErrorReason.SESSION_ENDED, () -> factors(withToken(other)));
   }
 
-  @Test
-  void cloneWithAnOldCounterIsRefused() {
-    phone.countingFrom(10).addTo(ann, "ann");
-    alone(host1, phone.get(host1));
+  /** Signs in with a later challenge than the previous call's. */
+  private ParleyClient signInAgain(FakePasskey passkey) {
     pass(Duration.ofMinutes(1));
-    assertFails(PASSKEY_REFUSED, () -> alone(host2, phone.countingFrom(10).get(host1)));
+    return alone(host2, passkey.get(host1));
+  }
+
+  @Test
+  void cloneWithAnOldCounterIsRefusedUntilItIsAddedAgain() {
+    phone.countingFrom(10).addTo(ann, "ann");
+    String response = phone.get(host1);
+    ParleyClient signedIn = alone(host1, response);
+    assertThat(assertFails(PASSKEY_REFUSED, () -> alone(host1, response)).getMetadataMap())
+        .as("a replay needs no new passkey")
+        .doesNotContainKey("cause");
+
+    assertThat(
+            assertFails(PASSKEY_REFUSED, () -> signInAgain(phone.countingFrom(11)))
+                .getMetadataMap())
+        .containsEntry("cause", "counter");
+    Throwable refusal = catchThrowable(() -> signInAgain(phone.withoutCounter()));
+    assertThat(refusal).hasMessageContaining("remove the passkey, and add it again");
+    assertThat(ErrorTexts.explain(refusal, Language.ENGLISH)).contains("add it again");
+
+    signedIn.call(ParleyGrpc.getDeletePasskeyMethod(), ANN + "id: '%s'".formatted(phone.id()));
+    phone.addTo(signedIn, "ann");
+    assertThat(factors(signInAgain(phone)).getPasskeys(0).hasLastUseTime()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void passkeySignsInAfterItsBackupFlagHasChanged(boolean wasEligible) {
+    phone.backupEligible(wasEligible).addTo(ann, "ann");
+    for (boolean isEligible : List.of(!wasEligible, wasEligible)) {
+      assertThat(factors(signInAgain(phone.backupEligible(isEligible))).getFreshSignIn()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, true", "true, false"})
+  void managersOfASyncedPasskeyMayCountDifferently(boolean wasEligible, boolean isEligible) {
+    phone.backupEligible(wasEligible).countingFrom(10).addTo(ann, "ann");
+    signInAgain(phone.backupEligible(isEligible));
+    signInAgain(phone.withoutCounter());
+    signInAgain(phone.countingFrom(3));
+    pass(Duration.ofMinutes(1));
+    String response = phone.countingFrom(1).get(host1);
+
+    assertThat(factors(alone(host1, response)).getFreshSignIn()).isTrue();
+    assertFails(PASSKEY_REFUSED, () -> alone(host2, response));
+  }
+
+  @Test
+  void eachRefusalIsLoggedWithItsCauseAndNoMessageNamesAClass() {
+    phone.countingFrom(10).addTo(ann, "ann");
+    FakePasskey other = new FakePasskey();
+    other.create(options());
+    String used = phone.get(host1);
+    alone(host1, used);
+    pass(Duration.ofMinutes(1));
+    String invented = "{'rpId': 'talk.example.org', 'challenge': '%s'}".formatted("A".repeat(75));
+    BiConsumer<String, String> isRefused =
+        (response, cause) -> {
+          try (LogLines log = new LogLines(Passkeys.class)) {
+            assertThatThrownBy(() -> alone(host1, response))
+                .hasMessageContaining(cause)
+                .hasMessageNotContaining("Exception");
+            assertThat(log.get())
+                .singleElement()
+                .asString()
+                .contains("was refused", cause)
+                .hasLineCount(1);
+          }
+        };
+
+    isRefused.accept("{", "invalid");
+    isRefused.accept("x".repeat(20_000), "the limit is");
+    isRefused.accept(used, "already used");
+    isRefused.accept(phone.get(invented), "challenge");
+    isRefused.accept(other.get(host1), "no account has it");
+    isRefused.accept(other.get(host1).replace(other.id(), phone.id()), "signature is wrong");
+    isRefused.accept(phone.verifyingUser(false).get(host1), "has not verified");
+    isRefused.accept(phone.withoutCounter().get(host1), "counter");
+    isRefused.accept(phone.at("https://talk.example.com").get(host1), "another page");
+  }
+
+  @Test
+  void passkeyIsListedAsDiscoverableOnlyAsItsBrowserReports() {
+    new FakePasskey()
+        .withProperties(Map.of("rk", true, "authenticatorDisplayName", "Vault"))
+        .addTo(ann, "ann");
+    phone.withProperties(Map.of("rk", false)).addTo(ann, "ann");
+    new FakePasskey().withProperties(Map.of()).addTo(ann, "ann");
+    new FakePasskey().addTo(ann, "ann");
+
+    // The report is not signed, and may be wrong. So it refuses no sign-in.
+    assertThat(factors(signInAgain(phone)).getPasskeysList())
+        .map(key -> key.hasDiscoverable() ? Boolean.toString(key.getDiscoverable()) : "unknown")
+        .containsExactly("true", "false", "unknown", "unknown");
   }
 
   @Test
