@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has posts and messages deleted after a number of days. Pinned posts stay. Thread-safe.
+ * Has posts and messages deleted after a number of days. Pinned posts and open polls stay.
+ * Thread-safe.
  *
  * <p>A {@code group} is the name of a group, or empty for the community. All calls but {@link
  * #rules} are for administrators, and fail with {@link ParleyException.Kind#REFUSED} while a host

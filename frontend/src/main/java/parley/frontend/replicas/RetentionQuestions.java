@@ -27,8 +27,10 @@ public record RetentionQuestions(ReplicaReader replicas, long asOfIndex) {
    *
    * @param throughIndex the last index that was examined; 0 for none
    * @param more whether another page follows
+   * @param polls which polls were examined; all zero for the page of a rule, and from an older host
    */
-  public record Deletions(List<Entry> entries, long throughIndex, boolean more) {}
+  public record Deletions(
+      List<Entry> entries, long throughIndex, boolean more, ExpiredReply.Polls polls) {}
 
   /** What a rule would delete among a page of the log, which ends as {@link Deletions} do. */
   public record Totals(
@@ -74,16 +76,19 @@ public record RetentionQuestions(ReplicaReader replicas, long asOfIndex) {
    * Reads the page after a rule's last mark.
    *
    * @param rule as in {@link Command.MarkExpired}
+   * @param pollsAfterIndex where the page of {@link Command.MarkExpired#UNPINNED} looks for ended
+   *     polls
    */
-  public void deletions(long rule, ReplicaCallback<Deletions> callback) {
+  public void deletions(long rule, long pollsAfterIndex, ReplicaCallback<Deletions> callback) {
     expired(
-        ExpiredRequest.newBuilder().setRule(rule),
+        ExpiredRequest.newBuilder().setRule(rule).setPollsAfterIndex(pollsAfterIndex),
         callback,
         reply ->
             new Deletions(
                 reply.getDeletionsList().stream().map(EntryCodec::entry).toList(),
                 reply.getThroughIndex(),
-                reply.getMore()));
+                reply.getMore(),
+                reply.getPolls()));
   }
 
   /** Counts what is older than so many days, in the page after an index. */

@@ -12,6 +12,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Rule;
@@ -37,9 +38,11 @@ public final class RetentionQuery {
 
   private static final int GROUP_POSTS_MAX = 500;
   private static final int RUN_BYTES = 64 << 10;
+  private static final long[] POLLS = {PostingKind.POLLS.key(PostingKind.EVERYBODY)};
 
   private final TimelineReads reads;
   private final Retention retention;
+  private final long tickMs;
   private final ExpiredReply.Builder page = ExpiredReply.newBuilder();
 
   /** The post or message that has ended the page by being too young; 0 for none. */
@@ -51,6 +54,7 @@ public final class RetentionQuery {
     }
     this.reads = reads;
     retention = reads.graph().community().retention();
+    tickMs = retention.clock().last().timeMs();
   }
 
   public static RetentionReply answer(int host, TimelineReads reads, RetentionRequest request) {
@@ -62,7 +66,7 @@ public final class RetentionQuery {
     if (request.hasPreview()) {
       query.count(request.getPreview());
     } else if (request.getRule() == Command.MarkExpired.UNPINNED) {
-      query.findUnpinned();
+      query.findPassedOver(request);
     } else {
       query.find(query.retention.ruleAt(request.getRule()));
     }
@@ -98,6 +102,8 @@ public final class RetentionQuery {
           if (isPinned(found)) {
             page.setPinned(page.getPinned() + 1);
             return true;
+          } else if (isOpenPoll(found, preview.getNowMs())) {
+            return true;
           }
           page.setFiles(page.getFiles() + Picture.shownBy(command).size());
           if (command instanceof Command.Post) {
@@ -125,8 +131,28 @@ public final class RetentionQuery {
         });
   }
 
-  /** A post that no rule has passed over needs nothing: a later page will find it. */
-  private void findUnpinned() {
+  /**
+   * Finds the posts that a rule has kept because of a pin or an open poll, and needs to keep no
+   * longer. A post that no rule has passed over needs nothing: a later page will find it.
+   */
+  private void findPassedOver(ExpiredRequest request) {
+    TreeSet<Long> posts = nextUnpinned();
+    if (request.hasPollsAfterIndex()) {
+      posts.addAll(nextPolls(request.getPollsAfterIndex(), DELETIONS_MAX - posts.size()));
+    }
+    for (IndexedEntry found : reads.commands(posts)) {
+      if (page.hasPolls() && page.getPolls().getFirstOpenIndex() == 0 && isOpenPoll(found)) {
+        page.getPollsBuilder().setFirstOpenIndex(found.index());
+      }
+      Stream.of(GroupRef.NONE, found.entry().group())
+          .map(retention::ruleOf)
+          .filter(rule -> found.index() <= retention.examinedIndex(rule))
+          .findFirst()
+          .ifPresent(rule -> maybeDelete(found, rule));
+    }
+  }
+
+  private TreeSet<Long> nextUnpinned() {
     List<Retention.Unpinned> ends = retention.unpinned(DELETIONS_MAX);
     TreeSet<Long> posts = new TreeSet<>();
     for (Retention.Unpinned end : ends) {
@@ -136,13 +162,21 @@ public final class RetentionQuery {
       }
     }
     page.setMore(ends.size() == DELETIONS_MAX);
-    for (IndexedEntry found : reads.commands(posts)) {
-      Stream.of(GroupRef.NONE, found.entry().group())
-          .map(retention::ruleOf)
-          .filter(rule -> found.index() <= retention.examinedIndex(rule))
-          .findFirst()
-          .ifPresent(rule -> maybeDelete(found, rule));
+    return posts;
+  }
+
+  private List<Long> nextPolls(long afterIndex, int limit) {
+    long upToIndex = Math.min(retention.examinedIndex(), reads.appliedIndex());
+    ExpiredReply.Polls.Builder range = page.getPollsBuilder().setThroughIndex(afterIndex);
+    if (limit == 0 || afterIndex >= upToIndex) {
+      range.setMore(afterIndex < upToIndex);
+      return List.of();
     }
+    List<Long> polls =
+        reads.lists(new TimelineReads.Lists(POLLS, afterIndex, upToIndex, limit, true)).get(0);
+    boolean isFull = polls.size() == limit;
+    range.setMore(isFull).setThroughIndex(isFull ? polls.get(limit - 1) : upToIndex);
+    return polls;
   }
 
   /** Offers the next posts and messages of an age, until the visitor returns false. */
@@ -208,13 +242,22 @@ public final class RetentionQuery {
               GroupRef.NONE,
               new Command.RemoveMessage(
                   message.author(), index, message.talkAt(index), message.others(), rule.index())));
-    } else if (command instanceof Command.Post post && !isPinned(found)) {
+    } else if (command instanceof Command.Post post && !isPinned(found) && !isOpenPoll(found)) {
       long parent = Command.RemovePost.of(post, index, false, reads.format()).parent();
       page.addDeletions(
           message(
               found.entry().group().at(index),
               new Command.RemovePost(post.author(), index, false, parent, rule.index())));
     }
+  }
+
+  /** Judges by the time of the last tick, because a jump of that time suspends retention. */
+  private boolean isOpenPoll(IndexedEntry found) {
+    return isOpenPoll(found, tickMs);
+  }
+
+  private static boolean isOpenPoll(IndexedEntry found, long nowMs) {
+    return Poll.in(found.entry().command()).filter(poll -> !poll.hasEnded(nowMs)).isPresent();
   }
 
   private boolean isPinned(IndexedEntry found) {

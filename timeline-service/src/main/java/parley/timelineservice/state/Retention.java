@@ -70,9 +70,16 @@ public final class Retention {
     return start;
   }
 
-  /** Returns the index up to which a rule has deleted everything but pinned posts. */
+  /**
+   * Returns the index up to which a rule has deleted everything but pinned posts and open polls.
+   */
   public synchronized long examinedIndex(Rule rule) {
     return marksByRule.getOrDefault(rule.index(), Mark.NONE).throughIndex();
+  }
+
+  /** Returns the highest index that any rule has examined. */
+  public synchronized long examinedIndex() {
+    return marksByRule.values().stream().mapToLong(Mark::throughIndex).max().orElse(0);
   }
 
   /** Returns the oldest ends of pins that are not examined yet. */

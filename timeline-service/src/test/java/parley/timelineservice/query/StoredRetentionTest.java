@@ -17,6 +17,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.proto.store.ExpiredReply;
@@ -150,6 +151,35 @@ class StoredRetentionTest {
 
     replica.awaitNoFileHas("pinned-post");
     assertThat(retention().unpinned(1)).isEmpty();
+  }
+
+  @Test
+  void aPollThatARuleHasPassedOverIsFoundAfterItsEndAndARestart() {
+    long endsMs = NOW_MS + 60_000;
+    Poll options = new Poll(List.of("Yes", "No"), false, false, endsMs);
+    long poll = commit(post("Tea?").with(More.NONE.withPoll(options)));
+    long rule = setRule();
+    passADay();
+    sweep(rule);
+    ExpiredRequest polls =
+        ExpiredRequest.newBuilder()
+            .setRule(Command.MarkExpired.UNPINNED)
+            .setPollsAfterIndex(0)
+            .build();
+    ExpiredReply open = RetentionQuery.answer(1, replica.reads, polls);
+    assertThat(open.getDeletionsList()).isEmpty();
+    assertThat(open.getPolls().getFirstOpenIndex()).isEqualTo(poll);
+
+    long tick = retention().clock().last().tick() + 1;
+    commit(
+        new Command.SetRetentionClock(tick, 1, false, false, retention().clock().index(), endsMs));
+    replica.store();
+    replica.close();
+    replica = new TestReplica(folder);
+
+    assertThat(RetentionQuery.answer(1, replica.reads, polls).getDeletionsList())
+        .map(entry -> EntryCodec.entry(entry).command())
+        .containsExactly(new Command.RemovePost("ann", poll, false, 0, rule));
   }
 
   @Test

@@ -25,8 +25,8 @@ import picocli.CommandLine.ParameterException;
     name = "retention",
     description = {
       "Shows or changes after how many days posts and messages are deleted.",
-      "Pinned posts stay. Changes need an operator on a host, or an administrator who is signed"
-          + " in.",
+      "Pinned posts and open polls stay. Changes need an operator on a host, or an administrator"
+          + " who is signed in.",
       "Turning a rule on or shortening it shows totals, asks, and then waits a day. In a group, the"
           + " shorter of its own rule and the community's applies."
     },

@@ -156,15 +156,15 @@ final class InstanceEndpoints {
     if (rule.getDays() != 0) {
       sentences.add(
           Text.of(
-              "Posts and private messages are deleted automatically, except pinned posts. Maximum"
-                  + " age in days: {days}",
+              "Posts and private messages are deleted automatically, except pinned posts and open"
+                  + " polls. Maximum age in days: {days}",
               rule.getDays()));
     }
     if (rule.getPendingDays() != 0) {
       sentences.add(
           Text.of(
               "A new rule starts within a day. It deletes posts and private messages, except pinned"
-                  + " posts. Maximum age in days: {days}",
+                  + " posts and open polls. Maximum age in days: {days}",
               rule.getPendingDays()));
     }
     return sentences.stream()

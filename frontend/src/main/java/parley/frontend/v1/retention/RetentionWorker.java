@@ -24,10 +24,11 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
+import parley.proto.store.ExpiredReply;
 
 /**
  * Keeps the retention clock and deletes what has expired, on the primary's frontend. After each
- * tick the rules take turns, with one page a second. The log has the progress, and the state
+ * tick the rules take turns, with one page a second. The log has the rules' progress, and the state
  * machine checks each deletion, so terms may overlap. Owned by the loop.
  */
 public final class RetentionWorker implements PrimaryRole.Work {
@@ -80,6 +81,7 @@ public final class RetentionWorker implements PrimaryRole.Work {
     /** The rules that may have more to delete, as in {@link Command.MarkExpired}. */
     private final Set<Long> turns = new LinkedHashSet<>();
 
+    private PollCursor polls = new PollCursor();
     private long pollDueMs = Long.MIN_VALUE;
     private long pageDueMs = Long.MIN_VALUE;
     private long plannedAtIndex;
@@ -121,6 +123,8 @@ public final class RetentionWorker implements PrimaryRole.Work {
       pollDueMs = Math.min(pollDueMs, keeper.tickDueMs());
       if (clock.last().isSuspended()) {
         turns.clear();
+        // The clock may have been set back, which reopens polls.
+        polls = new PollCursor();
       } else if (clock.index() != plannedAtIndex) {
         plannedAtIndex = clock.index();
         policy.rules().stream()
@@ -145,9 +149,13 @@ public final class RetentionWorker implements PrimaryRole.Work {
       long rule = turns.iterator().next();
       turns.remove(rule);
       host.sync();
-      Deletions page = ask((replica, then) -> replica.deletions(rule, then));
+      long pollsAfterIndex = polls.afterIndex;
+      Deletions page = ask((replica, then) -> replica.deletions(rule, pollsAfterIndex, then));
       if (submitAll(page.entries()).contains(Outcome.OUT_OF_SEQUENCE)) {
         return;
+      }
+      if (rule == Command.MarkExpired.UNPINNED && polls.advance(page.polls())) {
+        turns.add(rule);
       }
       // Reading a short page without deletions again is cheaper than an entry at each tick.
       boolean needsMark =
@@ -159,6 +167,31 @@ public final class RetentionWorker implements PrimaryRole.Work {
           && page.more()) {
         turns.add(rule);
       }
+    }
+  }
+
+  /**
+   * The position in the list of all polls, among which rules have passed over the open ones. A
+   * term's first round reads the whole list, and each later one begins at the oldest open poll.
+   */
+  private static final class PollCursor {
+    /** All polls up to this index have ended, and were examined since. */
+    private long endedIndex;
+
+    private long afterIndex;
+
+    /** Moves past a page whose deletions are done. Returns whether the round continues. */
+    boolean advance(ExpiredReply.Polls page) {
+      if (afterIndex == endedIndex) {
+        long firstOpen = page.getFirstOpenIndex();
+        long ended =
+            firstOpen == 0
+                ? page.getThroughIndex()
+                : Math.min(firstOpen - 1, page.getThroughIndex());
+        endedIndex = Math.max(endedIndex, ended);
+      }
+      afterIndex = page.getMore() ? page.getThroughIndex() : endedIndex;
+      return page.getMore();
     }
   }
 

@@ -33,8 +33,12 @@ export function ruleSentences({ community = {}, group, suspension } = {}) {
   /** @param {number} days */
   const sentence = days =>
     group
-      ? t('Posts in this group are deleted when they are {age} old. Pinned posts stay.', { age: ageText(days) })
-      : t('Posts and private messages are deleted when they are {age} old. Pinned posts stay.', { age: ageText(days) });
+      ? t('Posts in this group are deleted when they are {age} old. Pinned posts and open polls stay.', {
+          age: ageText(days),
+        })
+      : t('Posts and private messages are deleted when they are {age} old. Pinned posts and open polls stay.', {
+          age: ageText(days),
+        });
   const rules = [community, group ?? {}];
   const shortest = Math.min(...rules.map(rule => rule.days || Infinity));
   const sentences = shortest < Infinity ? [sentence(shortest)] : [];

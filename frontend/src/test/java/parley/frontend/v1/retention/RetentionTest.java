@@ -36,6 +36,8 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.More;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
@@ -90,6 +92,13 @@ class RetentionTest {
 
   private long post() {
     return post(GroupRef.NONE);
+  }
+
+  private long poll(GroupRef in, int hours) {
+    long endsMs = store.timeMs() + Duration.ofHours(hours).toMillis();
+    More more = More.NONE.withPoll(new Poll(List.of("Yes", "No"), false, false, endsMs));
+    Command post = new Command.Post("ann", "Tea?", 0, 0, false).with(more).at(store.timeMs());
+    return store.commitIn(in, Deed.NONE, post);
   }
 
   private List<Long> deleted() {
@@ -163,6 +172,36 @@ class RetentionTest {
     ann.call(getUnpinPostMethod(), "user: 'ann' index: " + pinnedInGroup);
     passHours(1);
     assertThat(deleted()).containsExactly(old, inGroup, message, pinnedInGroup);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "group: 'class5b'"})
+  void anOpenPollStaysUntilItEndsAndHoldsNothingBack(String scope) {
+    long last = poll(group, 48 + 31);
+    long ended = poll(group, 1);
+    long pinned = poll(group, 48 + 27);
+    long unpinned = poll(group, 48 + 29);
+    List<Long> pages = IntStream.range(0, 110).mapToObj(i -> poll(group, 48 + 27)).toList();
+    long plain = post(group);
+    jump(2);
+    connect();
+    ann.call(getPinPostMethod(), "user: 'ann' index: " + pinned);
+    ann.call(getPinPostMethod(), "user: 'ann' index: " + unpinned);
+    assertThat(admin.call(getGetRetentionPreviewMethod(), "days: 1 " + scope).getPosts())
+        .isEqualTo(2);
+    set("days: 1 " + scope);
+
+    passHours(25);
+    ann.call(getUnpinPostMethod(), "user: 'ann' index: " + unpinned);
+    passHours(1);
+    assertThat(deleted()).containsExactly(ended, plain);
+
+    passHours(2);
+    assertThat(deleted()).hasSize(112).containsAll(pages);
+    passHours(2);
+    assertThat(deleted()).hasSize(113).endsWith(unpinned);
+    passHours(2);
+    assertThat(deleted()).hasSize(114).endsWith(last);
   }
 
   @Test
