@@ -151,5 +151,24 @@ class LinkPreviewsIT extends SingleHost {
             .get(0);
     operate("DELETE", "/v1/users/ann/posts/" + tea, "");
     PATIENCE.await("the picture is deleted", () -> send(request(1, file)).statusCode() == 404);
+    filterCards(mia, live, plain);
+  }
+
+  /** Only the cards say "bitter". The page has loaded one of them before the filter exists. */
+  private void filterCards(Phone mia, String earlier, String plain) throws Exception {
+    mia.open("/settings?show=filters").has("[data-action=add-filter]");
+    mia.call(
+        "POST",
+        "/v1/users/mia/filters",
+        "{'requestId': 'r', 'change': {'title': 'Tea', 'contexts': ['HOME', 'PUBLIC', 'ACCOUNT'],"
+            + " 'action': 'HIDE', 'keywords': [{'text': 'bitter'}]}}");
+    mia.open("/@ann").has(article(plain)).lacks(article(earlier));
+
+    // New posts wait behind the button only while she reads further down.
+    mia.load("/").has(article(plain)).until("(scrollTo(0, 400), scrollY === 400)");
+    String other = post("ann", "'text': 'No link'");
+    mia.has("[data-new-posts='1']");
+    String waiting = post("ann", "'text': '%s/waiting'".formatted(site));
+    awaitRead(mia, waiting).tap("[data-new-posts='2']").has(article(other)).lacks(article(waiting));
   }
 }

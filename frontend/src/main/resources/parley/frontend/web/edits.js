@@ -59,12 +59,25 @@ async function readAgain(index) {
   }
 }
 
-/** Puts the newest known version into a post. */
-function update(post) {
+/**
+ * Puts the newest known version into a post, and returns the post.
+ *
+ * @template {Record<string, any>} Post
+ * @param {Post} post
+ */
+export function withKnownEdits(post) {
   const version = versions.get(post.index);
   if (version && !isOlder(version, post)) {
-    Object.assign(post, version);
+    // The reader may have changed a filter since that version was loaded.
+    const { filtered } = isOlder(post, version) ? version : post;
+    Object.assign(post, version, { filtered });
   }
+  return post;
+}
+
+/** Does the same, and loads the post if a newer version exists. */
+function update(post) {
+  withKnownEdits(post);
   readAgain(post.index);
 }
 

@@ -84,7 +84,7 @@ class FiltersTest extends MastodonTest {
             .getAsJsonObject();
     assertThat(fieldsOfEach(changed.get("keywords"), "keyword")).containsExactly("wolf", "fox");
     assertThat(fields(changed, "title", "filter_action", "expires_at"))
-        .isEqualTo("Pets warn " + fields(made, "expires_at"));
+        .isEqualTo("Pets blur " + fields(made, "expires_at"));
     assertThat(changed.get("context")).hasToString("[\"home\",\"thread\"]");
     assertThat(sendJson("PUT" + path, "{\"expires_in\": null}").get("expires_at").isJsonNull())
         .isTrue();
@@ -197,19 +197,54 @@ class FiltersTest extends MastodonTest {
     }
   }
 
+  /** Returns the action of Bob's filter in the list of filters, and then in his first status. */
+  private List<String> actions(String userAgent) throws Exception {
+    String[] headers = {"authorization", "Bearer " + bob, "user-agent", userAgent};
+    JsonElement filters = JsonParser.parseString(http.send("GET" + FILTERS, "", headers).body());
+    JsonElement home = JsonParser.parseString(http.send(HOME, "", headers).body());
+    JsonElement matches = home.getAsJsonArray().get(0).getAsJsonObject().get("filtered");
+    return List.of(
+        fieldsOfEach(filters, "filter_action").get(0),
+        fieldsOfEach(matches, "filter.filter_action").get(0));
+  }
+
   @Test
-  void appsSeeBlurAsWarnAndDoNotOverwriteIt() throws Exception {
+  void appsSeeTheActionThatWasSet() throws Exception {
     String path = filter("cat");
     post(alice, "A cat");
-    json(bob, "PUT" + path, "filter_action", "blur");
-    json(bob, "PUT" + path, "title", "Cats", "filter_action", "warn");
+    for (String action : List.of("blur", "warn", "hide", "blur")) {
+      assertThat(fields(json(bob, "PUT" + path, "filter_action", action), "filter_action"))
+          .isEqualTo(action);
+      json(bob, "PUT" + path, "title", "Cats");
+      assertThat(actions("Tusky/29.0")).containsExactly(action, action);
+    }
+  }
 
-    assertThat(fields(first(bob, "GET" + FILTERS), "filter_action")).isEqualTo("warn");
-    assertThat(
-            fieldsOfEach(
-                first(bob, HOME).getAsJsonObject().get("filtered"), "filter.filter_action"))
-        .containsExactly("warn");
-    assertThat(as(bob, "GET /v1/users/bob/filters").body()).contains("BLUR");
+  @Test
+  void iceCubesSeesBlurAsWarn() throws Exception {
+    json(bob, "PUT" + filter("cat"), "filter_action", "blur");
+    post(alice, "A cat");
+
+    assertThat(actions("Tusky/29.0")).containsExactly("blur", "blur");
+    assertThat(actions("Ice%20Cubes/2130 CFNetwork/3860 Darwin/25.3.0"))
+        .containsExactly("warn", "warn");
+    assertThat(actions("Tusky/29.0")).containsExactly("blur", "blur");
+  }
+
+  @Test
+  void aWordThatOnlyTheCardHasIsFiltered() throws Exception {
+    filter("football");
+    String post = post(alice, "Read this");
+    assertThat(matches(first(bob, HOME))).isEmpty();
+
+    try (BufferedReader bobs = listen(bob, "user")) {
+      addCard(post, "Football results");
+      assertThat(matches(JsonParser.parseString(next(bobs, "status.update"))))
+          .containsExactly("No football");
+    }
+    assertThat(matches(first(bob, HOME))).containsExactly("No football");
+    assertThat(as(bob, "GET /v1/posts/%s?viewer=bob".formatted(post)).body())
+        .contains("No football");
   }
 
   @Test

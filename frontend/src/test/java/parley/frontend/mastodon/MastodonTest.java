@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -25,6 +26,8 @@ import parley.frontend.oauth.App;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.LinkPreview;
+import parley.log.More;
 
 /** Two users of apps made for Mastodon, and the requests that such apps send. */
 public abstract class MastodonTest {
@@ -104,6 +107,15 @@ public abstract class MastodonTest {
 
   protected String post(String token, String text) throws Exception {
     return fields(json(token, "POST /api/v1/statuses", "status", text), "id");
+  }
+
+  /** Adds a link preview to a post, as a host does some seconds after it. */
+  void addCard(String post, String title) {
+    long index = Long.parseLong(post);
+    Command.Post posted = (Command.Post) cluster.store().command(index);
+    LinkPreview card = new LinkPreview("https://news.example/1", title, "", Optional.empty());
+    More more = More.decode(posted.more()).withLinkPreview(card);
+    cluster.store().commit(Command.EditPost.amending(index, posted, more, cluster.store().index()));
   }
 
   /** Returns the key for push from each place where apps look for it; empty where it is missing. */

@@ -92,6 +92,30 @@ class PersonalSettingsTest extends MastodonTest {
   }
 
   @Test
+  void aFilterHidesTheNotificationsOfAPostWhoseCardMatches() throws Exception {
+    json(
+        bob,
+        "POST /api/v2/filters",
+        "title",
+        "Sport",
+        "context[]",
+        "notifications",
+        "filter_action",
+        "hide",
+        "keywords_attributes[0][keyword]",
+        "football");
+    String tea = post(alice, "Tea, @bob?");
+    String news = post(alice, "Read this, @bob");
+    assertUnread(news, tea);
+    assertThat(pushed()).as("a push does not wait for the card").containsExactly(tea, news);
+
+    addCard(news, "Football results");
+    Simulation.advance(Duration.ofSeconds(1));
+
+    assertUnread(tea);
+  }
+
+  @Test
   void aMutedThreadIsQuietInAllBranchesEvenAcrossADeletedReply() throws Exception {
     String root = post(bob, "Tea?");
     String early = reply(alice, root);

@@ -48,15 +48,15 @@ final class FilterEndpoints {
 
   /** Adds all routes but the two lists. */
   static void addTo(Routes routes) {
-    add(routes, "POST", "v2/filters", r -> FilterEntities.filter(create(r, change(r))));
-    add(routes, "GET", "v2/filters/{id}", r -> FilterEntities.filter(filter(r)));
+    add(routes, "POST", "v2/filters", r -> r.entities().filter(create(r, change(r))));
+    add(routes, "GET", "v2/filters/{id}", r -> r.entities().filter(filter(r)));
     add(routes, "PUT PATCH", "v2/filters/{id}", FilterEndpoints::updateFilter);
     add(routes, "DELETE", "v2/filters/{id}", r -> delete(r, r.id()));
     add(
         routes,
         "GET",
         "v2/filters/{id}/keywords",
-        r -> FilterEntities.filter(filter(r)).get("keywords"));
+        r -> r.entities().filter(filter(r)).get("keywords"));
     add(routes, "POST", "v2/filters/{id}/keywords", FilterEndpoints::addKeyword);
     add(routes, "GET", "v2/filters/keywords/{id}", r -> FilterEntities.keyword(keyword(r).value));
     add(routes, "PUT PATCH", "v2/filters/keywords/{id}", FilterEndpoints::updateKeyword);
@@ -65,7 +65,7 @@ final class FilterEndpoints {
         routes,
         "GET",
         "v2/filters/{id}/statuses",
-        r -> FilterEntities.filter(filter(r)).get("statuses"));
+        r -> r.entities().filter(filter(r)).get("statuses"));
     add(routes, "POST", "v2/filters/{id}/statuses", FilterEndpoints::addStatus);
     add(routes, "GET", "v2/filters/statuses/{id}", r -> FilterEntities.status(status(r).value));
     add(routes, "DELETE", "v2/filters/statuses/{id}", FilterEndpoints::deleteStatus);
@@ -84,7 +84,7 @@ final class FilterEndpoints {
   }
 
   static Response list(AppRequest request) {
-    return Response.json(Json.array(Lists.transform(all(request), FilterEntities::filter)));
+    return Response.json(Json.array(Lists.transform(all(request), request.entities()::filter)));
   }
 
   static Response listPhrases(AppRequest request) {
@@ -94,13 +94,7 @@ final class FilterEndpoints {
   }
 
   private static JsonObject updateFilter(AppRequest request) {
-    FilterChange.Builder change = change(request);
-    // Apps see BLUR as "warn", and send that back with any other change.
-    if (change.getAction() == Filter.Action.WARN
-        && filter(request).getAction() == Filter.Action.BLUR) {
-      change.clearAction();
-    }
-    return FilterEntities.filter(update(request, request.id(), change));
+    return request.entities().filter(update(request, request.id(), change(request)));
   }
 
   private static JsonObject addKeyword(AppRequest request) {

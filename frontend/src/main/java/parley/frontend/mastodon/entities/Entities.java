@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import parley.proto.v1.Filter;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
@@ -27,8 +28,9 @@ import parley.proto.v1.User;
  *
  * @param origin the address of this host's page, such as {@code http://host1:8055}
  * @param users the users in the posts, by name
+ * @param knowsBlur whether the app accepts the filter action "blur". If not, it gets "warn"
  */
-public record Entities(String origin, Map<String, User> users) {
+public record Entities(String origin, Map<String, User> users, boolean knowsBlur) {
 
   /** The visibility of group posts. Apps then offer no boost, and keep replies private. */
   public static final String PRIVATE = "private";
@@ -43,6 +45,11 @@ public record Entities(String origin, Map<String, User> users) {
 
   public MessageEntities messages() {
     return new MessageEntities(this);
+  }
+
+  /** Converts a filter, with its keywords and statuses. */
+  public JsonObject filter(Filter filter) {
+    return FilterEntities.filter(filter, knowsBlur);
   }
 
   /** Returns the names of all users in some posts, and in those that they quote. */
@@ -115,8 +122,8 @@ public record Entities(String origin, Map<String, User> users) {
 
   /**
    * Returns the names and values of a Status, without {@code account} and {@code reblog}. Except
-   * for a quote, they depend only on the post, the origin, and the ids of the answered and
-   * mentioned users.
+   * for a quote, they depend only on the post, the origin, {@link #knowsBlur}, and the ids of the
+   * answered and mentioned users.
    */
   Object[] statusFields(Post post) {
     String url = url(post);
@@ -209,7 +216,7 @@ public record Entities(String origin, Map<String, User> users) {
       post.getThreadMuted(),
       "filtered",
       Lists.transform(
-          post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex()))
+          post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex(), knowsBlur))
     };
   }
 

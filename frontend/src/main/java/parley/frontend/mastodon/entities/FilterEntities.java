@@ -11,7 +11,11 @@ import parley.proto.v1.FilterMatch;
 public final class FilterEntities {
   private FilterEntities() {}
 
-  public static JsonObject filter(Filter filter) {
+  /**
+   * @param knowsBlur see {@link Entities}
+   */
+  static JsonObject filter(Filter filter, boolean knowsBlur) {
+    boolean isUnknown = filter.getAction() == Filter.Action.BLUR && !knowsBlur;
     return Json.object(
         "id",
         Long.toString(filter.getId()),
@@ -22,8 +26,7 @@ public final class FilterEntities {
         "expires_at",
         filter.hasExpireTime() ? Json.time(filter.getExpireTime()) : null,
         "filter_action",
-        // Mastodon 4.2 has no "blur", and some apps reject a page with an unknown action.
-        filter.getAction() == Filter.Action.HIDE ? "hide" : "warn",
+        name(isUnknown ? Filter.Action.WARN : filter.getAction()),
         "keywords",
         Lists.transform(filter.getKeywordsList(), FilterEntities::keyword),
         "statuses",
@@ -49,7 +52,7 @@ public final class FilterEntities {
   public static JsonObject phrase(Filter filter, Filter.Keyword keyword) {
     JsonObject phrase =
         Json.part(
-            filter(filter.toBuilder().clearKeywords().clearPosts().build()),
+            filter(filter.toBuilder().clearKeywords().clearPosts().build(), true),
             "context",
             "expires_at");
     phrase.addProperty("id", Long.toString(keyword.getId()));
@@ -60,10 +63,10 @@ public final class FilterEntities {
   }
 
   /** Converts a match of the post at this index into a FilterResult. */
-  static JsonObject result(FilterMatch match, long index) {
+  static JsonObject result(FilterMatch match, long index, boolean knowsBlur) {
     return Json.object(
         "filter",
-        filter(match.getFilter()),
+        filter(match.getFilter(), knowsBlur),
         "keyword_matches",
         match.getKeywordsCount() == 0 ? null : match.getKeywordsList(),
         "status_matches",

@@ -30,14 +30,15 @@ public final class StatusRenderer {
   /**
    * @param named the ids of the users whom a post answers and mentions; 0 for a hidden one
    */
-  private record Key(String origin, MessageLite source, List<Long> named) {
+  private record Key(String origin, MessageLite source, List<Long> named, boolean lacksBlur) {
     // The generated methods use method handles, which are slow until C2 has compiled them.
     @Override
     public boolean equals(Object other) {
       return other instanceof Key key
           && source.equals(key.source)
           && origin.equals(key.origin)
-          && named.equals(key.named);
+          && named.equals(key.named)
+          && lacksBlur == key.lacksBlur;
     }
 
     @Override
@@ -82,12 +83,12 @@ public final class StatusRenderer {
         post.hasPoll() || post.hasQuote()
             ? unclosed(entities.statusFields(post))
             : fragment(
-                new Key(entities.origin(), post, named(entities, post)),
+                new Key(entities.origin(), post, named(entities, post), !entities.knowsBlur()),
                 () -> entities.statusFields(post)));
     parts.add(ACCOUNT);
     parts.add(
         fragment(
-            new Key(entities.origin(), author, List.of()),
+            new Key(entities.origin(), author, List.of(), false),
             () -> entities.accounts().accountFields(author)));
     parts.add(REBLOG);
   }

@@ -65,6 +65,12 @@ public record AppRequest(
   private static final Pattern ID = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
 
+  /**
+   * Ice Cubes rejects a whole page of posts if one matches a filter with the action "blur". Apple's
+   * HTTP client begins the User-Agent with the app's name.
+   */
+  private static final Pattern ICE_CUBES = Pattern.compile("Ice(%20| )?Cubes");
+
   /** The name of a field of an object in a list. */
   private static final Pattern IN_LIST =
       Pattern.compile("(?<list>.+)\\[(?<position>\\d*)]\\[(?<field>\\w+)]");
@@ -147,14 +153,19 @@ public record AppRequest(
     return new GroupLookup(this);
   }
 
+  /** Returns whether the app accepts the filter action "blur". */
+  public boolean knowsBlur() {
+    return !ICE_CUBES.matcher(http.header("user-agent").orElse("")).lookingAt();
+  }
+
   public Entities entities() {
-    return new Entities(http.origin(), Map.of());
+    return new Entities(http.origin(), Map.of(), knowsBlur());
   }
 
   public Entities entities(List<User> users) {
     Map<String, User> byName = new HashMap<>();
     users.forEach(each -> byName.put(each.getName(), each));
-    return new Entities(http.origin(), byName);
+    return new Entities(http.origin(), byName, knowsBlur());
   }
 
   /**

@@ -34,7 +34,7 @@ final class SharedStatuses {
       new ConcurrentHashMap<>();
 
   /** The post includes its counts and the reader's reactions, and links begin with the origin. */
-  private record Key(Post post, String origin) {}
+  private record Key(Post post, String origin, boolean knowsBlur) {}
 
   private record Rendered(Optional<String> json, Collection<User> users) {}
 
@@ -55,7 +55,7 @@ final class SharedStatuses {
   }
 
   private CompletionStage<Rendered> share(AppRequest request, Post post, int round) {
-    Key key = new Key(post, request.http().origin());
+    Key key = new Key(post, request.http().origin(), request.knowsBlur());
     CompletableFuture<Optional<Rendered>> own = new CompletableFuture<>();
     CompletableFuture<Optional<Rendered>> earlier = inFlight.putIfAbsent(key, own);
     if (earlier == null) {

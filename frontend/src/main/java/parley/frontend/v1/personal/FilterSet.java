@@ -6,13 +6,17 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.protobuf.util.Timestamps;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import parley.log.TextFolding;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
+import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
 
 /** The filters of one user, prepared for matching. Immutable. */
@@ -22,6 +26,8 @@ final class FilterSet {
 
   /** Bounds the filters and keywords that are added to each post of a page. */
   private static final int REPORTED_MAX = 3;
+
+  private static final Pattern HOST = Pattern.compile("://([^/?#]*)");
 
   private final KeywordMatcher matcher;
 
@@ -74,6 +80,10 @@ final class FilterSet {
     post.getPicturesList().forEach(picture -> texts.add(picture.getDescription()));
     post.getDocumentsList().forEach(document -> texts.add(document.getName()));
     post.getPoll().getOptionsList().forEach(option -> texts.add(option.getText()));
+    if (post.hasLinkPreview()) {
+      LinkPreview card = post.getLinkPreview();
+      Collections.addAll(texts, card.getTitle(), card.getDescription(), host(card));
+    }
     Map<Integer, FilterMatch.Builder> matches = new TreeMap<>();
     for (Filter.Keyword keyword : matcher.find(texts)) {
       FilterMatch.Builder match =
@@ -96,6 +106,12 @@ final class FilterSet {
       }
     }
     return reported;
+  }
+
+  /** A card shows the host after all redirects, which the post's own link may lack. */
+  private static String host(LinkPreview card) {
+    Matcher host = HOST.matcher(card.getUrl());
+    return host.find() ? host.group(1) : "";
   }
 
   private FilterMatch.Builder newMatch(int position) {

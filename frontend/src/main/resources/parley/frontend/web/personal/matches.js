@@ -1,4 +1,5 @@
 /** Decides what the reader's filters do to a post. The hosts do the matching. */
+import { withKnownEdits } from '../edits.js';
 import { t } from '../i18n/translate.js';
 import { me } from '../session.js';
 
@@ -20,8 +21,15 @@ const matching = ({ author, filtered = [] }, context = '', ...actions) =>
     .map(match => match.filter)
     .filter(filter => author !== me() && filter.contexts.includes(context) && actions.includes(filter.action));
 
-/** A thread folds such a post instead, to keep its replies in place. @param {Post} post @param {string} [context] */
-export const isFilteredOut = (post, context) => context !== 'THREAD' && matching(post, context, 'HIDE').length > 0;
+/**
+ * Returns whether a list leaves the post out. A link preview or an edit may have added the match since the post arrived.
+ * A thread folds such a post instead, to keep its replies in place.
+ *
+ * @param {Post} post
+ * @param {string} [context]
+ */
+export const isFilteredOut = (post, context) =>
+  context !== 'THREAD' && matching(withKnownEdits(post), context, 'HIDE').length > 0;
 
 /**
  * Returns the warnings that stand in place of the whole post, and of its pictures. Each may be empty.

@@ -117,6 +117,21 @@ class FilterSetTest {
     assertThat(new FilterSet(List.of(filter)).match(post.build(), 0)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "https://news.example/1, Football results, '', 1",
+    "https://news.example/1, Results, All about football, 1",
+    "https://www.football.example/1, Results, '', 1",
+    "https://news.example/football, Results, '', 0"
+  })
+  void filterMatchesWhatACardShows(String url, String title, String description, int matches) {
+    Filter filter = Filter.newBuilder().addKeywords(keyword(1, "football", true)).build();
+    Post.Builder post = Post.newBuilder().setText("https://short.example/1");
+    post.getLinkPreviewBuilder().setUrl(url).setTitle(title).setDescription(description);
+
+    assertThat(new FilterSet(List.of(filter)).match(post.build(), 0)).hasSize(matches);
+  }
+
   private static String text(Random random, int lettersMax) {
     return random
         .ints(1 + random.nextInt(lettersMax), 0, 5)
