@@ -220,7 +220,7 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|Challenges|SecondFactorCheck"
+                  + "|Challenges|SecondFactorCheck|LoggedPictures"
                   + "|PersonalRulesCache.*|RetentionQuestions|GroupDeletion|PollEndTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")

@@ -69,6 +69,7 @@ import parley.frontend.replicas.TailBacklog;
 import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
+import parley.frontend.v1.pictures.LoggedPictures;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.retention.RetentionWorker;
 import parley.frontend.v1.scheduled.PostTimer;
@@ -361,7 +362,7 @@ public final class Frontend implements AutoCloseable {
               connections,
               inProcess,
               new TreeSet<>(pages.values()),
-              pictures,
+              new LoggedPictures(loop, services, pictures),
               webSettings,
               clusterTime::nowMs);
       loop.every(HOSTS_MS, () -> web.setHosts(new TreeSet<>(pages.values())));

@@ -5,6 +5,7 @@ import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.protobuf.ByteString;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -22,9 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.RawHttp;
+import parley.log.Command;
+import parley.log.Picture;
 
 /** Pictures over HTTP: the file is the body, and every host shows it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -127,6 +131,52 @@ class PictureRoutesTest {
       assertThat(answer.statusCode()).isEqualTo(404);
       assertThat(answer.body()).contains("there is no such picture");
     }
+  }
+
+  /** A restore leaves the files of later posts on the disk. */
+  @Test
+  void aFileThatTheLogDoesNotNameIsNeverServed() throws Exception {
+    String name = uploadedName();
+    try (FakeCluster restored = new FakeCluster()) {
+      byte[] file = cluster.store().pictureFile(2, name).toByteArray();
+      List.of(1, 2, 3).forEach(host -> restored.store().putPictureFile(host, file));
+      Browser starting = restored.browser(1);
+      assertThat(starting.get("/media/" + name).statusCode()).isEqualTo(404);
+
+      restored.store().signUp("ann");
+      for (String path : List.of("/media/" + name, "/media/" + name + "/small")) {
+        assertThat(starting.get(path).statusCode()).isEqualTo(404);
+        assertThat(starting.get(path, "if-none-match", '"' + name + '"').statusCode())
+            .isEqualTo(404);
+      }
+    }
+  }
+
+  @Test
+  void aLaggingHostCatchesUpBeforeItDeniesAPicture() throws Exception {
+    String name = uploadedName();
+    byte[] file = cluster.store().pictureFile(2, name).toByteArray();
+    try (FakeCluster lagging = new FakeCluster()) {
+      FakeStore store = lagging.store();
+      store.signUp("ann");
+      Browser behind = lagging.browser(1);
+      assertThat(behind.get("/media/" + name).statusCode()).isEqualTo(404);
+      store.stopTails(1, 2, 3);
+      store.putPictureFile(2, file);
+      Picture picture = new Picture(0, ByteString.fromHex(name), 9, 9, "", file.length);
+      store.commit(new Command.AddPicture("ann", picture, 0));
+      assertThat(behind.get("/media/" + name).statusCode()).as("it cannot know").isEqualTo(503);
+
+      store.beforeNext("Lookup", store::resumeTails);
+      assertThat(behind.get("/media/" + name).statusCode()).isEqualTo(200);
+
+      store.hold();
+      assertThat(behind.get("/media/" + name).statusCode()).as("without a primary").isEqualTo(200);
+    }
+  }
+
+  private String uploadedName() throws Exception {
+    return fields(upload("/v1/users/ann/pictures", Photos.jpeg(9, 9)), "name");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package parley.timelineservice.backup;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Optional;
 import parley.common.PictureFolder;
 
@@ -19,15 +20,20 @@ final class PictureCopy {
     this.to = to;
   }
 
-  /** Copies the new files, except damaged ones. */
+  /** Copies all new files, except damaged ones. */
   void run() throws IOException {
     for (int part = 0; part < PictureFolder.PARTS; part++) {
-      for (String name : from.files(part).keySet()) {
-        Optional<byte[]> file = to.length(name) > 0 ? Optional.empty() : from.read(name);
-        if (file.isPresent()) {
-          to.write(name, file.get());
-          copied++;
-        }
+      run(from.files(part).keySet());
+    }
+  }
+
+  /** Copies those of these files that are new, except missing and damaged ones. */
+  void run(Collection<String> names) throws IOException {
+    for (String name : names) {
+      Optional<byte[]> file = to.length(name) > 0 ? Optional.empty() : from.read(name);
+      if (file.isPresent()) {
+        to.write(name, file.get());
+        copied++;
       }
     }
   }

@@ -122,7 +122,8 @@ final class RestoreCommand implements Callable<Integer> {
       PictureFolder saved, HostArguments host, LogSummary logSummary, PrintWriter out)
       throws IOException {
     PictureCopy copy = new PictureCopy(saved, new PictureFolder(host.folder().pictures()));
-    copy.run();
+    // The folder also serves later backups, whose pictures may have been deleted since.
+    copy.run(logSummary.files());
     out.println(copy);
     long missing = logSummary.missing(saved);
     if (missing > 0) {

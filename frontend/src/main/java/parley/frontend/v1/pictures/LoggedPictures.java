@@ -1,0 +1,141 @@
+package parley.frontend.v1.pictures;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import parley.common.PictureFolder;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.error.ApiError;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.pictures.PictureSource;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Picture;
+import parley.log.PostingKind;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Reads only the files that the log names. A disk may hold others: after a restore, it still has
+ * the files of later posts, and nobody could delete those. Any thread may call.
+ *
+ * <p>A known name needs no primary. An unknown name may be newer than this frontend's timeline, so
+ * the frontend catches up and looks again before it denies the file.
+ */
+public final class LoggedPictures implements PictureSource {
+
+  private static final int TIMEOUT_MS = 10_000;
+  private static final int WAITING_MAX = 1_024;
+
+  /** The oldest use of a file is its upload, so one small page nearly always suffices. */
+  private static final int USES_AT_ONCE = 4;
+
+  private final FrontendLoop loop;
+  private final FrontendServices services;
+  private final PictureSource files;
+  private final Semaphore lookups = new Semaphore(WAITING_MAX);
+
+  /** Without a primary, unknown names wait until their timeout, and must not crowd out others. */
+  private final Semaphore catchUps = new Semaphore(WAITING_MAX);
+
+  /**
+   * @param files reads any file that a host has
+   */
+  public LoggedPictures(FrontendLoop loop, FrontendServices services, PictureSource files) {
+    this.loop = loop;
+    this.services = services;
+    this.files = files;
+  }
+
+  @Override
+  public CompletionStage<Optional<byte[]>> read(String name) {
+    return isLogged(name)
+        .thenCompose(
+            isLogged ->
+                isLogged ? files.read(name) : CompletableFuture.completedStage(Optional.empty()));
+  }
+
+  private CompletionStage<Boolean> isLogged(String name) {
+    if (!PictureFolder.isName(name)) {
+      return CompletableFuture.completedStage(false);
+    }
+    return ask(lookups, result -> search(name, 0, result))
+        .thenCompose(isKnown -> isKnown ? CompletableFuture.completedStage(true) : catchUp(name));
+  }
+
+  private CompletionStage<Boolean> catchUp(String name) {
+    return ask(
+        catchUps,
+        result -> services.access().whenCurrent(isWanted(result), () -> search(name, 0, result)));
+  }
+
+  /** Starts a step on the loop, unless too many wait. */
+  private CompletionStage<Boolean> ask(
+      Semaphore places, Consumer<CompletableFuture<Boolean>> step) {
+    if (!places.tryAcquire()) {
+      return CompletableFuture.failedStage(
+          new ApiError(ErrorReason.HOST_BUSY, "too many files are being read here; try again later")
+              .toGrpc());
+    }
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    CompletionStage<Boolean> released = result.whenComplete((found, why) -> places.release());
+    loop.execute(
+        () -> {
+          loop.after(TIMEOUT_MS, () -> expire(result));
+          step.accept(result);
+        });
+    return released;
+  }
+
+  private static void expire(CompletableFuture<Boolean> result) {
+    if (!result.isDone()) {
+      result.completeExceptionally(
+          new ApiError(
+                  ErrorReason.HOSTS_UNAVAILABLE,
+                  "this host cannot find out now whether the file exists; try again")
+              .toGrpc());
+    }
+  }
+
+  /** Searches the file's list after an index. Other files may share it, as its key is a hash. */
+  private void search(String name, long afterIndex, CompletableFuture<Boolean> result) {
+    long asOf = services.timeline().appliedIndex();
+    if (asOf == 0 || !services.knows(EntryCodec.PICTURE_FORMAT)) {
+      result.complete(false);
+      return;
+    }
+    Lookup oldest =
+        new Lookup(asOf).list(PostingKind.picture(name)).part(afterIndex, asOf, true, USES_AT_ONCE);
+    Consumer<Lookup.Found> then =
+        found -> {
+          List<Long> uses = found.lists().get(0);
+          boolean isNamed = found.commands().values().stream().anyMatch(use -> names(use, name));
+          if (isNamed || uses.size() < USES_AT_ONCE) {
+            result.complete(isNamed);
+          } else {
+            search(name, uses.get(USES_AT_ONCE - 1), result);
+          }
+        };
+    services
+        .replicas()
+        .as(Reader.HOST)
+        .lookup(oldest, new ReplicaCallback<>(isWanted(result), then));
+  }
+
+  /** The upload alone does not decide, because a report can outlast the user who uploaded. */
+  private static boolean names(Command use, String name) {
+    return use instanceof Command.AddPicture add
+        ? !add.removed() && add.picture().name().equals(name)
+        : Picture.shownBy(use).stream().anyMatch(shown -> shown.name().equals(name));
+  }
+
+  private static BooleanSupplier isWanted(CompletableFuture<?> result) {
+    return () -> !result.isDone();
+  }
+}
