@@ -63,7 +63,8 @@ final class CertsCommand implements Callable<Integer> {
       names = "--without",
       paramLabel = "N",
       description =
-          "Change the key although host N is down. It needs a copy of cluster.p12 afterwards.")
+          "Change the key without host N, which is down or was stolen. It cannot join"
+              + " again until it gets the new cluster.p12.")
   private Set<Integer> without = Set.of();
 
   @Override
@@ -102,9 +103,7 @@ final class CertsCommand implements Callable<Integer> {
     for (int host : without) {
       config.host(host);
     }
-    // A single host has nobody to lose contact with.
-    Set<Integer> mayBeDown = config.hosts().size() == 1 ? config.hosts().keySet() : without;
-    return new KeyChange(conf, (key, condition) -> await(config, key, condition), mayBeDown);
+    return new KeyChange(conf, (key, condition) -> await(config, key, condition), without);
   }
 
   private static Map<Integer, KeyProbe.Result> await(

@@ -1,5 +1,6 @@
 package parley.client.cli;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ConfigException;
 import parley.common.tls.ClusterKey;
@@ -20,9 +24,9 @@ import parley.common.tls.KeyProbe.Result;
  * pose as a host.
  *
  * @param conf the configuration folder of this host
- * @param mayBeDown the hosts that need not answer
+ * @param leftOut the hosts that take no part, whatever they answer: they are down, or stolen
  */
-record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
+record KeyChange(Path conf, Hosts hosts, Set<Integer> leftOut) {
   private static final String DIFFERS =
       "the cluster key of %s differs from this host's: see parley status";
 
@@ -53,9 +57,17 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
     The new key is in %s.
     1. Copy it to the same folder of any other host, for example with scp. Like cluster.p12, it
        must belong to the user that runs Parley, with mode 600.
-    2. Run parley certs --switch on each host, including this one.\
+    2. Run parley certs --switch%s on each host, including this one.%s\
     """
-        .formatted(ClusterKey.nextFile(conf));
+        .formatted(
+            ClusterKey.nextFile(conf),
+            leftOut.stream()
+                .sorted()
+                .map(host -> " --without " + host)
+                .collect(Collectors.joining()),
+            leftOut.isEmpty()
+                ? ""
+                : "\nSkip %s in both steps.".formatted(KeyProbe.names(new TreeSet<>(leftOut))));
   }
 
   /** Retires the old key on this host, and returns what is left to do. */
@@ -78,7 +90,8 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
             Result.OTHER,
             "the new key is missing on %s: copy cluster-next.p12 there, for the user that runs"
                 + " Parley and with mode 600. If it is there, see the timeline service's log; hosts"
-                + " of release 1.0 must be upgraded first"));
+                + " of release 1.0 must be upgraded first. Never copy it to a stolen host: leave"
+                + " that out with --without N"));
     ClusterKey.switchToNext(conf);
     return "This host has switched to the new key.\n" + remaining(next.get());
   }
@@ -95,7 +108,7 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
   private void require(ClusterKey key, Map<Result, String> refusals)
       throws UserError, InterruptedException {
     List<String> reasons =
-        reasons(hosts.await(key, found -> reasons(found, refusals).isEmpty()), refusals);
+        reasons(await(key, found -> reasons(found, refusals).isEmpty()), refusals);
     if (!reasons.isEmpty()) {
       throw new UserError("nothing has changed, because " + String.join("; and ", reasons));
     }
@@ -110,7 +123,8 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
       }
     }
     for (int host : with(Result.SILENT, found)) {
-      if (!mayBeDown.contains(host)) {
+      // A single host has nobody to lose contact with.
+      if (found.size() + leftOut.size() > 1) {
         reasons.add(
             "host %d does not answer with a key: start it, or leave it out with --without %d"
                 .formatted(host, host));
@@ -122,7 +136,7 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
   private String remaining(ClusterKey key) throws InterruptedException {
     // A host that is switching also closes the connection of a probe, and so seems silent once.
     Map<Integer, Result> found =
-        hosts.await(key, now -> now.values().stream().allMatch(Result.SAME::equals));
+        await(key, now -> now.values().stream().allMatch(Result.SAME::equals));
     List<String> lines = new ArrayList<>();
     found.forEach(
         (host, result) ->
@@ -137,7 +151,20 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> mayBeDown) {
                           case OTHER -> "has another key; copy this cluster.p12 there";
                           case SILENT -> "does not answer; it needs this cluster.p12 to start";
                         })));
+    for (int host : new TreeSet<>(leftOut)) {
+      lines.add(
+          "  host %d: left out. If it was stolen, give it no key, and run parley replace %1$d ADDRESS. If it is only down, it needs this cluster.p12 to start"
+              .formatted(host));
+    }
     return String.join("\n", lines);
+  }
+
+  /** Ignores the hosts that are left out, because a thief decides what a stolen one answers. */
+  private Map<Integer, Result> await(ClusterKey key, Predicate<Map<Integer, Result>> condition)
+      throws InterruptedException {
+    UnaryOperator<Map<Integer, Result>> takingPart =
+        all -> Maps.filterKeys(all, host -> !leftOut.contains(host));
+    return takingPart.apply(hosts.await(key, all -> condition.test(takingPart.apply(all))));
   }
 
   private static List<Integer> with(Result result, Map<Integer, Result> found) {

@@ -66,7 +66,6 @@ class KeyChangeTest {
     on(1).renew();
     copyTo(2);
     assertRefused(on(1)::switchOver, "the new key is missing on host 3");
-    assertRefused(on(1, 3)::switchOver, "the new key is missing on host 3");
     assertRefused(on(3)::switchOver, "copy cluster-next.p12 from host 1 and host 2");
     assertThat(ClusterKey.of(conf(1)).orElseThrow().isSameAs(old)).isTrue();
   }
@@ -77,7 +76,23 @@ class KeyChangeTest {
     copyTo(2);
     down.add(3);
     assertRefused(on(1)::switchOver, "--without 3");
-    assertThat(on(1, 3).switchOver()).contains("has switched", "host 3: does not answer");
+    assertThat(on(1, 3).switchOver()).contains("has switched", "host 3: left out");
+  }
+
+  @Test
+  void aStolenHostThatStillAnswersIsLeftOutAndGetsNoKey() throws Exception {
+    on(3).renew(); // The thief makes a key of his own.
+    assertThat(on(1, 3).renew()).contains("--switch --without 3", "Skip host 3");
+    assertRefused(on(1, 3)::switchOver, "the new key is missing on host 2:");
+    copyTo(2);
+    assertRefused(on(1)::switchOver, "Never copy it to a stolen host");
+
+    on(1, 3).switchOver();
+    assertThat(on(2, 3).switchOver())
+        .contains("host 1: refuses", "host 2: refuses", "host 3: left out", "parley replace 3")
+        .doesNotContain("copy this");
+    assertThat(ClusterKey.of(conf(2)).orElseThrow().isSameAs(old)).isFalse();
+    assertThat(on(1, 3).switchOver()).as("repeated").contains("no new key");
   }
 
   @Test

@@ -68,7 +68,7 @@ public final class KeyProbe {
 
   /** Tells operators, in one line, that a host and some others refuse each other's keys. */
   public static String mismatch(int host, Collection<Integer> others) {
-    return "the cluster keys differ: host %d has another cluster.p12 than %s. Copy the file that most hosts have to the others, and restart those"
+    return "the cluster keys differ: host %d has another cluster.p12 than %s. Copy the file that most hosts have to the others, and restart those. Never copy it to a stolen machine: use parley replace"
         .formatted(host, names(others));
   }
 
