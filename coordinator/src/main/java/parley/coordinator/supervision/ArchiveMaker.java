@@ -90,7 +90,7 @@ public final class ArchiveMaker {
   private void archiveServices(ClassArchive services, HelperProcess helper)
       throws IOException, InterruptedException {
     // The command makes the services load the classes with which they answer a client.
-    if (services.isMissing() && runStatusCommand(helper) != HelperProcess.Outcome.POSTPONED) {
+    if (services.isMissing() && runStatusCommand(helper).isConclusive()) {
       services.make(
           Stream.of(ProcessKind.values())
               .map(kind -> RoleFiles.of(arguments.folder(), kind).classes())

@@ -168,7 +168,7 @@ final class ClassArchive {
       return true;
     }
     Files.deleteIfExists(unfinished);
-    if (outcome == HelperProcess.Outcome.POSTPONED) {
+    if (!outcome.isConclusive()) {
       return false;
     }
     if (folder.toFile().getUsableSpace() >= ROOM_MIN) {

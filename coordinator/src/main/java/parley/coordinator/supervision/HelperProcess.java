@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
  * @param folder is locked while the process runs. {@code scripts/run_local.sh} locks the data
  *     folder while its own commands are the tenth process
  * @param cancelled kills the process when it completes
+ * @param defaultLimit kills a process that has no limit of its own
  */
-record HelperProcess(Path folder, CompletionStage<?> cancelled) {
+record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration defaultLimit) {
   /** Long enough for a busy machine. */
   private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
 
@@ -32,12 +33,21 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled) {
   private static final int KILLED = 128 + 9;
   private static final int TERMINATED = 128 + 15;
 
+  HelperProcess(Path folder, CompletionStage<?> cancelled) {
+    this(folder, cancelled, DEFAULT_LIMIT);
+  }
+
   enum Outcome {
     SUCCEEDED,
     FAILED,
     TIMED_OUT,
     /** The folder was locked, or the process was killed. Another attempt may succeed. */
-    POSTPONED
+    POSTPONED;
+
+    /** Returns whether the process ran to its end. A timeout may only show a busy machine. */
+    boolean isConclusive() {
+      return this == SUCCEEDED || this == FAILED;
+    }
   }
 
   /** How a process has ended, and the end of its standard output unless that was redirected. */
@@ -45,7 +55,7 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled) {
 
   /** Runs the builder's command, and returns or throws only after the process has ended. */
   Outcome run(ProcessBuilder builder) throws IOException, InterruptedException {
-    return run(builder, DEFAULT_LIMIT).outcome();
+    return run(builder, defaultLimit).outcome();
   }
 
   /** Runs the builder's command likewise, and kills it and its descendants at the time limit. */

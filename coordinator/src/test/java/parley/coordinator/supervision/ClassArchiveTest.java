@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,6 +124,19 @@ class ClassArchiveTest {
     Files.writeString(list, "java/lang/Object\n");
 
     slow.make(List.of(list), new HelperProcess(home, CompletableFuture.completedFuture(null)));
+
+    assertThat(slow.isMissing()).isTrue();
+    assertThat(list).exists();
+  }
+
+  @Test
+  void attemptThatTimesOutLeavesTheArchiveToALaterOne() throws Exception {
+    Path java = Files.writeString(home.resolve("java"), "#!/bin/sh\nexec sleep 600\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    ClassArchive slow = new ClassArchive(home.resolve("cache"), java, jars);
+    Files.writeString(list, "java/lang/Object\n");
+
+    slow.make(List.of(list), new HelperProcess(home, new CompletableFuture<>(), Duration.ZERO));
 
     assertThat(slow.isMissing()).isTrue();
     assertThat(list).exists();

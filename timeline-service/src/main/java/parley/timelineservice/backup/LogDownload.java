@@ -1,12 +1,23 @@
 package parley.timelineservice.backup;
 
+import com.google.common.base.Throwables;
+import io.grpc.ConnectivityState;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;
 import parley.common.StatusWords;
@@ -16,6 +27,7 @@ import parley.common.config.OperatorKey;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
 import parley.proto.store.CopyLogRequest;
+import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
@@ -31,10 +43,20 @@ public final class LogDownload implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 8 << 20;
   private static final long ANSWER_SECONDS = 60;
   private static final long COPY_HOURS = 24;
+  private static final int ATTEMPTS = 6;
+  private static final long RECONNECT_SECONDS = 10;
+
+  /** The failures that a busy machine causes. */
+  private static final Set<Status.Code> PASSING =
+      Set.of(
+          Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.RESOURCE_EXHAUSTED);
 
   private final String address;
   private final String operatorKey;
   private final ManagedChannel channel;
+
+  /** Whether a part of the log has arrived, which shows that the address is right. */
+  private boolean hasAnswered;
 
   /**
    * Connects to a service.
@@ -69,40 +91,142 @@ public final class LogDownload implements AutoCloseable {
 
   /** Returns the status of the service. */
   StatusReply status() throws IOException {
-    try {
-      return StoreGrpc.newBlockingStub(channel)
-          .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-          .status(StatusRequest.getDefaultInstance());
-    } catch (StatusRuntimeException e) {
-      throw failure(e);
+    for (int failures = 1; ; failures++) {
+      try {
+        return StoreGrpc.newBlockingStub(channel)
+            .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+            .status(StatusRequest.getDefaultInstance());
+      } catch (StatusRuntimeException e) {
+        awaitRetry(e, failures);
+      }
     }
   }
 
   /**
-   * Passes on all slots that are applied now, in order, no faster than the receiver takes them.
+   * Passes on all slots that are applied now, in order, no faster than the receiver takes them. If
+   * the connection breaks, it resumes after the last slot.
    *
    * @throws IOException in one line for people, if the service cannot be reached, or refuses
    */
   public void copyLog(SlotReceiver to) throws IOException {
-    try {
+    Copy copy = new Copy(to);
+    int failures = 0;
+    while (true) {
+      long fromSlot = copy.nextSlot;
+      try {
+        copy.resume();
+        return;
+      } catch (StatusRuntimeException e) {
+        failures = copy.nextSlot > fromSlot ? 1 : failures + 1;
+        awaitRetry(e, failures);
+      }
+    }
+  }
+
+  /** One copy of the log, which may take several calls. */
+  private final class Copy {
+    private final SlotReceiver to;
+    private long nextSlot = 1;
+
+    /** Where the first call has ended the log, which receivers rely on; -1 until it answers. */
+    private long upToSlot = -1;
+
+    Copy(SlotReceiver to) {
+      this.to = to;
+    }
+
+    void resume() throws IOException {
       Iterator<LogSlots> log =
           StoreGrpc.newBlockingStub(channel)
               .withDeadlineAfter(COPY_HOURS, TimeUnit.HOURS)
               .copyLog(
-                  CopyLogRequest.newBuilder().setFromSlot(1).setOperatorKey(operatorKey).build());
+                  CopyLogRequest.newBuilder()
+                      .setFromSlot(nextSlot)
+                      .setOperatorKey(operatorKey)
+                      .build());
       while (log.hasNext()) {
-        to.onSlots(log.next());
+        pass(log.next());
       }
-    } catch (StatusRuntimeException e) {
-      throw failure(e);
+      if (nextSlot <= upToSlot) {
+        throw Status.UNAVAILABLE
+            .withDescription("its log ends before slot %d of %d".formatted(nextSlot, upToSlot))
+            .asRuntimeException();
+      }
+    }
+
+    private void pass(LogSlots chunk) throws IOException {
+      boolean isFirst = upToSlot < 0;
+      if (isFirst) {
+        upToSlot = chunk.getUpToSlot();
+      }
+      List<LogSlot> slots =
+          chunk.getSlotsList().stream().filter(slot -> slot.getSlot() <= upToSlot).toList();
+      if (isFirst || !slots.isEmpty()) {
+        to.onSlots(chunk.toBuilder().clearSlots().addAllSlots(slots).setUpToSlot(upToSlot).build());
+      }
+      if (!slots.isEmpty()) {
+        nextSlot = slots.get(slots.size() - 1).getSlot() + 1;
+      }
+      hasAnswered = true;
     }
   }
 
-  private IOException failure(StatusRuntimeException e) {
-    return new IOException(
-        "the timeline service at %s cannot be copied (%s); if it runs elsewhere, name the hosts with --conf; if it does not run, its data folder with --data"
-            .formatted(address, StatusWords.of(e.getStatus())),
-        e);
+  /**
+   * Reconnects for the next attempt, or throws if none can help. On an overloaded machine, the
+   * service closes a connection whose handshake or ping takes too long.
+   *
+   * @param failures how many attempts in a row have failed without progress
+   */
+  private void awaitRetry(StatusRuntimeException e, int failures) throws IOException {
+    String failed =
+        "the timeline service at %s cannot be copied (%s)"
+            .formatted(address, StatusWords.of(e.getStatus()));
+    if (!hasAnswered && Throwables.getCausalChain(e).stream().anyMatch(LogDownload::isAbsence)) {
+      throw new IOException(
+          failed
+              + "; if it runs elsewhere, name the hosts with --conf; if it does not run, its data"
+              + " folder with --data",
+          e);
+    } else if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+      throw new IOException(
+          failed + "; name its data folder with --data, or try again if the host has restarted", e);
+    } else if (!PASSING.contains(e.getStatus().getCode())
+        || Throwables.getRootCause(e) instanceof GeneralSecurityException) {
+      throw new IOException(failed + "; see parley status and its log", e);
+    } else if (failures == ATTEMPTS) {
+      throw new IOException(
+          "%s after %d attempts; see parley status and its log, and try again"
+              .formatted(failed, ATTEMPTS),
+          e);
+    }
+    try {
+      awaitConnection();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException(failed + ", and the command was interrupted", interrupted);
+    }
+  }
+
+  /** Returns when the channel is connected, or after some seconds. The next call tells which. */
+  private void awaitConnection() throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(RECONNECT_SECONDS);
+    channel.resetConnectBackoff();
+    ConnectivityState state = channel.getState(true);
+    while (state != ConnectivityState.READY) {
+      CountDownLatch changed = new CountDownLatch(1);
+      channel.notifyWhenStateChanged(state, changed::countDown);
+      if (!changed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+      state = channel.getState(true);
+    }
+  }
+
+  /** Returns whether a failure shows that no service listens at the address. */
+  private static boolean isAbsence(Throwable cause) {
+    return (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException))
+        || cause instanceof NoRouteToHostException
+        || cause instanceof UnknownHostException;
   }
 
   @Override

@@ -37,10 +37,14 @@ final class LargeMessageCheck implements AutoCloseable {
   /** After this time, other processes kill a service that hangs. */
   private static final long ANSWER_MILLIS = 5_000;
 
-  private static final int CONNECT_MILLIS = 1_000;
+  /** A host that needs longer for small packets is busy, which also explains a late large one. */
+  private static final int SMALL_MILLIS = 500;
+
+  /** More than a server sends to a client that says nothing. */
+  private static final int GREETING_BYTES_MAX = 1_024;
 
   /** A single answer may be late for other reasons. */
-  private static final int LOST_MIN = 2;
+  private static final int LOST_MIN = 3;
 
   /** Takes several packets. The answer repeats the name, and takes as many. */
   private static final HealthCheckRequest LARGE =
@@ -88,9 +92,13 @@ final class LargeMessageCheck implements AutoCloseable {
 
   /**
    * Opens a new connection each time, because nothing arrives on a connection behind a lost packet.
-   * With certificates, its beginning is a large message already.
+   * With certificates, its beginning is a large message already. A loss counts only if the host
+   * answers small packets promptly, both before and after it.
    */
   static boolean losesLarge(RpcThreads threads, String address, Access access, long answerMillis) {
+    if (!answersSmall(address)) {
+      return false;
+    }
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(HostNameResolver.target(address), access.channels())
             .overrideAuthority(access.name())
@@ -104,22 +112,29 @@ final class LargeMessageCheck implements AutoCloseable {
       return false;
     } catch (StatusRuntimeException e) {
       // Any other failure comes from the host itself: it knows no service of this name.
-      return e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED && accepts(address);
+      return e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED && answersSmall(address);
     } finally {
       channel.shutdownNow();
     }
   }
 
-  /** Returns whether the host accepts connections, which takes small packets only. */
-  private static boolean accepts(String address) {
+  /**
+   * Returns whether the host promptly closes a connection that this one has ended. Connecting alone
+   * proves nothing, because the kernel also accepts for a process that gets no processor time.
+   */
+  static boolean answersSmall(String address) {
+    long begunNanos = System.nanoTime();
     int colon = address.lastIndexOf(':');
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
           new InetSocketAddress(
               address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
-          CONNECT_MILLIS);
-      return true;
-    } catch (IOException unreachable) {
+          SMALL_MILLIS);
+      socket.setSoTimeout(SMALL_MILLIS);
+      socket.shutdownOutput();
+      socket.getInputStream().readNBytes(GREETING_BYTES_MAX);
+      return System.nanoTime() - begunNanos < TimeUnit.MILLISECONDS.toNanos(SMALL_MILLIS);
+    } catch (IOException unreachableOrBusy) {
       return false;
     }
   }
@@ -134,7 +149,7 @@ final class LargeMessageCheck implements AutoCloseable {
     return hosts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "it can exchange only small messages with %s: a link between them, such as a VPN, probably has a smaller MTU than their network interfaces"
+            "it can exchange only small messages with %s: small packets are answered at once, but messages of 4 KB time out. Check the MTU of the links between them"
                 .formatted(hosts));
   }
 

@@ -2,13 +2,17 @@ package parley.timelineservice.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Closer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,11 +44,13 @@ class LargeMessageCheckTest {
   @Test
   void hostsThatGetOnlySmallMessagesAreNamedUntilLargeOnesArrive() {
     check.look();
-    assertThat(check.problem()).as("one answer may be late").isEmpty();
+    check.look();
+    assertThat(check.problem()).as("some answers may be late").isEmpty();
     check.look();
     assertThat(check.problem().orElse("")).contains("with host 2: ", "MTU");
 
     behindVpn.add("three:1");
+    check.look();
     check.look();
     check.look();
     assertThat(check.problem().orElse("")).contains("with host 2 and host 3: ");
@@ -56,17 +62,39 @@ class LargeMessageCheckTest {
 
   @Test
   @Tag("system")
-  void onlyAHostThatAcceptsConnectionsAndAnswersNothingLosesLargeMessages(@TempDir Path data)
+  void onlyAHostThatAnswersSmallPacketsAloneLosesLargeMessages(@TempDir Path data)
       throws IOException {
+    InetAddress loopback = InetAddress.getByName("127.0.0.1");
     try (FakeHost host = new FakeHost(2, data);
-        ServerSocket behindVpn = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        ServerSocket overloaded = new ServerSocket(0, 5, loopback);
+        ServerSocket behindVpn = new ServerSocket(0, 5, loopback)) {
       String well = host.serve("127.0.0.1", 0);
       String lossy = "127.0.0.1:" + behindVpn.getLocalPort();
+      new Thread(() -> answerOnlyEnds(behindVpn)).start();
 
       assertThat(losesLarge(host, well, Patience.LIMIT.toMillis())).isFalse();
-      assertThat(losesLarge(host, lossy, 100)).isTrue();
+      assertThat(losesLarge(host, "127.0.0.1:" + overloaded.getLocalPort(), 100)).isFalse();
+      // If this machine is busy, the check rightly draws no conclusion.
+      Awaitility.await().atMost(Patience.LIMIT).until(() -> losesLarge(host, lossy, 100));
+      Awaitility.await().atMost(Patience.LIMIT).until(() -> LargeMessageCheck.answersSmall(well));
       host.stopServing();
       assertThat(losesLarge(host, well, Patience.LIMIT.toMillis())).isFalse();
+    }
+  }
+
+  /** Answers no message, but closes each connection on which the caller sends nothing. */
+  private static void answerOnlyEnds(ServerSocket server) {
+    try (Closer callers = Closer.create()) {
+      while (true) {
+        Socket caller = callers.register(server.accept());
+        if (caller.getInputStream().read() < 0) {
+          caller.close();
+        }
+      }
+    } catch (IOException e) {
+      if (!server.isClosed()) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
