@@ -1,5 +1,6 @@
 package parley.client.cli.grow;
 
+import com.google.common.base.Stopwatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,12 +35,16 @@ import parley.common.config.ProcessKind;
 /**
  * Asks the frontends of a cluster, and the liveness ports of this machine's processes.
  *
- * @param timeout how long a new host may copy the log
+ * @param timeout how long a new host may take to start and to copy the log
+ * @param progress learns meanwhile what that host is doing
  */
-record ClusterQueries(Path data, Duration timeout) implements RunningHosts {
+record ClusterQueries(Path data, Duration timeout, Consumer<String> progress)
+    implements RunningHosts {
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final Duration FOLLOW = Duration.ofSeconds(60);
+  private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
   private static final int POLL_MS = 500;
+  private static final Set<String> JOINED = Set.of("primary", "standby", "observer");
 
   /** A frontend waits only half a second for a replica, which a busy one may miss. */
   private static final int ATTEMPTS = 4;
@@ -49,13 +56,8 @@ record ClusterQueries(Path data, Duration timeout) implements RunningHosts {
 
   @Override
   public Map<Integer, String> roles(ClusterConfig config, Set<Integer> hosts) {
-    List<ServerAddress> frontends =
-        hosts.stream()
-            .map(id -> config.hosts().get(id))
-            .map(host -> new ServerAddress(host.address(), config.settings().frontendPort()))
-            .toList();
     Map<Integer, String> roles = new TreeMap<>();
-    try (ClusterProbe probe = new ClusterProbe(frontends, Trust.ANYBODY)) {
+    try (ClusterProbe probe = probe(config, hosts)) {
       for (int attempt = 0; attempt < ATTEMPTS && roles.size() < hosts.size(); attempt++) {
         for (ClusterStatus.Host host : probe.status(ANSWER).hosts()) {
           host.replica().ifPresent(replica -> roles.put(host.id(), replica.role()));
@@ -88,11 +90,64 @@ record ClusterQueries(Path data, Duration timeout) implements RunningHosts {
 
   @Override
   public void awaitJoined(int host, ClusterConfig plan) throws InterruptedException, UserError {
-    Set<String> joined = Set.of("primary", "standby", "observer");
-    await(
-        timeout,
-        () -> joined.contains(roles(plan, Set.of(host)).getOrDefault(host, "")),
+    awaitHosts(
+        plan,
+        Set.of(host),
+        status -> true,
         "host %d has not joined yet, and keeps trying; see parley status".formatted(host));
+  }
+
+  /** Waits until all hosts vote, and one accepts writes. */
+  void awaitServing(ClusterConfig config) throws InterruptedException, UserError {
+    awaitHosts(
+        config,
+        config.hosts().keySet(),
+        status -> status.primary().isPresent(),
+        "not all hosts serve; see parley status");
+  }
+
+  private void awaitHosts(
+      ClusterConfig config, Set<Integer> hosts, Predicate<ClusterStatus> also, String problem)
+      throws InterruptedException, UserError {
+    Stopwatch sinceReport = Stopwatch.createStarted();
+    try (ClusterProbe probe = probe(config, hosts)) {
+      await(
+          timeout,
+          () -> {
+            ClusterStatus status = probe.status(ANSWER);
+            List<String> pending = pending(status);
+            if (sinceReport.elapsed().compareTo(BETWEEN_REPORTS) >= 0) {
+              pending.forEach(progress);
+              sinceReport.reset().start();
+            }
+            return pending.isEmpty() && also.test(status);
+          },
+          problem);
+    }
+  }
+
+  /** Returns a line for each host that neither votes nor observes yet. */
+  static List<String> pending(ClusterStatus status) {
+    return status.hosts().stream()
+        .filter(host -> host.replica().filter(its -> JOINED.contains(its.role())).isEmpty())
+        .map(host -> "Waiting for %s: %s".formatted(host.frontend().host(), activity(host)))
+        .toList();
+  }
+
+  private static String activity(ClusterStatus.Host host) {
+    return host.joining()
+        .map(joining -> "%s, %d %% done".formatted(joining.step(), joining.percent()))
+        .or(() -> host.replica().map(its -> "it runs, and is not up to date yet"))
+        .orElse(host.problem());
+  }
+
+  private static ClusterProbe probe(ClusterConfig config, Set<Integer> hosts) {
+    return new ClusterProbe(
+        hosts.stream()
+            .map(id -> config.hosts().get(id))
+            .map(host -> new ServerAddress(host.address(), config.settings().frontendPort()))
+            .toList(),
+        Trust.ANYBODY);
   }
 
   private static void await(Duration limit, BooleanSupplier condition, String problem)

@@ -7,12 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import parley.client.ClusterProbe;
-import parley.client.ClusterStatus;
-import parley.client.ServerAddress;
-import parley.client.Trust;
 import parley.client.cli.setup.LocalHost;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
@@ -20,9 +16,8 @@ import parley.common.config.HostFolder;
 import parley.log.EntryCodec;
 
 /** Runs the scripts of the installation in {@code home}. */
-record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implements Programs {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
-  private static final int POLL_MS = 500;
+record InstalledPrograms(Path home, GrowFiles files, Duration timeout, Consumer<String> progress)
+    implements Programs {
 
   @Override
   public String release() {
@@ -30,8 +25,8 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implement
         .formatted(getClass().getPackage().getImplementationVersion(), EntryCodec.FORMAT);
   }
 
-  RunningHosts running() {
-    return new ClusterQueries(files.data(), timeout);
+  ClusterQueries running() {
+    return new ClusterQueries(files.data(), timeout, progress);
   }
 
   LocalHost host(int id) {
@@ -40,7 +35,7 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implement
 
   @Override
   public void start(int host) throws IOException, InterruptedException, UserError {
-    host(host).start();
+    host(host).start().ifPresent(why -> progress.accept("Still waiting: " + why));
   }
 
   @Override
@@ -97,28 +92,6 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout) implement
 
   @Override
   public void awaitServing(ClusterConfig config) throws InterruptedException, UserError {
-    List<ServerAddress> frontends =
-        config.hosts().values().stream()
-            .map(host -> new ServerAddress(host.address(), config.settings().frontendPort()))
-            .toList();
-    long deadline = System.nanoTime() + timeout.toNanos();
-    try (ClusterProbe probe = new ClusterProbe(frontends, Trust.ANYBODY)) {
-      while (!serves(probe.status(PROBE_TIMEOUT), frontends.size())) {
-        if (System.nanoTime() - deadline > 0) {
-          throw new UserError(
-              "not all hosts serve after %d s; see parley status".formatted(timeout.toSeconds()));
-        }
-        Thread.sleep(POLL_MS);
-      }
-    }
-  }
-
-  private static boolean serves(ClusterStatus status, int hosts) {
-    return status.primary().isPresent()
-        && status.hosts().stream()
-                .flatMap(host -> host.replica().stream())
-                .filter(replica -> Set.of("primary", "standby").contains(replica.role()))
-                .count()
-            == hosts;
+    running().awaitServing(config);
   }
 }

@@ -30,6 +30,12 @@ public final class JoinCommand implements Callable<Integer> {
   @Parameters(paramLabel = "ADDRESS", description = "The machine that has printed the command.")
   private String first;
 
+  /** Lets options that are appended to a printed command replace those that it has. */
+  @CommandLine.Spec
+  void configure(CommandLine.Model.CommandSpec spec) {
+    spec.parser().overwrittenOptionsAllowed(true);
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException, UserError {
     if (Terminals.isIn()) {

@@ -18,6 +18,7 @@ import parley.common.terminal.Printable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options that all commands of this package share. */
@@ -56,7 +57,7 @@ final class MachineOptions {
     GrowFiles files =
         new GrowFiles(
             writable(folders.conf(), createsFolders), writable(folders.data(), createsFolders));
-    return new InstalledPrograms(folders.home(), files, timeout);
+    return new InstalledPrograms(folders.home(), files, timeout, this::tell);
   }
 
   private static Path writable(Path folder, boolean creates) throws IOException, UserError {
@@ -88,13 +89,35 @@ final class MachineOptions {
     }
     String program =
         folders.home().equals(Path.of("/usr/share/parley")) ? "sudo parley" : "scripts/parley";
+    String given = sharedOptions();
     String option = port == PORT ? "" : " --port " + port;
     for (String other : others) {
       spec.commandLine()
           .getOut()
           .printf(
-              "echo %s | %s join %s --address %s%s%n", code.text(), program, own, other, option);
+              "echo %s | %s join %s%s --address %s%s%n",
+              code.text(), program, own, given, other, option);
     }
+  }
+
+  /** Returns the given options that the other machines most likely need too, for a shell. */
+  private String sharedOptions() {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    StringBuilder options = new StringBuilder();
+    for (String name : List.of("--conf", "--data")) {
+      if (parsed.hasMatchedOption(name)) {
+        Path folder = parsed.matchedOption(name).getValue();
+        options.append(" %s %s".formatted(name, quoted(folder.toAbsolutePath().toString())));
+      }
+    }
+    if (parsed.hasMatchedOption("--timeout")) {
+      options.append(" --timeout ").append(parsed.matchedOption("--timeout").stringValues().get(0));
+    }
+    return options.toString();
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   void tell(String line) {

@@ -10,7 +10,7 @@ interface Programs {
   /** Returns a text that must be equal on all machines. */
   String release();
 
-  /** Starts a host unless it runs. Does not wait for other hosts. */
+  /** Starts a host unless it runs. Does not wait for other hosts, nor until a slow host serves. */
   void start(int host) throws IOException, InterruptedException, UserError;
 
   /** Stops host 1 if it runs. */

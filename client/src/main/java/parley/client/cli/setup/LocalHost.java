@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.client.ClusterProbe;
@@ -28,6 +29,9 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(60);
   private static final int POLL_MS = 500;
 
+  /** The start script's exit status if processes run, and keep trying to serve. */
+  private static final int STILL_STARTING = 4;
+
   /** Selects the problems of a host that keep browsers out, unlike a nearly full disk. */
   private static final Pattern HTTPS_PROBLEM =
       Pattern.compile("no certificate yet|HTTPS wait|its certificate (expired|is not from)");
@@ -44,8 +48,41 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
         home, new SetupFiles(conf, data), List.of("--host", Integer.toString(host)));
   }
 
-  public void start() throws IOException, InterruptedException, UserError {
-    run(isService() ? List.of("systemctl", "enable", "--now", "parley") : script(START));
+  /**
+   * Starts the host unless it runs. The script waits for only a minute, after which a slow host
+   * continues by itself.
+   *
+   * @return why the host does not serve yet, if the script has stopped waiting
+   */
+  public Optional<String> start() throws IOException, InterruptedException, UserError {
+    List<String> command =
+        isService() ? List.of("systemctl", "enable", "--now", "parley") : script(START);
+    Exit exit = execute(command);
+    if (exit.status() == STILL_STARTING && !isService()) {
+      // Earlier lines are general advice, such as for a closed community's host without data.
+      String last = exit.errors().substring(exit.errors().lastIndexOf('\n') + 1);
+      return Optional.of(last.replaceFirst("^parley: ", ""));
+    }
+    exit.requireSuccess(command);
+    return Optional.empty();
+  }
+
+  /** Starts the host, and waits for up to this much longer than the script would. */
+  void startAndAwait(Duration timeout, Consumer<String> progress)
+      throws IOException, InterruptedException, UserError {
+    Optional<String> pending = start();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (String told = ""; pending.isPresent(); pending = start()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new UserError(
+            "%s Run the command again, with a higher --timeout than %d if the machine is slow"
+                .formatted(pending.get(), timeout.toSeconds()));
+      } else if (!pending.get().equals(told)) {
+        told = pending.get();
+        progress.accept("Still waiting: " + told);
+      }
+      Thread.sleep(POLL_MS);
+    }
   }
 
   public void stop() throws IOException, InterruptedException, UserError {
@@ -132,6 +169,18 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
 
   /** Runs a program to its end, and fails with its error output. */
   public static void run(List<String> command) throws IOException, InterruptedException, UserError {
+    execute(command).requireSuccess(command);
+  }
+
+  private record Exit(int status, String errors) {
+    void requireSuccess(List<String> command) throws UserError {
+      if (status != 0) {
+        throw new UserError("%s failed: %s".formatted(String.join(" ", command), errors));
+      }
+    }
+  }
+
+  private static Exit execute(List<String> command) throws IOException, InterruptedException {
     // The host's user may have no access to the current folder.
     Process process =
         new ProcessBuilder(command)
@@ -140,8 +189,6 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
             .start();
     process.getOutputStream().close();
     String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new UserError("%s failed: %s".formatted(String.join(" ", command), errors.strip()));
-    }
+    return new Exit(process.waitFor(), errors.strip());
   }
 }

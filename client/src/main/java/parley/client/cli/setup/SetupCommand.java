@@ -67,7 +67,7 @@ public final class SetupCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "120",
       converter = Seconds.class,
-      description = "Seconds to wait for the certificate (${DEFAULT-VALUE}).")
+      description = "Seconds to wait for a slow start, and for the certificate (${DEFAULT-VALUE}).")
   private Duration timeout;
 
   private LineQueue answers;
@@ -105,7 +105,7 @@ public final class SetupCommand implements Callable<Integer> {
       files.setLinkPreviews(linkPreviews);
     }
     tell("Starting Parley…");
-    host.start();
+    host.startAndAwait(timeout, this::tell);
     boolean isInUse = prepareCommunity(host, wasPublic);
     boolean changesDomain = wasPublic && !newDomain.equals(oldDomain);
     if (isInUse && changesDomain) {
@@ -119,7 +119,7 @@ public final class SetupCommand implements Callable<Integer> {
       tell("Getting a certificate for %s…".formatted(newDomain));
       host.stop();
       files.makePublic(newDomain);
-      host.start();
+      host.startAndAwait(timeout, this::tell);
       host.awaitHttps(timeout);
     }
     report(host, wanted.settings().httpsAddress(newDomain), isInUse);

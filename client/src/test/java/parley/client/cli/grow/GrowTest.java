@@ -256,7 +256,7 @@ class GrowTest {
     host.create();
     ProcessBuilder service =
         new ProcessBuilder("flock", "--nonblock", host.run() + "/timeline-service.lock", "true");
-    Programs programs = new InstalledPrograms(folder, first.files, TIMEOUT);
+    Programs programs = new InstalledPrograms(folder, first.files, TIMEOUT, line -> {});
     Closeable fence = programs.fence();
     try (fence) {
       assertThat(service.start().waitFor()).isOne();
