@@ -118,6 +118,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has completed no backup for more than 36 hours. `parley status` says why."
 
+      - alert: ParleyBackupsEnded
+        expr: max(parley_backups_ended) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "No host makes daily backups any more. Set backup.folder on a voter, or run `parley backup --confirm-off`."
+
       - alert: ParleyMailOutage
         expr: max(parley_mail_outage) > 0
         for: 30m

@@ -81,6 +81,19 @@ tests:
             exp_annotations:
               summary: No host has the files of 2 pictures or documents. Copy them from a backup.
 
+  - name: backups that have ended alert until an operator confirms it
+    interval: 1m
+    input_series:
+      - {series: 'parley_backups_ended{instance="a"}', values: '1x20 0x10'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ParleyBackupsEnded
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "No host makes daily backups any more. Set backup.folder on a voter, or run `parley backup --confirm-off`."
+      - {eval_time: 25m, alertname: ParleyBackupsEnded}
+
   - name: what dies again and again
     interval: 1m
     input_series:

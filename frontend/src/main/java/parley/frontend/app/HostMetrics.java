@@ -220,6 +220,10 @@ record HostMetrics(
           "Time without a complete daily backup; NaN if the host makes none.",
           host.backups().map(backups -> (double) backups.ageSeconds()).orElse(Double.NaN));
       gauge(
+          "backups_ended",
+          "1 if no host makes daily backups any more, until an operator confirms that.",
+          host.backupsEnded() ? 1 : 0);
+      gauge(
           "search_lag_commands",
           "How many commands the search index is behind the log.",
           host.searchLag());

@@ -104,6 +104,7 @@ public final class ClusterWatch {
       long searchLag,
       String searchNotice,
       long picturesLost,
+      boolean backupsEnded,
       Optional<Backups> backups) {
 
     /** Returns whether the host's timeline service answers. */
@@ -299,6 +300,7 @@ public final class ClusterWatch {
         reply.getSearchLag(),
         reply.getSearchNotice(),
         reply.getPicturesLost(),
+        reply.getBackupsEnded(),
         reply.hasBackups() ? Optional.of(backups(reply.getBackups())) : Optional.empty());
   }
 

@@ -148,6 +148,9 @@ public record Settings(
     int logBytesMax,
     int logFiles) {
 
+  /** Stands in {@link #perHost} for a value that is not empty, but that a host does not tell. */
+  public static final String HIDDEN = "(not shown)";
+
   /** Browsers and certificate authorities try this port first, so it is no setting. */
   public static final int HTTP_PORT = 80;
 
@@ -261,6 +264,29 @@ public record Settings(
     keys.refuseOthers();
     settings.refuseContradictions(file);
     return settings;
+  }
+
+  /**
+   * Returns the settings that may differ between hosts, in the syntax of the file. The value of
+   * backup.command may contain credentials, so it is {@link #HIDDEN} unless it is empty.
+   */
+  public Map<String, String> perHost() {
+    return Map.ofEntries(
+        Map.entry("backup.folder", backup.folder()),
+        Map.entry("backup.days", Integer.toString(backup.days())),
+        Map.entry("backup.command", backup.command().isEmpty() ? "" : HIDDEN),
+        Map.entry("timeline.memory.mb", Integer.toString(timelineMemoryMb)),
+        Map.entry("frontend.memory.mb", Integer.toString(frontendMemoryMb)),
+        Map.entry("frontend.connections.max", Integer.toString(frontendConnectionsMax)),
+        Map.entry("pictures.disk.free.mb", Integer.toString(picturesDiskFreeMb)),
+        Map.entry("jvm.compiler", usesC2 ? "c2" : "c1"),
+        Map.entry(
+            "format.max", formatMax == Integer.MAX_VALUE ? "newest" : Integer.toString(formatMax)),
+        Map.entry("log.bytes.max", Integer.toString(logBytesMax)),
+        Map.entry("log.files", Integer.toString(logFiles)),
+        Map.entry("liveness.probe.ms", Integer.toString(probeMs)),
+        Map.entry("liveness.probes.lost", Integer.toString(probesLost)),
+        Map.entry("restart.pause.max.ms", Integer.toString(restartPauseMaxMs)));
   }
 
   /** Returns the settings that clients need, in the syntax of the file. They include no secret. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,20 @@ class BackupSettingsTest {
     assertThat(settings.programs())
         .containsExactly(List.of("env", "KEY=hidden", "copy", "."), List.of("prune"));
     assertThat(settings.toString()).doesNotContain("hidden");
+  }
+
+  @Test
+  void hostsTellEachOtherExactlyTheSettingsThatMayDiffer() throws Exception {
+    Map<String, String> documented = new TreeMap<>();
+    boolean mayDiffer = false;
+    for (String line : Files.readAllLines(Path.of("../zk-conf/parley.conf"))) {
+      if (line.startsWith("# --- ")) {
+        mayDiffer = line.contains("may differ");
+      } else if (mayDiffer && line.matches("\\w.*=.*")) {
+        documented.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
+      }
+    }
+    assertThat(Settings.defaults().perHost()).isEqualTo(documented);
   }
 
   @ParameterizedTest

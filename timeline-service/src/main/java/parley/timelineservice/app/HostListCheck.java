@@ -3,16 +3,22 @@ package parley.timelineservice.app;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import parley.common.RepeatedTask;
+import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
+import parley.common.config.HostFolder;
 import parley.timelineservice.replica.Halt;
 import parley.timelineservice.replica.ReplicaStatus;
 import parley.timelineservice.rpc.HostLists;
@@ -21,8 +27,15 @@ import parley.timelineservice.rpc.HostLists.Reply;
 /**
  * Finds out whether the other hosts' zoo.cfg excludes this host: it was replaced or removed, or
  * counts other voters.
+ *
+ * @param isUnknownTo tells whether a host has answered that its zoo.cfg does not name this one
  */
-record HostListCheck(ClusterConfig config, Host self, HostLists others) {
+record HostListCheck(
+    ClusterConfig config,
+    Host self,
+    HostFolder folder,
+    HostLists others,
+    IntPredicate isUnknownTo) {
   private static final long PAUSE_MS = 2_000;
 
   /**
@@ -57,7 +70,10 @@ record HostListCheck(ClusterConfig config, Host self, HostLists others) {
         continue;
       }
       Reply reply = others.voters(other.at(config.settings().timelinePort()));
-      if (reply instanceof Reply.Accepted accepted) {
+      if (reply instanceof Reply.Accepted && isUnknownTo.test(other.id())) {
+        // Hosts accept all loopback addresses, and so also a removed host on their own machine.
+        refusal = compareAddress(other, null);
+      } else if (reply instanceof Reply.Accepted accepted) {
         return isNewcomer ? compareVoters(other, accepted.voters()) : Optional.empty();
       } else if (reply instanceof Reply.Refused && refusal.isEmpty()) {
         refusal =
@@ -93,16 +109,40 @@ record HostListCheck(ClusterConfig config, Host self, HostLists others) {
     }
   }
 
+  /**
+   * @param named this host's address in the other's zoo.cfg; null if it has no such host
+   */
   private Optional<String> compareAddress(Host other, String named) {
-    return named != null && isSameMachine(self.address(), named)
-        ? Optional.empty()
-        : Optional.of(
-            "the other hosts refuse this machine (%s), because zoo.cfg at host %d %s. If it was replaced or removed, stop Parley here, and erase its data and keys. Otherwise correct that file"
-                .formatted(
-                    self.address(),
-                    other.id(),
-                    named == null
-                        ? "has no host " + self.id()
-                        : "names %s as host %d".formatted(named, self.id())));
+    if (named != null && isSameMachine(self.address(), named)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s: stop this host, and erase these folders: %s. The other hosts refuse this machine (%s), because zoo.cfg at host %d %s. If that is a mistake, erase nothing, and correct that file"
+            .formatted(
+                named == null ? "Removed" : "Replaced",
+                foldersToErase(),
+                self.address(),
+                other.id(),
+                named == null
+                    ? "has no host " + self.id()
+                    : "names %s as host %d".formatted(named, self.id())));
+  }
+
+  /** Names the folders with members' data or with keys, and the targets of links to such data. */
+  private String foldersToErase() {
+    List<String> folders = new ArrayList<>(List.of(folder.path().toString()));
+    for (Path part : List.of(folder.timeline(), folder.pictures(), folder.search())) {
+      if (Files.isSymbolicLink(part)) {
+        folders.add("the target of " + part);
+      }
+    }
+    BackupSettings backup = config.settings().backup();
+    if (backup.isOn() && !self.observes()) {
+      folders.add(
+          backup.folderOf(folder.path().getParent(), self.id())
+              + " (once another host has backups)");
+    }
+    folders.add(config.folder() + " (unless another host uses it)");
+    return String.join(", ", folders);
   }
 }

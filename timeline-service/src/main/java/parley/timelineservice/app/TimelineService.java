@@ -198,6 +198,7 @@ final class TimelineService {
             readers,
             halt);
     election.tell(loop);
+    HostSettingsWatch hostSettings = new HostSettingsWatch(config, self, process.folder().path());
     RpcServer.start(
         rpcThreads,
         new InetSocketAddress(self.address(), settings.timelinePort()),
@@ -235,7 +236,10 @@ final class TimelineService {
           files.beforeStop(loop::suspend);
           zooKeeper.close();
         });
-    new HostListCheck(config, self, new HostLists(rpcThreads, access)).start(loop::status, halt);
+    HostLists others = new HostLists(rpcThreads, access);
+    new HostListCheck(config, self, process.folder(), others, peerCheck::isUnknownTo)
+        .start(loop::status, halt);
+    hostSettings.start(others::report);
     process.serving();
     JoinWatch.start(loop, process);
     log.info(

@@ -5,11 +5,14 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import parley.common.HostSettings;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.tls.KeyProbe;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.StatusReply;
@@ -48,15 +51,34 @@ final class BackupCommand implements Callable<Integer> {
               + " have. Each time only new ones: give the same folder again.")
   private Path pictures;
 
+  @Option(
+      names = "--confirm-off",
+      description =
+          "Writes no backup. Confirms that no host is meant to make daily backups any more, which"
+              + " ends the warning on all hosts.")
+  private boolean confirmOff;
+
   @Parameters(
+      arity = "0..1",
       paramLabel = "FILE",
       description = "The backup; an older one of that name is replaced.")
   private Path file;
 
   @Override
   public Integer call() throws Exception {
+    if (confirmOff ? file != null || pictures != null : file == null) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          confirmOff
+              ? "--confirm-off writes no backup; omit FILE and --pictures"
+              : "Missing required parameter: 'FILE'");
+    }
     HostArguments host = options.host();
     ClusterConfig config = ClusterConfig.load(host.conf());
+    if (confirmOff) {
+      confirmOff(host.folder().path(), config);
+      return 0;
+    }
     BackupFile backup = new BackupFile(file);
     try (LogDownload service = connect(host, config)) {
       StatusReply status = service.status();
@@ -93,6 +115,24 @@ final class BackupCommand implements Callable<Integer> {
       }
     }
     return 0;
+  }
+
+  private void confirmOff(Path folder, ClusterConfig config) throws IOException {
+    HostSettings known = HostSettings.read(folder);
+    if (known.byHost().isEmpty()) {
+      throw new IOException(
+          "no host of this release has run in %s; pass the host's --data".formatted(folder));
+    }
+    List<Integer> active = known.mayMakeBackups(config.voters());
+    if (known.expectsBackups() && !active.isEmpty()) {
+      throw new IOException(
+          "%s may still make daily backups, so nothing was confirmed; remove backup.folder there, restart, and wait until parley status says that the backups have ended"
+              .formatted(KeyProbe.names(active)));
+    }
+    known.confirmEndOfBackups(folder);
+    spec.commandLine()
+        .getOut()
+        .println("The cluster expects no daily backups until a voter gets backup.folder.");
   }
 
   private void refuseMissingPictures(StatusReply status) throws IOException {

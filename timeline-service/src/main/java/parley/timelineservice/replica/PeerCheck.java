@@ -215,8 +215,7 @@ public final class PeerCheck {
   public Optional<String> objection(Identity other) {
     boolean known = voters.contains(other.host()) || observers.contains(other.host());
     if (other.host() == host || !known) {
-      return Optional.of(
-          "zoo.cfg at host %d does not name host %d as another one".formatted(host, other.host()));
+      return Optional.of(notNamed(host, other.host()));
     }
     if (!other.voters().equals(voters)) {
       return Optional.of(differ(other, "zoo.cfg names hosts", voters, other.voters()));
@@ -249,6 +248,16 @@ public final class PeerCheck {
     return Optional.empty();
   }
 
+  /** Hosts recognize this objection by its words, so they must stay as older releases have them. */
+  private static String notNamed(int at, int missing) {
+    return "zoo.cfg at host %d does not name host %d as another one".formatted(at, missing);
+  }
+
+  /** Returns whether another host has answered that its zoo.cfg does not name this one. */
+  public boolean isUnknownTo(int other) {
+    return Optional.of(notNamed(other, host)).equals(verdicts.get(other));
+  }
+
   /** Returns the same words at both hosts. */
   private String differ(Identity other, String what, Object here, Object there) {
     return host < other.host()
@@ -279,12 +288,20 @@ public final class PeerCheck {
     Optional<String> before = verdicts.put(other, objection);
     if (objection.isPresent() && !objection.equals(before)) {
       log.error(
-          "Not talking to host {}: {}. If the other hosts serve without this one, move its folder"
-              + " 'timeline' away and start again: it then copies what they hold",
-          other,
-          objection.get());
+          "Not talking to host {}: {}. {}", other, objection.get(), remedy(other, objection.get()));
     }
     return objection.isEmpty() && ownerCheck.get() == null;
+  }
+
+  /** A fresh copy of the data helps only if the data is what the hosts disagree about. */
+  private String remedy(int other, String objection) {
+    if (isUnknownTo(other)) {
+      return "If this host was removed, stop it. Otherwise correct that file";
+    }
+    return objection.startsWith("zoo.cfg") || objection.contains(" answers host ")
+        ? "Give all hosts the same server lines in zoo.cfg"
+        : "If the other hosts serve without this one, move its folder 'timeline' away and start"
+            + " again: it then copies what they hold";
   }
 
   /** Returns whether there is an objection to another replica. */

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.HostSettings;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StoreGrpc;
@@ -19,7 +20,7 @@ import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.ParleyGrpc;
 
-/** Asks other hosts what their zoo.cfg says. Each call blocks, at most for seconds. */
+/** Asks other hosts about their configuration. Each call blocks, at most for seconds. */
 public record HostLists(RpcThreads threads, Access access) {
   private static final Logger log = LoggerFactory.getLogger(HostLists.class);
   private static final int REPLY_BYTES_MAX = 1 << 20;
@@ -42,11 +43,8 @@ public record HostLists(RpcThreads threads, Access access) {
 
   /** Asks the timeline service at {@code address:port}. */
   public Reply voters(String address) {
-    try (PeerChannel peer = new PeerChannel(threads, address, REPLY_BYTES_MAX, access)) {
-      StatusReply reply =
-          StoreGrpc.newBlockingStub(peer.channel())
-              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-              .status(StatusRequest.getDefaultInstance());
+    try {
+      StatusReply reply = ask(address);
       boolean votes = Set.of("primary", "standby").contains(reply.getRole());
       return new Reply.Accepted(votes ? new TreeSet<>(reply.getVotersList()) : Set.of());
     } catch (StatusRuntimeException e) {
@@ -55,6 +53,38 @@ public record HostLists(RpcThreads threads, Access access) {
               || e.getCause() instanceof ConnectException
               || e.getCause() instanceof NoRouteToHostException;
       return isAbsent ? new Reply.Absent() : new Reply.Refused();
+    }
+  }
+
+  /** What a host tells for {@link HostSettings}. */
+  public record Report(int host, Map<String, String> settings, long backupEra) {
+
+    /** Reads a status. Release 1.1 and older ones tell only whether they make backups. */
+    public static Report of(StatusReply reply) {
+      return new Report(
+          reply.getStatus().getHost(),
+          reply.getHostSettingsCount() > 0
+              ? reply.getHostSettingsMap()
+              : HostSettings.ofOlderRelease(reply.hasBackups()),
+          reply.getBackupEra());
+    }
+  }
+
+  /** Returns the report of the timeline service at {@code address:port}, if it answers. */
+  public Optional<Report> report(String address) {
+    try {
+      return Optional.of(Report.of(ask(address)));
+    } catch (StatusRuntimeException e) {
+      log.debug("The timeline service at {} does not answer: {}", address, e.getStatus());
+      return Optional.empty();
+    }
+  }
+
+  private StatusReply ask(String address) {
+    try (PeerChannel peer = new PeerChannel(threads, address, REPLY_BYTES_MAX, access)) {
+      return StoreGrpc.newBlockingStub(peer.channel())
+          .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+          .status(StatusRequest.getDefaultInstance());
     }
   }
 

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import parley.common.BackupState;
+import parley.common.HostSettings;
 import parley.common.PerHost;
 import parley.common.terminal.FileProblem;
 import parley.proto.store.Applied;
@@ -233,6 +235,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
     String obstacle = access.keyMismatch().get().orElse(now.obstacle());
     addBackups(status);
+    addHostSettings(status);
     if (request.getWithMetrics()) {
       status.setMetrics(metrics.text());
     }
@@ -290,6 +293,24 @@ final class StoreService extends QueryService implements AutoCloseable {
               });
     } catch (IOException e) {
       status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));
+    }
+  }
+
+  private void addHostSettings(StatusReply.Builder status) {
+    try {
+      HostSettings known = HostSettings.read(settings.data());
+      status
+          .putAllHostSettings(known.byHost().getOrDefault(settings.host(), Map.of()))
+          .setBackupEra(known.backupEra());
+      if (known.haveBackupsEnded(replica.peerCheck().introduction().voters())) {
+        status
+            .setBackupsEnded(true)
+            .addWarnings(
+                "daily backups have ended: set backup.folder on a voter, or run parley backup"
+                    + " --confirm-off");
+      }
+    } catch (IOException e) {
+      status.addWarnings("the other hosts' backups are unknown: " + FileProblem.words(e));
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.common.HostSettings;
 import parley.common.PictureFolder;
 import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
@@ -213,6 +215,43 @@ class BackupMainTest {
     CommandRun restored = onHost(2, "restore", file.toString());
     assertThat(restored.exitCode()).isZero();
     assertThat(restored.out()).contains("Left out: 3 files", "This host lacks 3");
+  }
+
+  @Test
+  void restoreCopiesOnlyThePicturesOfItsBackup() throws IOException {
+    TestLog.write(timeline(1), logWithPictures(2));
+    onHost(1, "recover", file.toString(), "--yes");
+    PictureFolder saved = new PictureFolder(folder.resolve("pictures"));
+    for (int i = 0; i < 3; i++) {
+      saved.write(PictureFolder.nameOf(picture(i)), picture(i));
+    }
+
+    CommandRun restored = onHost(2, "restore", file.toString(), "--pictures=" + saved.path());
+
+    assertThat(restored.out()).contains("host2/pictures: 2 new pictures\n");
+    PictureFolder own = new PictureFolder(HostFolder.of(data, 2).pictures());
+    assertThat(own.read(PictureFolder.nameOf(picture(1)))).isPresent();
+    assertThat(own.read(PictureFolder.nameOf(picture(2)))).as("of a later backup").isEmpty();
+  }
+
+  @Test
+  void onlyBackupsThatHaveEndedCanBeConfirmed() throws IOException {
+    HostFolder host = HostFolder.of(data, 1);
+    assertThat(onHost(1, "backup", "--confirm-off").err()).contains("pass the host's --data");
+    host.create();
+    Map<String, String> on = Map.of("backup.folder", "backups");
+    Map<String, String> off = Map.of("backup.folder", "");
+    new HostSettings(1, Map.of(1, off, 2, on, 3, off)).write(host.path());
+    CommandRun refused = onHost(1, "backup", "--confirm-off");
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("parley: host 2 may still make daily backups");
+
+    new HostSettings(1, Map.of(1, off, 2, off, 3, off)).write(host.path());
+    assertThat(onHost(1, "backup", "--confirm-off").exitCode()).isZero();
+    assertThat(HostSettings.read(host.path()).expectsBackups()).isFalse();
+    assertThat(onHost(1, "backup", "--confirm-off").exitCode()).as("repeated").isZero();
+    assertThat(onHost(1, "backup", "--confirm-off", file.toString()).exitCode()).isEqualTo(2);
+    assertThat(onHost(1, "backup").exitCode()).isEqualTo(2);
   }
 
   @Test
@@ -482,8 +521,6 @@ class BackupMainTest {
       assertThat(run.err()).isEmpty();
       assertThat(run.out()).contains(saved + ": 1 new picture\n");
     }
-    CommandRun restored = onHost(2, "restore", file.toString(), "--pictures", saved.toString());
-    assertThat(restored.out()).contains("host2/pictures: 3 new pictures\n");
 
     picturesToCopy = 12;
     CommandRun early = onHost(1, "backup", file.toString(), "--pictures", saved.toString());

@@ -59,6 +59,17 @@ class ReplacedIncarnationTest {
     assertThat(objectionTo(22)).isEmpty();
   }
 
+  @Test
+  void hostLearnsFromTheObjectionThatItWasRemoved() {
+    PeerCheck removed = host(5, 50, new FakePast());
+    removed.onAnswer(1, 0, survivor.objection(removed.introduction()));
+    removed.onAnswer(2, 0, Optional.of("hosts 2 and 5 hold different timelines up to index 9"));
+
+    assertThat(removed.isUnknownTo(1)).isTrue();
+    assertThat(removed.isUnknownTo(2)).isFalse();
+    assertThat(removed.isUnknownTo(3)).isFalse();
+  }
+
   private Optional<String> objectionTo(long incarnation) {
     return survivor.objection(host(2, incarnation, new FakePast()).introduction());
   }

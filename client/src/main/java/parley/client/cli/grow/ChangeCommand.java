@@ -93,7 +93,7 @@ public abstract class ChangeCommand implements Callable<Integer> {
 
     @Override
     String advice(int host) {
-      return "Host %d runs at %s. Update DNS, firewalls and monitoring. The old machine still holds the data and the keys: erase it, or change the keys."
+      return "Host %d runs at %s. Update DNS, firewalls and monitoring. The old machine still holds the data and the keys: erase it as maintenance.md describes, or change the keys."
           .formatted(host, address);
     }
   }
@@ -144,7 +144,7 @@ public abstract class ChangeCommand implements Callable<Integer> {
 
     @Override
     String advice(int host) {
-      return "No host %d is left. Its machine still holds the data and the keys: stop and erase it."
+      return "No host %d is left. Its machine still holds the data and the keys: stop it, and erase its configuration folder and host%1$d in its data folder."
           .formatted(host);
     }
   }

@@ -8,16 +8,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import parley.client.cli.grow.Link.Step;
 import parley.client.cli.shared.UserError;
+import parley.common.HostSettings;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
+import parley.common.config.HostFolder;
 
 /**
  * Leads a {@link HostChange} from a host that stays, in step with the other {@link RemainingHost}s
@@ -57,6 +60,8 @@ final class ChangeLeader {
       ClusterConfig plan = self.plan();
       requireReachable(plan);
       List<Host> others = participants(plan);
+      Optional<String> lostSettings = lostSettings();
+      lostSettings.ifPresent(this::tellLines);
       ServerSocket server = closer.register(Ports.open(plan.host(self.id()).address(), port));
       try {
         followers.admit(server, others, code -> announce.accept(others, code), closer);
@@ -66,10 +71,45 @@ final class ChangeLeader {
           startNewMachine(plan);
         }
         followers.sendAll(Step.DONE, "");
+        lostSettings.ifPresent(this::tellLines); // The first notice may have scrolled away.
       } catch (ConfigException | IOException | InterruptedException | UserError e) {
         throw explain(e);
       }
     }
+  }
+
+  private void tellLines(String text) {
+    text.lines().forEach(progress);
+  }
+
+  /**
+   * Describes the settings of a replaced machine that its successor does not get from this host.
+   */
+  private Optional<String> lostSettings() throws ConfigException, IOException {
+    ClusterConfig present = ClusterConfig.load(self.files().conf());
+    if (!change.hasNewMachine() || !present.hosts().containsKey(change.id())) {
+      return Optional.empty();
+    }
+    HostSettings known = HostSettings.read(HostFolder.of(self.files().data(), self.id()).path());
+    Map<String, String> next = present.settings().perHost();
+    List<String> lines = new ArrayList<>();
+    known
+        .lostBy(change.id(), present.settings())
+        .forEach(
+            (key, value) ->
+                lines.add("  %1$s=%2$s   (here: %1$s=%3$s)".formatted(key, value, next.get(key))));
+    if (!known.byHost().getOrDefault(change.id(), Map.of()).keySet().containsAll(next.keySet())) {
+      lines.add("  any that it has not told this host: compare its parley.conf, if you have it");
+    }
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            """
+            The new machine gets this host's parley.conf, and so loses these settings of host %d:
+            %s
+            To keep them, set them on the new machine once it has joined, and restart it.
+            """
+                .formatted(change.id(), String.join("\n", lines)));
   }
 
   private void requireReachable(ClusterConfig plan) throws UserError {
@@ -144,9 +184,7 @@ final class ChangeLeader {
 
   private void startNewMachine(ClusterConfig plan)
       throws IOException, InterruptedException, UserError {
-    progress.accept(
-        "Starting host %d, which copies the data. parley status shows its progress…"
-            .formatted(change.id()));
+    progress.accept("Starting host %d, which copies the data…".formatted(change.id()));
     Link link = followers.links().get(change.id());
     link.send(Step.START, Boolean.toString(Files.exists(ClosedMarker.of(plan, self.id()).path())));
     link.receive(Step.STARTED);

@@ -30,8 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.client.cli.shared.UserError;
+import parley.common.HostSettings;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
+import parley.common.config.HostFolder;
 import parley.common.tls.ClusterKey;
 
 /** Replaces host 2 with real files, ports and TLS, but without the hosts' processes. */
@@ -175,6 +177,26 @@ class ChangeLeaderTest {
   }
 
   @Test
+  void settingsThatOnlyTheOldMachineHasAreShownBeforeAnythingChanges() throws Exception {
+    ClusterConfig config = ClusterConfig.load(first.files.conf());
+    Map<String, String> old = new TreeMap<>(config.settings().perHost());
+    old.putAll(Map.of("backup.folder", "/mnt/nas", "timeline.memory.mb", "4096"));
+    HostFolder own = HostFolder.of(first.files.data(), 1);
+    own.create();
+    HostSettings.NONE.with(config.host(2), old, 0).write(own.path());
+    failsAt = "check 3";
+
+    assertRefused("check 3 failed");
+
+    assertThat(told.get(0)).contains("loses these settings of host 2");
+    assertThat(told)
+        .filteredOn(line -> line.startsWith("  "))
+        .containsExactly(
+            "  backup.folder=/mnt/nas   (here: backup.folder=)",
+            "  timeline.memory.mb=4096   (here: timeline.memory.mb=0)");
+  }
+
+  @Test
   void bothOtherVotersMustVote() {
     roles.put(3, "newcomer");
     assertRefused("host 3 does not vote (newcomer)");
@@ -223,6 +245,7 @@ class ChangeLeaderTest {
     replace();
     assertReplaced();
     assertThat(told).anyMatch(line -> line.startsWith("Observer 4 does not answer"));
+    assertThat(told).anyMatch(line -> line.contains("any that it has not told this host"));
   }
 
   private void assertRefused(String reason) {
