@@ -100,8 +100,13 @@ final class FourMachines implements AutoCloseable {
     lab.powerOff(Set.of(machine));
   }
 
-  /** Runs a command of {@code parley}, and each command that it prints on the machine for it. */
-  void lead(int machine, String arguments, int followers) throws IOException, InterruptedException {
+  /**
+   * Runs a command of {@code parley}, and each command that it prints on the machine for it.
+   *
+   * @return what the first command has told the operator
+   */
+  String lead(int machine, String arguments, int followers)
+      throws IOException, InterruptedException {
     CommandRun leader = begin(machine, "exec scripts/parley " + arguments + " $HOST");
     PATIENCE.await(
         "it prints the commands",
@@ -119,6 +124,7 @@ final class FourMachines implements AutoCloseable {
       CommandRun.Result result = command.await(TIMEOUT).orThrow();
       System.out.print(result.output().replaceAll("[0-9a-f]{64}", "CODE") + result.errors());
     }
+    return leader.await(TIMEOUT).errors();
   }
 
   /** Returns the texts in a machine's own copy of the log. */

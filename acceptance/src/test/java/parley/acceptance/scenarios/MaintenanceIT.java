@@ -1,5 +1,6 @@
 package parley.acceptance.scenarios;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
@@ -118,7 +119,7 @@ class MaintenanceIT {
         """);
 
     users.during("parley observer remove", () -> machines.lead(leader, "observer remove 4", 2));
-    awaitRefusal(old, "has no host 4");
+    awaitRefusal(old, "Removed: stop this host, and erase these folders");
     users.requireStored(() -> machines.posts(SPARE));
   }
 
@@ -139,6 +140,58 @@ class MaintenanceIT {
             scripts/start_zk_and_services.sh $HOST
             """);
     awaitProblem(3, "host 3 runs on data that was replaced");
+  }
+
+  @Test
+  void stolenHostWithTheOnlyBackupsIsLeftOutAndReplaced() throws Exception {
+    machines.run(
+        2,
+        """
+        scripts/stop_zk_and_services.sh $HOST
+        sed -i /^backup.folder=/d $CONF/parley.conf
+        echo backup.folder=backups >>$CONF/parley.conf
+        scripts/start_zk_and_services.sh $HOST || (($? == 4))
+        """);
+    PATIENCE.await(
+        "host 1 knows of these backups",
+        () -> machines.run(1, "cat $DATA/host1/*.state").contains("2/backup.folder=backups"));
+
+    String certs = "scripts/parley certs --conf $CONF --without 2 ";
+    machines.run(1, certs + "--renew");
+    machines.run(3, "cp -p %s/cluster-next.p12 $CONF".formatted(machines.conf(1)));
+    machines.run(1, certs + "--switch");
+    assertThat(machines.run(3, certs + "--switch")).contains("host 2: left out");
+    awaitCheck("2 of 3 hosts accept posts");
+
+    assertThat(machines.lead(1, "replace 2 " + machines.address(SPARE), 2))
+        .contains("backup.folder=backups");
+    awaitCheck("daily backups have ended");
+    assertThat(machines.run(1, "curl -s %s:8055/metrics".formatted(machines.address(1))))
+        .contains("parley_backups_ended 1.0");
+    machines.run(3, "scripts/parley backup --confirm-off $HOST");
+    awaitCheck("PARLEY OK");
+    users.requireStored(() -> machines.posts(SPARE));
+  }
+
+  @Test
+  void secondPhaseIsUndoneByRestoringTheLine() throws Exception {
+    String move = "sed -i 's/^server.2=%s:/server.2=%s:/' $CONF/zoo.cfg";
+    for (int host : List.of(1, 3)) {
+      machines.run(host, move.formatted(machines.address(2), machines.address(SPARE)));
+    }
+    awaitRefusal(2, "Replaced: stop this host, and erase these folders");
+
+    for (int host : List.of(1, 3)) {
+      machines.run(host, move.formatted(machines.address(SPARE), machines.address(2)));
+    }
+    awaitCheck("PARLEY OK");
+    users.requireStored(() -> machines.posts(2));
+  }
+
+  private void awaitCheck(String text) {
+    PATIENCE.await(
+        "parley check says: " + text,
+        () -> machines.run(1, "scripts/parley check --conf $CONF || true").contains(text));
   }
 
   private void awaitRefusal(int machine, String reason) throws Exception {

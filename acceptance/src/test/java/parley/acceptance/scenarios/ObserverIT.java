@@ -20,6 +20,7 @@ import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
+import parley.common.config.ProcessKind;
 
 /** A fourth host that only follows the others serves its users as they do, and may be gone. */
 @Tag("operations")
@@ -65,6 +66,15 @@ class ObserverIT {
           assertThat(heard).containsExactly("one", "two", "three");
         }
 
+        String withObserver = Files.readString(zooCfg);
+        Files.writeString(zooCfg, withObserver.replaceAll("server.*:observer", ""));
+        Path log = hosts.log(ProcessKind.TIMELINE_SERVICE, OBSERVER);
+        PATIENCE.await(
+            "the removed observer says what to erase",
+            () -> Files.readString(log).contains("Removed: stop this host, and erase these"));
+        assertThat(log).content().doesNotContain("'timeline' away");
+
+        Files.writeString(zooCfg, withObserver); // The scripts need the host's line.
         hosts.stop(OBSERVER).orThrow();
         ParleyClient.await(voters.outbox("ann").post("without it").committed());
       } finally {
