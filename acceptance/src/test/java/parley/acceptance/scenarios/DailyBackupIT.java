@@ -3,7 +3,13 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +28,8 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
+import parley.client.v1.ClientOptions;
+import parley.client.v1.ParleyClient;
 import parley.common.BackupState;
 
 /**
@@ -100,6 +109,53 @@ class DailyBackupIT {
           () -> Monitoring.metrics(hosts, host).contains("parley_pictures_lost 0.0"));
     }
     document.requireOnEveryHost();
+  }
+
+  @Test
+  void picturesOfALaterBackupAreNotServedAfterARestore() throws Exception {
+    String first = folder.resolve("first").toString();
+    String pictures = "--pictures=" + folder.resolve("pictures");
+    hosts.startSingleHost();
+    String kept = upload("ann");
+    onHost1("backup", pictures, first);
+    String later = upload("bob");
+    onHost1("backup", pictures, folder.resolve("second").toString());
+    assertThat(mediaStatus(later)).isEqualTo(200);
+
+    hosts.stop(1).orThrow();
+    onHost1("restore", "--yes", pictures, first);
+    hosts.start(1).orThrow();
+
+    assertThat(mediaStatus(later)).as("although the host still has the file").isEqualTo(404);
+    assertThat(mediaStatus(kept)).isEqualTo(200);
+  }
+
+  /** Returns the name of a picture that a new user has uploaded. */
+  private String upload(String user) throws Exception {
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(9, 9, BufferedImage.TYPE_INT_RGB), "png", png);
+    String frontend = hosts.frontend(1).toString();
+    try (ParleyClient anybody = ParleyClient.connect(frontend)) {
+      ParleyClient.await(anybody.accounts().create(user, Apps.PASSWORD));
+      String token = ParleyClient.await(anybody.accounts().signIn(user, Apps.PASSWORD, "test"));
+      try (ParleyClient own =
+          ParleyClient.connect(frontend, ClientOptions.DEFAULT.withToken(token))) {
+        return ParleyClient.await(own.pictures(user).upload(png.toByteArray(), "black")).name();
+      }
+    }
+  }
+
+  private int mediaStatus(String name) throws Exception {
+    URI picture = URI.create("http://%s/media/%s".formatted(hosts.web(1), name));
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(picture).build(), BodyHandlers.discarding())
+        .statusCode();
+  }
+
+  private void onHost1(String... command) throws Exception {
+    String[] arguments =
+        Stream.concat(Stream.of(command), Stream.of(hosts.hostOptions(1))).toArray(String[]::new);
+    hosts.scriptOn(1, "parley", arguments).await(TIMEOUT).orThrow();
   }
 
   private void requireOldBackupIsReported() throws Exception {
