@@ -1,9 +1,11 @@
 package parley.frontend.preview;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterators;
 import com.google.common.collect.ListMultimap;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +27,9 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
 
   /** A short page of misnested tags can expand to millions of elements. */
   private static final int ELEMENTS_MAX = 50_000;
+
+  /** Each of these elements can have a copy of hundreds of attributes. */
+  private static final int ATTRIBUTES_MAX = 200_000;
 
   /** Of one name. Each candidate for the picture costs the parsing of a URL. */
   private static final int VALUES_MAX = PICTURES_MAX;
@@ -83,7 +88,12 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
     static Tags of(String html) {
       Tags tags = new Tags(ArrayListMultimap.create());
       try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
-        parser.stream().limit(ELEMENTS_MAX).forEachOrdered(tags::add);
+        Iterator<Element> elements = Iterators.limit(parser.iterator(), ELEMENTS_MAX);
+        for (int attributes = 0; attributes < ATTRIBUTES_MAX && elements.hasNext(); ) {
+          Element element = elements.next();
+          attributes += element.attributesSize();
+          tags.add(element);
+        }
       }
       return tags;
     }

@@ -154,6 +154,15 @@ class PageSummaryTest {
   }
 
   @Test
+  void copiedAttributesCountAgainstALimit() throws IOException {
+    String attributes = IntStream.range(0, 500).mapToObj(i -> " a" + i).collect(joining());
+    String open =
+        IntStream.range(0, 12).mapToObj(i -> "<b id=" + i + attributes + ">").collect(joining());
+    String page = "<title>Tea</title><p>" + open + "x</p>" + "<p>x</p>".repeat(100);
+    assertThat(of(page + "<meta property=og:title content=Late>").title()).isEqualTo("Tea");
+  }
+
+  @Test
   void misnestedTagsAreNotExpandedToTheEnd() throws IOException {
     String open = IntStream.range(0, 500).mapToObj(i -> "<b id=" + i + ">").collect(joining());
     String page = "<title>Tea</title><p>" + open + "<p>x".repeat(200_000);
