@@ -23,7 +23,8 @@ export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m 
 .PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
-PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d'
+# A new jar rightly replaces the old one.
+PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d' -e '/WARNING\] Overwriting /d'
 
 COMMA := ,
 PRODUCT := -Dmaven.test.skip -pl '!acceptance'

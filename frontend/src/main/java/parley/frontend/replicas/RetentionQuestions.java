@@ -29,8 +29,14 @@ public record RetentionQuestions(ReplicaReader replicas, long asOfIndex) {
    * @param more whether another page follows
    * @param polls which polls were examined; all zero for the page of a rule, and from an older host
    */
-  public record Deletions(
-      List<Entry> entries, long throughIndex, boolean more, ExpiredReply.Polls polls) {}
+  public record Deletions(List<Entry> entries, long throughIndex, boolean more, Polls polls) {}
+
+  /**
+   * A page of the list of all polls.
+   *
+   * @param firstOpenIndex 0 if all of them have ended
+   */
+  public record Polls(long firstOpenIndex, long throughIndex, boolean more) {}
 
   /** What a rule would delete among a page of the log, which ends as {@link Deletions} do. */
   public record Totals(
@@ -88,7 +94,10 @@ public record RetentionQuestions(ReplicaReader replicas, long asOfIndex) {
                 reply.getDeletionsList().stream().map(EntryCodec::entry).toList(),
                 reply.getThroughIndex(),
                 reply.getMore(),
-                reply.getPolls()));
+                new Polls(
+                    reply.getPolls().getFirstOpenIndex(),
+                    reply.getPolls().getThroughIndex(),
+                    reply.getPolls().getMore())));
   }
 
   /** Counts what is older than so many days, in the page after an index. */

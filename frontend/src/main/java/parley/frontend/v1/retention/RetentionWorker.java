@@ -24,7 +24,6 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
-import parley.proto.store.ExpiredReply;
 
 /**
  * Keeps the retention clock and deletes what has expired, on the primary's frontend. After each
@@ -181,17 +180,15 @@ public final class RetentionWorker implements PrimaryRole.Work {
     private long afterIndex;
 
     /** Moves past a page whose deletions are done. Returns whether the round continues. */
-    boolean advance(ExpiredReply.Polls page) {
+    boolean advance(RetentionQuestions.Polls page) {
       if (afterIndex == endedIndex) {
-        long firstOpen = page.getFirstOpenIndex();
+        long firstOpen = page.firstOpenIndex();
         long ended =
-            firstOpen == 0
-                ? page.getThroughIndex()
-                : Math.min(firstOpen - 1, page.getThroughIndex());
+            firstOpen == 0 ? page.throughIndex() : Math.min(firstOpen - 1, page.throughIndex());
         endedIndex = Math.max(endedIndex, ended);
       }
-      afterIndex = page.getMore() ? page.getThroughIndex() : endedIndex;
-      return page.getMore();
+      afterIndex = page.more() ? page.throughIndex() : endedIndex;
+      return page.more();
     }
   }
 
