@@ -253,7 +253,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask|PinMethods)")
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask|PublishTask|PinMethods)")
           .should()
           .accessTargetWhere(
               describe(

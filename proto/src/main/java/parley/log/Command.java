@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.proto.store.Entry.CommandCase;
@@ -52,6 +53,8 @@ public sealed interface Command {
     R of(SetPassword set);
 
     R of(AddToken add);
+
+    R of(RenewToken renew);
 
     R of(RemoveToken remove);
 
@@ -563,8 +566,21 @@ public sealed interface Command {
     }
   }
 
-  /** Replaces a user's profile. */
-  record SetProfile(String name, Profile profile) implements Command {
+  /**
+   * Replaces a user's profile.
+   *
+   * @param replaces the index of the profile that the sender has read, 0 for an empty one, or
+   *     {@link #ANY}. If it has changed since, the outcome is {@link Outcome#OUT_OF_SEQUENCE}
+   */
+  record SetProfile(String name, Profile profile, long replaces) implements Command {
+    /** As {@link #replaces}: the write is unconditional. */
+    public static final long ANY = -1;
+
+    /** Creates an unconditional command. */
+    public SetProfile(String name, Profile profile) {
+      this(name, profile, ANY);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -665,6 +681,19 @@ public sealed interface Command {
   }
 
   /**
+   * Extends a token that is in use.
+   *
+   * @param token the index of its {@link AddToken}
+   * @param expiresMs in cluster time
+   */
+  record RenewToken(String name, long token, long expiresMs, long timeMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
    * Signs a user out.
    *
    * @param digest that of the token; empty for all tokens of the user
@@ -680,9 +709,9 @@ public sealed interface Command {
       return digest.isEmpty();
     }
 
-    /** Tells whether this token of the user ends. */
-    public boolean includes(Token token) {
-      return isForAll() || digest.equals(token.digest());
+    /** Tells whether the user's token with this digest ends. */
+    public boolean includes(TokenDigest token) {
+      return isForAll() || digest.equals(token.sha256());
     }
   }
 
@@ -1779,6 +1808,19 @@ public sealed interface Command {
     /** Creates a token without a session. */
     public Token(ByteString digest, String device, long createdMs, long expiresMs) {
       this(digest, device, createdMs, expiresMs, ByteString.EMPTY);
+    }
+
+    /** Outcomes depend on this number, so it is a part of the log's format. */
+    private static final long OFFICIAL_AGE_MS_MAX = TimeUnit.DAYS.toMillis(365);
+
+    /** Returns when the token ends at the latest if its user is staff or an administrator. */
+    public long officialEndMs() {
+      return createdMs + OFFICIAL_AGE_MS_MAX;
+    }
+
+    /** Returns the same token with another end. */
+    public Token until(long newExpiresMs) {
+      return new Token(digest, device, createdMs, newExpiresMs, session, secondFactor);
     }
 
     /** Returns whether a logout at the sign-on provider ends the token. */

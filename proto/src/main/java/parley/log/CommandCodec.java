@@ -36,6 +36,9 @@ final class CommandCodec {
     if (!entry.group().isNone()) {
       message.setGroup(entry.group().message());
     }
+    if (format >= EntryCodec.PRECONDITION_FORMAT) {
+      entry.precondition().addTo(message);
+    }
     Deed deed = entry.deed();
     if (!deed.isNone()) {
       message.setBy(deed.by()).setRule(deed.rule()).setTimeMs(deed.timeMs());
@@ -66,14 +69,7 @@ final class CommandCodec {
                   EntryCodec.key(message.getPost()),
                   message.getPost().getParent())
               : EntryCodec.post(message.getPost());
-      case SET_PROFILE ->
-          new Command.SetProfile(
-              message.getSetProfile().getName(),
-              new Command.Profile(
-                  message.getSetProfile().getDisplayName(),
-                  message.getSetProfile().getAbout(),
-                  Picture.decode(message.getSetProfile().getPicture()),
-                  ProfileDetails.decode(message.getSetProfile().getDetails())));
+      case SET_PROFILE -> profile(message.getSetProfile());
       case SET_PASSWORD -> password(message.getSetPassword());
       case ADD_TOKEN ->
           new Command.AddToken(
@@ -118,6 +114,17 @@ final class CommandCodec {
                   + " holds no command that this release knows");
       default -> CommandType.of(message.getCommandCase()).decode(message);
     };
+  }
+
+  private static Command profile(SetProfile set) {
+    return new Command.SetProfile(
+        set.getName(),
+        new Command.Profile(
+            set.getDisplayName(),
+            set.getAbout(),
+            Picture.decode(set.getPicture()),
+            ProfileDetails.decode(set.getDetails())),
+        set.hasReplaces() ? set.getReplaces() : Command.SetProfile.ANY);
   }
 
   private static Command put(Put put) {
@@ -261,13 +268,17 @@ final class CommandCodec {
   }
 
   private Entry.Builder of(Command.SetProfile set) {
-    return message.setSetProfile(
+    SetProfile.Builder profile =
         SetProfile.newBuilder()
             .setName(set.name())
             .setDisplayName(set.profile().displayName())
             .setAbout(set.profile().about())
             .setPicture(set.profile().picture().encode())
-            .setDetails(set.profile().details().encode()));
+            .setDetails(set.profile().details().encode());
+    if (set.replaces() != Command.SetProfile.ANY && format >= EntryCodec.PRECONDITION_FORMAT) {
+      profile.setReplaces(set.replaces());
+    }
+    return message.setSetProfile(profile);
   }
 
   private Entry.Builder of(Command.SetPassword set) {

@@ -17,7 +17,20 @@ public record Entry(
     boolean authenticated,
     Deed deed,
     GroupRef group,
+    Precondition precondition,
     Command command) {
+
+  /** Creates an entry without a precondition. */
+  public Entry(
+      long producerId,
+      long sequence,
+      boolean authenticated,
+      Deed deed,
+      GroupRef group,
+      Command command) {
+    this(producerId, sequence, authenticated, deed, group, Precondition.NONE, command);
+  }
+
   /** Creates an entry outside groups. */
   public Entry(long producerId, long sequence, boolean authenticated, Deed deed, Command command) {
     this(producerId, sequence, authenticated, deed, GroupRef.NONE, command);

@@ -28,7 +28,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 21;
+  public static final int FORMAT = 22;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -107,6 +107,9 @@ public final class EntryCodec {
   /** The first format with passkeys and one-time codes. */
   public static final int SECOND_FACTOR_FORMAT = 21;
 
+  /** The first format with a {@link Precondition}, conditional profiles, and renewed tokens. */
+  public static final int PRECONDITION_FORMAT = 22;
+
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;
 
@@ -157,9 +160,9 @@ public final class EntryCodec {
   }
 
   /**
-   * Encodes a batch in an older format. Leaves out the time of a follow, the additions to a post
-   * and the preview of an uploaded picture if the format has none. The batch must not have anything
-   * else that the format does not know.
+   * Encodes a batch in an older format. Leaves out the time of a follow, the additions to a post,
+   * the preview of an uploaded picture, a precondition and what a profile replaces if the format
+   * has none. The batch must not have anything else that the format does not know.
    */
   public static byte[] encode(List<Entry> entries, int format) {
     Entries.Builder message = Entries.newBuilder();
@@ -334,6 +337,7 @@ public final class EntryCodec {
             ? Deed.NONE
             : new Deed(message.getBy(), message.getRule(), message.getTimeMs()),
         GroupRef.of(message.getGroup()),
+        Precondition.of(message),
         CommandCodec.decode(message));
   }
 

@@ -39,6 +39,7 @@ public enum Lifetime {
           SET_PROFILE,
           SET_PASSWORD,
           ADD_TOKEN,
+          RENEW_TOKEN,
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           USE_SECOND_FACTORS,

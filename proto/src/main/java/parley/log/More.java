@@ -53,6 +53,11 @@ public record More(parley.proto.store.More message) {
             .build());
   }
 
+  /** Returns the language of the text; empty if it is unknown. */
+  public String language() {
+    return message.getLanguage();
+  }
+
   /** Returns whether a text names a language, such as "de" or "zh-TW". */
   public static boolean isLanguage(String text) {
     return LANGUAGE.matcher(text).matches();

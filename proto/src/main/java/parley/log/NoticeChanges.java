@@ -31,6 +31,7 @@ public final class NoticeChanges {
           SET_PROFILE,
           SET_PASSWORD,
           ADD_TOKEN,
+          RENEW_TOKEN,
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           USE_SECOND_FACTORS,

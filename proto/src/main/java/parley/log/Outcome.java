@@ -26,7 +26,8 @@ public enum Outcome {
    * Post with a key: the writer's post before it is missing, or the writer was forgotten.
    * SetCommunity: there are newer settings than those that it replaces. EditPost: the post may have
    * been edited since it was read. Put, Drop: the record has changed since it was read. Vote: the
-   * check for an earlier vote is too old.
+   * check for an earlier vote is too old. SetProfile: the profile has changed. Post: see {@link
+   * Precondition#defaults}.
    */
   OUT_OF_SEQUENCE,
   /**
@@ -38,12 +39,12 @@ public enum Outcome {
   USER_REMOVED,
   /**
    * The sender may not do this. The entry must be {@link Entry#authenticated}, or a {@link Deed},
-   * or its user waits or is suspended.
+   * or its user waits or is suspended, or its token has ended.
    */
   NOT_PROVEN,
   /** CreateUser: the name of another user differs only in case, or a group has the name. */
   NAME_TOO_SIMILAR,
-  /** RemoveToken, SetPush: there is no such token, or it has a newer subscription. */
+  /** RenewToken, RemoveToken, SetPush: there is no such token, or it has a newer subscription. */
   NO_SUCH_TOKEN,
   /**
    * CreateUser, SetPassword, UseLink, SetMembership: the command needs a link that works, and has

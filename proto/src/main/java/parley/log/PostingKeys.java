@@ -88,6 +88,7 @@ public final class PostingKeys {
           REMOVE_USER,
           SET_PASSWORD,
           ADD_TOKEN,
+          RENEW_TOKEN,
           REMOVE_TOKEN,
           SET_SECOND_FACTORS,
           USE_SECOND_FACTORS,

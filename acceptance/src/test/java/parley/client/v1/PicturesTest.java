@@ -83,6 +83,10 @@ class PicturesTest {
     Accounts accounts = client.accounts();
     get(accounts.showPicture("carol", Optional.of(cat)));
     assertThat(get(accounts.describe("carol", "Carol", "")).picture()).contains(cat);
+    assertThat(get(accounts.changeTexts("carol", Optional.empty(), Optional.of("cats"))))
+        .extracting(
+            Accounts.Account::displayName, Accounts.Account::about, Accounts.Account::picture)
+        .containsExactly("Carol", "cats", Optional.of(cat));
     assertThat(get(accounts.showPicture("carol", Optional.empty())))
         .isEqualTo(new Accounts.Account("carol", "Carol", "", true));
   }

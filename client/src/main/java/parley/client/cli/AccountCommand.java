@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
       "A password protects the name: only people who know it can post or follow as NAME, or read"
           + " its home timeline.",
       "Asks for the password, or reads it from the first line of standard input. Keeps you signed"
-          + " in on this machine for 90 days, with a token in ~/.config/parley/tokens.",
+          + " in on this machine until 90 days after the last use, with a token in"
+          + " ~/.config/parley/tokens.",
       "With a second factor, it then asks for a one-time code or a recovery code, or reads it from"
           + " the next line.",
       "Anyone can post as a user who has no password, such as those that 'parley shell' creates."
@@ -267,10 +268,8 @@ final class AccountCommand implements Callable<Integer> {
     if (displayName != null || about != null) {
       present =
           ParleyClient.await(
-              accounts.describe(
-                  name,
-                  displayName == null ? present.displayName() : displayName,
-                  about == null ? present.about() : about));
+              accounts.changeTexts(
+                  name, Optional.ofNullable(displayName), Optional.ofNullable(about)));
     }
     if (picture.none) {
       return ParleyClient.await(accounts.showPicture(name, Optional.empty()));

@@ -69,6 +69,15 @@ public interface Accounts {
   CompletableFuture<Account> describe(String name, String displayName, String about);
 
   /**
+   * Does the same for the texts that are present. The other one stays, also if it changes
+   * meanwhile.
+   */
+  default CompletableFuture<Account> changeTexts(
+      String name, Optional<String> displayName, Optional<String> about) {
+    throw new UnsupportedOperationException("this client cannot change a single text");
+  }
+
+  /**
    * Shows one of a user's pictures beside the name, in place of the present one. Shows none if the
    * argument is empty. See {@link Pictures#upload}.
    */

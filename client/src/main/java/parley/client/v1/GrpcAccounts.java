@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import parley.client.v1.RetryRules.Repeat;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.GetUserRequest;
@@ -90,23 +91,42 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
   }
 
   @Override
+  public CompletableFuture<Account> changeTexts(
+      String name, Optional<String> displayName, Optional<String> about) {
+    return update(
+        name,
+        change -> {
+          displayName.ifPresent(text -> change.setDisplayName(text).setKeepDisplayName(false));
+          about.ifPresent(text -> change.setAbout(text).setKeepAbout(false));
+        });
+  }
+
+  @Override
   public CompletableFuture<Account> showPicture(String name, Optional<Picture> picture) {
+    return update(name, change -> change.setPicture(picture.map(Picture::id).orElse(0L)));
+  }
+
+  /** Also sends the present texts, because hosts of release 1.1 and older cannot keep them. */
+  private CompletableFuture<Account> update(
+      String name, Consumer<UpdateUserRequest.Builder> change) {
     return client
         .call(
             ParleyGrpc.getGetUserMethod(),
             GetUserRequest.newBuilder().setName(name).build(),
             user -> user)
         .thenCompose(
-            user ->
-                client.call(
-                    ParleyGrpc.getUpdateUserMethod(),
-                    UpdateUserRequest.newBuilder()
-                        .setName(name)
-                        .setDisplayName(user.getDisplayName())
-                        .setAbout(user.getAbout())
-                        .setPicture(picture.map(Picture::id).orElse(0L))
-                        .build(),
-                    Messages::account));
+            user -> {
+              UpdateUserRequest.Builder request =
+                  UpdateUserRequest.newBuilder()
+                      .setName(name)
+                      .setDisplayName(user.getDisplayName())
+                      .setKeepDisplayName(true)
+                      .setAbout(user.getAbout())
+                      .setKeepAbout(true);
+              change.accept(request);
+              return client.call(
+                  ParleyGrpc.getUpdateUserMethod(), request.build(), Messages::account);
+            });
   }
 
   @Override

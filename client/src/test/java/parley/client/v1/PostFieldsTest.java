@@ -70,7 +70,7 @@ class PostFieldsTest {
   @Test
   void newPostCanFillTheWholeContentOfAnEditAndOfAMessage() {
     assertThat(unset(FULL.edit(List.of(CAT)).build()))
-        .containsExactlyInAnyOrder("author", "index", "replaces");
+        .containsExactlyInAnyOrder("author", "index", "replaces", "keep_language");
     assertThat(unset(FULL.message(List.of(CAT)).build()))
         .containsExactlyInAnyOrder("author", "people", "talk", "request_id", "documents");
   }

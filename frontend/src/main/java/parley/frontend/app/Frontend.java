@@ -37,6 +37,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.PostBudget;
 import parley.frontend.call.ThisHost;
+import parley.frontend.call.TokenRenewal;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.hw2.MessengerService;
@@ -278,7 +279,7 @@ public final class Frontend implements AutoCloseable {
             reads,
             reader,
             presence,
-            replicas.time(),
+            new TokenRenewal(timeline, reader, producer, replicas.time(), replicas::logFormat),
             replicas::logFormat,
             operatorKey,
             settings.ownNamesOnly(),
@@ -416,7 +417,7 @@ public final class Frontend implements AutoCloseable {
     OtherHosts others = new OtherHosts(loop, replicas, environment.otherFrontends(), availability);
     loop.every(Availability.TICK_MS, () -> others.tick(hasPrimary()));
     loop.every(RETRY_MS, channels::retryBroken);
-    loop.every(TOKENS_MS, access::endExpired);
+    loop.every(TOKENS_MS, access::checkExpiries);
   }
 
   private void listen(

@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.presence.LocalPresence;
-import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.ReplicaCallback;
@@ -35,7 +33,9 @@ import parley.log.Standing;
  *
  * <p>Valid tokens are remembered, so most calls need no question to a replica. If an account
  * changes, each frontend looks up its tokens again once it has applied the change. Accounts share
- * 4,096 counters of changes, so a few others are looked up with it. Owned by the loop.
+ * 4,096 counters of changes, so a few others are looked up with it. A frontend that lags may still
+ * remember a revoked token: the {@link Gate} then ends its reads, and the log refuses its writes.
+ * Owned by the loop.
  */
 public final class AccessControl implements AccessListener {
   /** The header of HTTP with this name. */
@@ -43,7 +43,6 @@ public final class AccessControl implements AccessListener {
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   private static final String OPERATOR = "Operator ";
-  private static final long TOKEN_MS = TimeUnit.DAYS.toMillis(90);
   private static final int REMEMBERED_MIN = 10_000;
   private static final int COUNTERS = 4_096;
 
@@ -51,7 +50,7 @@ public final class AccessControl implements AccessListener {
   private final ReadIndex reads;
   private final ReplicaReader replicas;
   private final LocalPresence presence;
-  private final ClusterTime time;
+  private final TokenRenewal renewal;
   private final IntSupplier logFormat;
   private final byte[] operatorKey;
   private final boolean ownNamesOnly;
@@ -129,7 +128,7 @@ public final class AccessControl implements AccessListener {
       ReadIndex reads,
       ReplicaReader replicas,
       LocalPresence presence,
-      ClusterTime time,
+      TokenRenewal renewal,
       IntSupplier logFormat,
       String operatorKey,
       boolean ownNamesOnly,
@@ -138,7 +137,7 @@ public final class AccessControl implements AccessListener {
     this.reads = reads;
     this.replicas = replicas;
     this.presence = presence;
-    this.time = time;
+    this.renewal = renewal;
     this.logFormat = logFormat;
     this.operatorKey = operatorKey.getBytes(StandardCharsets.UTF_8);
     this.ownNamesOnly = ownNamesOnly;
@@ -205,7 +204,7 @@ public final class AccessControl implements AccessListener {
     // The token of a stream may have ended before the stream names its user.
     boolean hasEnded =
         principal instanceof Principal.SignedIn caller
-            && find(privateAccount, caller.token()) == null;
+            && privateAccount.token(caller.token()).isEmpty();
     return principal.mayActAs(user) && !hasEnded
         || !ownNamesOnly() && !privateAccount.isProtected();
   }
@@ -252,7 +251,7 @@ public final class AccessControl implements AccessListener {
 
   /** Returns when a token ends that is created now, in cluster time. */
   public long newExpiryMs() {
-    return time.nowMs() + TOKEN_MS;
+    return renewal.newExpiryMs();
   }
 
   /** Returns whether nobody may act in a name without a password. */
@@ -288,7 +287,7 @@ public final class AccessControl implements AccessListener {
     String user = token.user();
     ByteString digest = token.digest();
     Remembered known = remembered.get(digest);
-    if (known != null && known.changes == changes(user)) {
+    if (known != null && known.changes == changes(user) && isSufficient(known.caller)) {
       then.accept(unlessExpired(known.caller));
       return;
     }
@@ -301,7 +300,7 @@ public final class AccessControl implements AccessListener {
         user,
         isWanted,
         privateAccount -> {
-          Command.Token found = find(privateAccount, digest);
+          Command.Token found = privateAccount.token(digest).orElse(null);
           if (found == null) {
             then.accept(ended);
             return;
@@ -310,7 +309,7 @@ public final class AccessControl implements AccessListener {
               new Principal.SignedIn(
                   user,
                   digest,
-                  found.expiresMs(),
+                  new TokenLease(privateAccount.indexOf(found), found.expiresMs()),
                   privateAccount.standing(),
                   false,
                   SecondFactorStatus.of(privateAccount, staffNeedSecondFactor()));
@@ -320,12 +319,18 @@ public final class AccessControl implements AccessListener {
         () -> then.accept(ended));
   }
 
-  private Principal unlessExpired(Principal.SignedIn caller) {
-    return isExpired(caller) ? new Principal.Anybody("the token has expired") : caller;
+  /** An expired token may have been renewed elsewhere, and the log needs a token's index. */
+  private boolean isSufficient(Principal.SignedIn known) {
+    return !renewal.isExpired(known)
+        && (known.lease().index != 0 || logFormat.getAsInt() < EntryCodec.PRECONDITION_FORMAT);
   }
 
-  private boolean isExpired(Principal principal) {
-    return principal instanceof Principal.SignedIn user && user.expiresMs() <= time.nowMs();
+  private Principal unlessExpired(Principal.SignedIn caller) {
+    if (renewal.isExpired(caller)) {
+      return new Principal.Anybody("the token has expired");
+    }
+    renewal.onUse(caller);
+    return caller;
   }
 
   /**
@@ -348,19 +353,27 @@ public final class AccessControl implements AccessListener {
     }
   }
 
-  /** Ends streams whose tokens have expired. Call it regularly. */
-  public void endExpired() {
-    List<UserStream> expired = new ArrayList<>();
-    present
-        .values()
-        .forEach(all -> all.stream().filter(s -> isExpired(s.principal)).forEach(expired::add));
-    expired.forEach(stream -> end(stream, "the token has expired"));
+  /** Ends streams whose tokens have expired. The others count as a use. Call it regularly. */
+  public void checkExpiries() {
+    for (UserStream stream : allStreams()) {
+      if (renewal.isExpired(stream.principal)) {
+        end(stream, "the token has expired");
+      } else if (stream.principal instanceof Principal.SignedIn caller) {
+        renewal.onUse(caller);
+      }
+    }
+  }
+
+  private List<UserStream> allStreams() {
+    return present.values().stream().flatMap(List::stream).toList();
   }
 
   @Override
   public void onStandingChanged(String user, Standing standing) {
     changes[counter(user)]++;
-    if (standing == Standing.SUSPENDED) {
+    if (standing == Standing.ADMINISTRATOR) {
+      checkStreams(user);
+    } else if (standing == Standing.SUSPENDED) {
       presence.endLogins(user);
       // The gate ends the user's own streams. These are the streams of others in this name.
       for (UserStream stream : List.copyOf(present.getOrDefault(user, List.of()))) {
@@ -375,6 +388,9 @@ public final class AccessControl implements AccessListener {
   @Override
   public void onStaffChanged(String user, boolean isStaff) {
     changes[counter(user)]++;
+    if (isStaff) {
+      checkStreams(user);
+    }
   }
 
   @Override
@@ -393,8 +409,7 @@ public final class AccessControl implements AccessListener {
     // Forgetting the tokens instead would make every member's next call ask a replica.
     boolean isRequired = staffNeedSecondFactor();
     remembered.replaceAll((digest, known) -> known.withRequired(isRequired));
-    List<UserStream> all = present.values().stream().flatMap(List::stream).toList();
-    for (UserStream stream : all) {
+    for (UserStream stream : allStreams()) {
       if (isClosed() && stream.principal.isMember() && !stream.principal.mayActAs(stream.user)) {
         leave(stream);
         stream.end.accept(stream.principal.refusal(stream.user));
@@ -408,6 +423,11 @@ public final class AccessControl implements AccessListener {
     if (hasNewPassword) {
       presence.endLogins(user);
     }
+    checkStreams(user);
+  }
+
+  /** Asks which tokens are left. A promotion can end some, too. */
+  private void checkStreams(String user) {
     if (present.containsKey(user)) {
       present.get(user).forEach(stream -> stream.isInDoubt = stream.needsToken);
       read(
@@ -428,13 +448,6 @@ public final class AccessControl implements AccessListener {
         stream.onConfirmed.run();
       }
     }
-  }
-
-  private static Command.Token find(PrivateAccount privateAccount, ByteString digest) {
-    return privateAccount.tokens().stream()
-        .filter(token -> token.digest().equals(digest))
-        .findFirst()
-        .orElse(null);
   }
 
   private void end(UserStream stream, String why) {

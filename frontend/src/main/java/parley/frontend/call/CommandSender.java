@@ -5,6 +5,7 @@ import parley.frontend.replicas.CommandLane;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
+import parley.log.Precondition;
 import parley.log.RecordKind;
 
 /**
@@ -12,6 +13,7 @@ import parley.log.RecordKind;
  *
  * @param host the name under which an operator acts, see {@link Deed#isHost}
  * @param rule the reason for deeds, see {@link Deed}
+ * @param defaults see {@link Precondition#defaults}
  */
 record CommandSender(
     AccessControl access,
@@ -19,7 +21,8 @@ record CommandSender(
     Principal principal,
     String host,
     int rule,
-    Destination to)
+    Destination to,
+    long defaults)
     implements CommandLane.Sender {
 
   /**
@@ -65,6 +68,17 @@ record CommandSender(
       return isOwn ? Deed.NONE : new Deed(administrator.name(), rule);
     }
     return new Deed(host, rule);
+  }
+
+  /** Names the caller's token wherever the entry has its authority from that token. */
+  @Override
+  public Precondition precondition(Command command) {
+    long token =
+        principal instanceof Principal.SignedIn caller
+                && (caller.mayActAs(command.user()) || !deed(command).isNone())
+            ? caller.lease().index
+            : 0;
+    return new Precondition(token, defaults);
   }
 
   /** Names the caller. The state machine checks the caller's role or standing. */

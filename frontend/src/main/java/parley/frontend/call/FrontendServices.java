@@ -26,6 +26,7 @@ import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.Precondition;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -175,10 +176,24 @@ public record FrontendServices(
     return lane(host, sender(principal, 0, to), listener);
   }
 
+  /**
+   * Creates such a lane for a post that has its author's defaults.
+   *
+   * @param defaults see {@link Precondition#defaults}
+   */
+  public CommandLane commands(
+      Principal principal, String host, Destination to, long defaults, OutcomeListener listener) {
+    return lane(host, sender(principal, 0, to, defaults), listener);
+  }
+
   /** Creates a lane with an operator's rights, whose deeds name a {@linkplain Deed#isHost host}. */
   public CommandLane hostCommands(String by, GroupRef group, OutcomeListener listener) {
     Destination to = new Destination(group, !group.isNone());
-    return lane("", new CommandSender(access, logFormat, Principal.OPERATOR, by, 0, to), listener);
+    return lane(
+        "",
+        new CommandSender(
+            access, logFormat, Principal.OPERATOR, by, 0, to, Precondition.ANY_DEFAULTS),
+        listener);
   }
 
   /** Creates a lane for commands that need no sender's rights, and are no deeds. */
@@ -196,7 +211,12 @@ public record FrontendServices(
   }
 
   private CommandSender sender(Principal principal, int rule, Destination to) {
-    return new CommandSender(access, logFormat, principal, Deed.host(thisHost.id()), rule, to);
+    return sender(principal, rule, to, Precondition.ANY_DEFAULTS);
+  }
+
+  private CommandSender sender(Principal principal, int rule, Destination to, long defaults) {
+    return new CommandSender(
+        access, logFormat, principal, Deed.host(thisHost.id()), rule, to, defaults);
   }
 
   /**

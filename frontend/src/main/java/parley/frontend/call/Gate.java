@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.log.TokenDigest;
 
 /**
  * Lets each call of each interface through to its method, or refuses it. It remembers the calls
@@ -30,8 +31,9 @@ import parley.log.Standing;
  *       question names its caller, so the replica refuses.
  * </ol>
  *
- * <p>Deleting a user and closing the community work the same way. So does the requirement of a
- * second factor, except that only frontends enforce it ({@code StaffSecondFactorTest}).
+ * <p>Signing out, deleting a user and closing the community work the same way. So does the
+ * requirement of a second factor, except that only frontends enforce it ({@code
+ * StaffSecondFactorTest}).
  */
 public final class Gate implements AccessListener {
   private final AppliedTimeline timeline;
@@ -47,14 +49,14 @@ public final class Gate implements AccessListener {
   final class Pass {
     private final String user;
     private final Audience audience;
-    private final Consumer<Status> shutOut;
+    private final Entrant call;
     private Principal principal;
 
-    private Pass(Principal principal, Audience audience, Consumer<Status> shutOut) {
+    private Pass(Principal principal, Audience audience, Entrant call) {
       this.user = principal instanceof Principal.SignedIn caller ? caller.name() : "";
       this.principal = principal;
       this.audience = audience;
-      this.shutOut = shutOut;
+      this.call = call;
     }
 
     /** Returns the caller, with its rights as of the newest applied index. */
@@ -73,8 +75,13 @@ public final class Gate implements AccessListener {
      */
     private void end(Status why) {
       if (needsMember(audience)) {
-        shutOut.accept(why);
+        call.onShutOut(why);
       }
+    }
+
+    private void shutOut() {
+      principal = new Principal.Anybody(Refusals.TOKEN_ENDED);
+      end(refusal(principal, audience).orElse(principal.refusal(user)));
     }
 
     private void update(UnaryOperator<Principal.SignedIn> change) {
@@ -98,6 +105,9 @@ public final class Gate implements AccessListener {
 
     /** The call was let in, and its caller has lost that right. */
     void onShutOut(Status why);
+
+    /** See {@link StreamHandler#hasEntered}. */
+    boolean hasEntered();
   }
 
   /** Creates the gate, which follows the changes on this timeline. */
@@ -161,7 +171,7 @@ public final class Gate implements AccessListener {
   }
 
   private void enter(Principal principal, Audience audience, Entrant call) {
-    Pass pass = new Pass(principal, audience, call::onShutOut);
+    Pass pass = new Pass(principal, audience, call);
     passes.computeIfAbsent(pass.user, user -> new LinkedHashSet<>()).add(pass);
     call.onAdmitted(pass);
   }
@@ -192,14 +202,25 @@ public final class Gate implements AccessListener {
         : Optional.of(Refusals.notAdministrator(principal));
   }
 
-  /** Leaves ended tokens to {@link AccessControl}, because only a replica knows which they are. */
   @Override
   public void onAccountChanged(String user, boolean hasNewPassword) {}
+
+  /** So a call that began after a sign-out is out before its read barrier lets it continue. */
+  @Override
+  public void onTokensRevoked(String user, Predicate<TokenDigest> revoked) {
+    for (Pass pass : passesOf(user)) {
+      if (!pass.call.hasEntered()
+          && pass.principal instanceof Principal.SignedIn caller
+          && revoked.test(new TokenDigest(caller.token()))) {
+        pass.shutOut();
+      }
+    }
+  }
 
   @Override
   public void onStandingChanged(String user, Standing standing) {
     if (standing == Standing.SUSPENDED) {
-      shutOut(user);
+      passesOf(user).forEach(Pass::shutOut);
       return;
     }
     passesOf(user).forEach(pass -> pass.update(caller -> caller.with(standing)));
@@ -217,7 +238,7 @@ public final class Gate implements AccessListener {
 
   @Override
   public void onUserRemoved(String user) {
-    shutOut(user);
+    passesOf(user).forEach(Pass::shutOut);
   }
 
   @Override
@@ -229,13 +250,6 @@ public final class Gate implements AccessListener {
 
   private static void update(List<Pass> some, UnaryOperator<SecondFactorStatus> change) {
     some.forEach(pass -> pass.update(caller -> caller.with(change)));
-  }
-
-  private void shutOut(String user) {
-    for (Pass pass : passesOf(user)) {
-      pass.principal = new Principal.Anybody(Refusals.TOKEN_ENDED);
-      pass.end(refusal(pass.principal, pass.audience).orElse(pass.principal.refusal(user)));
-    }
   }
 
   private List<Pass> passesOf(String user) {

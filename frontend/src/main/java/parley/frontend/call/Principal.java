@@ -157,45 +157,34 @@ public sealed interface Principal {
    * A user who is signed in.
    *
    * @param token the digest of the token
-   * @param expiresMs when the token ends, in cluster time
    * @param standing never that of a suspended user, who has no tokens
    */
   record SignedIn(
       String name,
       ByteString token,
-      long expiresMs,
+      TokenLease lease,
       Standing standing,
       boolean readsGroups,
       SecondFactorStatus secondFactor)
       implements Principal {
-    /** Creates a user for a frontend's own work, which needs no second factor. */
-    public SignedIn(
-        String name, ByteString token, long expiresMs, Standing standing, boolean readsGroups) {
-      this(name, token, expiresMs, standing, readsGroups, SecondFactorStatus.EXEMPT);
-    }
-
-    /** Creates a user who has not asked for groups. */
-    public SignedIn(String name, ByteString token, long expiresMs, Standing standing) {
-      this(name, token, expiresMs, standing, false);
-    }
-
-    /** Creates a plain member. */
-    public SignedIn(String name, ByteString token, long expiresMs) {
-      this(name, token, expiresMs, Standing.MEMBER);
+    /**
+     * Creates a user for a frontend's own work, which needs no second factor, and never expires.
+     */
+    public SignedIn(String name, ByteString token, Standing standing) {
+      this(name, token, TokenLease.NONE, standing, false, SecondFactorStatus.EXEMPT);
     }
 
     SignedIn with(Standing other) {
-      return new SignedIn(name, token, expiresMs, other, readsGroups, secondFactor);
+      return new SignedIn(name, token, lease, other, readsGroups, secondFactor);
     }
 
     SignedIn with(UnaryOperator<SecondFactorStatus> change) {
-      return new SignedIn(
-          name, token, expiresMs, standing, readsGroups, change.apply(secondFactor));
+      return new SignedIn(name, token, lease, standing, readsGroups, change.apply(secondFactor));
     }
 
     @Override
     public SignedIn withGroups() {
-      return new SignedIn(name, token, expiresMs, standing, true, secondFactor);
+      return new SignedIn(name, token, lease, standing, true, secondFactor);
     }
 
     @Override

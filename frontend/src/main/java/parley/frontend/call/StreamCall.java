@@ -173,6 +173,11 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
           }
 
           @Override
+          public boolean hasEntered() {
+            return handler != null && handler.hasEntered();
+          }
+
+          @Override
           public void onShutOut(Status why) {
             refuse(why);
           }

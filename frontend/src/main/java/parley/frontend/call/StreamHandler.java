@@ -29,4 +29,10 @@ public interface StreamHandler<Q> {
    * this status.
    */
   void onBroken(Status status);
+
+  /**
+   * Returns whether the stream has {@linkplain AccessControl#enter entered} in a user's name. That
+   * class then decides if it outlasts its token. The gate ends all other streams with theirs.
+   */
+  boolean hasEntered();
 }

@@ -279,6 +279,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       answerInTurn(() -> refuse(why));
     }
 
+    @Override
+    public boolean hasEntered() {
+      return false;
+    }
+
     /** A command may have taken effect just before. The state machine refuses later ones. */
     @Override
     public void onShutOut(Status why) {

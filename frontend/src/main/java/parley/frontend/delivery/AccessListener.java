@@ -1,6 +1,8 @@
 package parley.frontend.delivery;
 
+import java.util.function.Predicate;
 import parley.log.Standing;
+import parley.log.TokenDigest;
 
 /**
  * Learns of each change that decides who may read and act, before the next event is delivered.
@@ -10,6 +12,9 @@ public interface AccessListener {
 
   /** See {@link TimelineEvent.AccountChanged}. */
   void onAccountChanged(String user, boolean hasNewPassword);
+
+  /** See {@link TimelineEvent.AccountChanged#revokes}. */
+  default void onTokensRevoked(String user, Predicate<TokenDigest> revoked) {}
 
   /** A user has this standing from now on. */
   void onStandingChanged(String user, Standing standing);

@@ -190,6 +190,7 @@ public final class AppliedTimeline {
         && message.kind() == TimelineEvent.Messaged.Kind.TEXT) {
       onPosted.accept(message.author());
     } else if (event instanceof TimelineEvent.AccountChanged account) {
+      access.forEach(listener -> listener.onTokensRevoked(account.user(), account.revokes()));
       access.forEach(
           listener -> listener.onAccountChanged(account.user(), account.hasNewPassword()));
     } else if (event instanceof TimelineEvent.StandingChanged changed) {

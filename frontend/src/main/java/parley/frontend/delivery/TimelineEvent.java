@@ -3,6 +3,7 @@ package parley.frontend.delivery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.log.CommunitySettings;
 import parley.log.GroupRole;
@@ -10,6 +11,7 @@ import parley.log.RecordKind;
 import parley.log.Scope;
 import parley.log.Standing;
 import parley.log.TimelineSettings;
+import parley.log.TokenDigest;
 
 /**
  * The effect at one index of the timeline, as delivery needs it. Users appear by id, which is the
@@ -58,8 +60,10 @@ public sealed interface TimelineEvent {
    * A user's password or tokens have changed. A caller that had access may have lost it.
    *
    * @param hasNewPassword whether the password is new, so that the name may have a new owner
+   * @param revokes matches the digests of the tokens that a sign-out or a new password ends
    */
-  record AccountChanged(String user, boolean hasNewPassword) implements TimelineEvent {}
+  record AccountChanged(String user, boolean hasNewPassword, Predicate<TokenDigest> revokes)
+      implements TimelineEvent {}
 
   /** A user was approved, suspended or made an administrator, or that was taken back. */
   record StandingChanged(String user, Standing standing) implements TimelineEvent {}

@@ -137,6 +137,11 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
   }
 
   @Override
+  public boolean hasEntered() {
+    return userStream != null;
+  }
+
+  @Override
   public void onBroken(Status status) {
     end(status);
   }

@@ -10,6 +10,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.Precondition;
 
 /**
  * Keeps the commands of one stream or call in order until the producer takes them. Lanes take
@@ -53,6 +54,11 @@ public final class CommandLane {
 
     /** See {@link Entry#group}. */
     GroupRef group(Command command);
+
+    /** See {@link Entry#precondition}. */
+    default Precondition precondition(Command command) {
+      return Precondition.NONE;
+    }
   }
 
   /** Finds the users and posts that new posts refer to. */
@@ -209,6 +215,7 @@ public final class CommandLane {
         sender.isAuthenticated(next),
         sender.deed(next),
         sender.group(next),
+        sender.precondition(next),
         next);
   }
 

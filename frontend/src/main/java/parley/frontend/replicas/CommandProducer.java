@@ -16,6 +16,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.Precondition;
 
 /**
  * Brings every command to the primary exactly once and in order, although streams break and
@@ -117,7 +118,7 @@ public final class CommandProducer {
    * Returns how many bytes of a submission this entry would take beyond the limit; 0 if it fits.
    */
   public int excessBytes(Deed deed, GroupRef group, Command command) {
-    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, group, command);
+    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, group, Precondition.LARGEST, command);
     return Math.max(0, EntryCodec.encode(List.of(largest)).length - submissionBytesMax);
   }
 

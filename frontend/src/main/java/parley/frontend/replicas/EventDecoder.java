@@ -140,9 +140,12 @@ public final class EventDecoder {
       case REMOVE_USER -> removed(Scope.PUBLIC, user, command.user(), 0);
       case SET_PASSWORD ->
           new TimelineEvent.AccountChanged(
-              command.user(), !((Command.SetPassword) command).password().isEmpty());
+              command.user(), !((Command.SetPassword) command).password().isEmpty(), any -> true);
       // A new token may have replaced an older one.
-      case ADD_TOKEN, REMOVE_TOKEN -> new TimelineEvent.AccountChanged(command.user(), false);
+      case ADD_TOKEN -> new TimelineEvent.AccountChanged(command.user(), false, any -> false);
+      case REMOVE_TOKEN ->
+          new TimelineEvent.AccountChanged(
+              command.user(), false, ((Command.RemoveToken) command)::includes);
       case SET_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), true);
       case REMOVE_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), false);
       case SET_STAFF ->
@@ -178,6 +181,7 @@ public final class EventDecoder {
           SET_PUSH_KEY,
           SET_CHALLENGE_KEY,
           USE_SECOND_FACTORS,
+          RENEW_TOKEN,
           END_POLL,
           SET_JOIN_REASON,
           VOTE,

@@ -22,6 +22,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.Precondition;
 import parley.log.Standing;
 import parley.log.TextLinks;
 
@@ -396,7 +397,14 @@ public final class PostReferences {
   /** Leaves room for the deed of an announcement. */
   private boolean fits(Command command, GroupRef group) {
     Entry largest =
-        new Entry(-1, Long.MAX_VALUE, true, new Deed(command.user(), 0), group, command);
+        new Entry(
+            -1,
+            Long.MAX_VALUE,
+            true,
+            new Deed(command.user(), 0),
+            group,
+            Precondition.LARGEST,
+            command);
     return EntryCodec.encode(List.of(largest)).length <= submissionBytesMax;
   }
 }

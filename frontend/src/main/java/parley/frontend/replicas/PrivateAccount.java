@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Optional;
 import parley.log.Command;
 import parley.log.Identity;
 import parley.log.Standing;
@@ -11,6 +12,7 @@ import parley.log.Standing;
  *
  * @param id counts users in order of creation, from 0
  * @param password see {@link Command.SetPassword}
+ * @param tokenIndexes the index of each token; zeros from a replica of release 1.1 or older
  * @param readIndex the user has read the home timeline up to here; 0 for nothing yet
  * @param notificationsIndex the user has read notifications up to here
  * @param clearedIndex notifications up to here are no longer shown
@@ -22,6 +24,7 @@ public record PrivateAccount(
     String password,
     Identity identity,
     List<Command.Token> tokens,
+    List<Long> tokenIndexes,
     long readIndex,
     long notificationsIndex,
     long clearedIndex,
@@ -53,6 +56,7 @@ public record PrivateAccount(
           "",
           Identity.NONE,
           List.of(),
+          List.of(),
           0,
           0,
           0,
@@ -68,6 +72,16 @@ public record PrivateAccount(
    */
   public boolean isProtected() {
     return !password.isEmpty();
+  }
+
+  /** Finds one of the user's tokens by its SHA-256. */
+  public Optional<Command.Token> token(ByteString digest) {
+    return tokens.stream().filter(token -> token.digest().equals(digest)).findFirst();
+  }
+
+  /** Returns the index of one of the {@link #tokens}. */
+  public long indexOf(Command.Token token) {
+    return tokenIndexes.get(tokens.indexOf(token));
   }
 
   /** Returns the index up to which notifications are read or cleared. */

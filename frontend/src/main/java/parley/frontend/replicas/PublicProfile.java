@@ -10,6 +10,7 @@ import parley.log.Standing;
  *
  * @param id counts users in order of creation, from 0
  * @param own the fields that the user writes
+ * @param ownIndex see {@link Command.SetProfile#replaces}
  * @param hasSecondFactor false unless the reader is an administrator
  * @param createdMs cluster time
  * @param posts the number of posts, without removed ones; empty if the replica is too old to tell
@@ -27,6 +28,7 @@ public record PublicProfile(
     long id,
     String name,
     Command.Profile own,
+    long ownIndex,
     boolean isProtected,
     boolean singleSignOn,
     boolean hasSecondFactor,

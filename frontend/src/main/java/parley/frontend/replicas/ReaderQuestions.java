@@ -760,6 +760,7 @@ public final class ReaderQuestions {
             profile.getAbout(),
             Picture.of(profile.getPicture()),
             ProfileDetails.decode(profile.getDetails())),
+        profile.getProfileIndex(),
         profile.getHasPassword(),
         profile.getSingleSignOn(),
         profile.getHasSecondFactor(),

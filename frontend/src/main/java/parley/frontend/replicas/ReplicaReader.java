@@ -141,6 +141,7 @@ public final class ReplicaReader {
         reply.getPassword(),
         new Identity(reply.getIdentity()),
         reply.getTokensList().stream().map(ReplicaReader::token).toList(),
+        reply.getTokensList().stream().map(AccountReply.Token::getIndex).toList(),
         reply.getReadIndex(),
         reply.getNotificationsIndex(),
         reply.getClearedIndex(),

@@ -14,7 +14,7 @@ class PrincipalTest {
   @ParameterizedTest
   @EnumSource
   void aTokenProvesItsOwnUserAlone(Standing standing) {
-    Principal ann = new Principal.SignedIn("ann", ByteString.EMPTY, Long.MAX_VALUE, standing);
+    Principal ann = new Principal.SignedIn("ann", ByteString.EMPTY, standing);
     assertThat(List.of("ann", "Ann", "bob", "")).filteredOn(ann::proves).containsExactly("ann");
   }
 

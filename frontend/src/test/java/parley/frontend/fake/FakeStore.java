@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
@@ -142,6 +143,7 @@ public final class FakeStore implements AutoCloseable {
   private boolean listsOnlyOwners;
   private volatile UnaryOperator<LookupRequest> alterLookup = UnaryOperator.identity();
   private Duration searchTime = Duration.ZERO;
+  private Supplier<Duration> questionTime = () -> Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
   private volatile boolean ignoresDetails;
   private long timeMs;
@@ -392,6 +394,11 @@ public final class FakeStore implements AutoCloseable {
   /** From now on each answer to a search for words takes this much simulated time. */
   public synchronized void delaySearches(Duration time) {
     searchTime = time;
+  }
+
+  /** From now on each question takes some simulated time on its way to a replica. */
+  public synchronized void delayQuestions(Supplier<Duration> time) {
+    questionTime = time;
   }
 
   /** Lets something happen just before a replica answers the next call of a method. */
@@ -883,6 +890,10 @@ public final class FakeStore implements AutoCloseable {
             String method = getMethodDescriptor().getBareMethodName();
             calls.add(method);
             Optional.ofNullable(beforeNext.remove(method)).ifPresent(Runnable::run);
+            Duration delay =
+                request instanceof HistoryRequest search && !search.getWords().isEmpty()
+                    ? searchTime
+                    : questionTime.get();
             if (request instanceof HistoryRequest history && untold.contains(history.getReader())
                 || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
@@ -890,13 +901,11 @@ public final class FakeStore implements AutoCloseable {
                 && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
               // These faults apply to single requests, to which the frontend falls back.
               Question.this.close(Status.UNIMPLEMENTED, new Metadata());
-            } else if (!searchTime.isZero()
-                && request instanceof HistoryRequest search
-                && !search.getWords().isEmpty()) {
+            } else if (!delay.isZero()) {
               var unused =
                   Simulation.platform()
                       .timers()
-                      .schedule(super::onHalfClose, searchTime.toNanos(), TimeUnit.NANOSECONDS);
+                      .schedule(super::onHalfClose, delay.toNanos(), TimeUnit.NANOSECONDS);
             } else {
               super.onHalfClose();
             }

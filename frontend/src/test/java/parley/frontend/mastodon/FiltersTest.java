@@ -222,8 +222,14 @@ class FiltersTest extends MastodonTest {
 
   @Test
   void iceCubesSeesBlurAsWarn() throws Exception {
-    json(bob, "PUT" + filter("cat"), "filter_action", "blur");
+    String change = "PUT" + filter("cat");
+    json(bob, change, "filter_action", "blur");
     post(alice, "A cat");
+    String[] headers = {
+      "authorization", "Bearer " + bob, "content-type", FORM, "user-agent", "Ice%20Cubes/2130"
+    };
+    assertThat(http.send(change, "title=Cats&filter_action=warn", headers).statusCode())
+        .isEqualTo(200);
 
     assertThat(actions("Tusky/29.0")).containsExactly("blur", "blur");
     assertThat(actions("Ice%20Cubes/2130 CFNetwork/3860 Darwin/25.3.0"))

@@ -31,7 +31,7 @@ import parley.log.More;
 
 /** Two users of apps made for Mastodon, and the requests that such apps send. */
 public abstract class MastodonTest {
-  private static final String FORM = "application/x-www-form-urlencoded";
+  static final String FORM = "application/x-www-form-urlencoded";
   static final Pattern NEXT = Pattern.compile("^<http://[^/]+(/[^>]+)>; rel=\"next\"");
 
   /** A stream gets one after each 10 s of silence. So many may come before an event. */

@@ -259,6 +259,7 @@ class CallErrorTest {
       CreateFilter       | change.remove_posts  | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME remove_posts: 0 }
       DeleteFilter       | user                 | user: '' id: 1
       DeleteFilter       | id                   | user: 'ann'
+      DeleteFilter       | only_keyword         | user: 'ann' id: 1 only_keyword: -1
       GetPreferences     | user                 | user: ''
       ListFilters        | user                 | user: ''
       ListRelationships  | user                 | user: ''

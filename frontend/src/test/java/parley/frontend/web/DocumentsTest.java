@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import parley.frontend.fake.Browser;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -368,6 +369,27 @@ class DocumentsTest {
     assertThat(readers(message)).containsExactly("ann");
     ok(send("ann", "DELETE /v1/users/ann/messages/" + message, ""));
     assertThat(readers(message)).isEmpty();
+  }
+
+  @Test
+  void aRevokedTokenGetsNoDocumentAtAFrontendThatLags() throws Exception {
+    ParleyClient lagging = cluster.parleyClient(2, tokens.get("bob"));
+    lagging.call(ParleyGrpc.getListFiltersMethod(), "user: 'bob'");
+    store.stopTails(2);
+    ok(send("bob", "DELETE /v1/users/bob/tokens", ""));
+    String path = "/v1/posts/%s/documents/0".formatted(message(document("a.pdf", PDF)));
+
+    Browser browser = cluster.browser(2);
+    var download =
+        browser
+            .client()
+            .sendAsync(
+                browser.request(path).header("authorization", tokens.get("bob")).build(),
+                HttpResponse.BodyHandlers.ofString());
+    Simulation.settle();
+    store.resumeTails();
+
+    assertThat(Simulation.finished(download).get().statusCode()).isEqualTo(401);
   }
 
   @Test

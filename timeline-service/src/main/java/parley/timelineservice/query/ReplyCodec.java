@@ -66,6 +66,7 @@ final class ReplyCodec {
             .setDisplayName(account.profile().displayName())
             .setAbout(account.profile().about())
             .setDetails(account.profile().details().encode())
+            .setProfileIndex(account.profileIndex())
             .setHasPassword(account.isProtected())
             .setSingleSignOn(account.isLinked())
             .setCreatedMs(user.createdMs())
@@ -113,6 +114,7 @@ final class ReplyCodec {
       Command.Token token = given.token();
       reply.addTokens(
           AccountReply.Token.newBuilder()
+              .setIndex(given.index())
               .setDigest(token.digest())
               .setDevice(token.device())
               .setSession(token.session())

@@ -1,12 +1,16 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Picture;
 import parley.log.TokenDigest;
@@ -35,13 +39,13 @@ public record Account(
   public static final Account NONE =
       new Account(Command.Profile.EMPTY, 0, "", 0, Identity.NONE, List.of(), ReadMarks.NONE);
 
-  /** The most tokens of a user. One more ends the oldest. */
+  /** The most tokens of a user. One more ends another. */
   static final int TOKENS_MAX = 20;
 
   // Approximate sizes in a JVM with compressed pointers, without the texts.
   private static final int ACCOUNT_BYTES = 90;
   private static final int READ_MARKS_BYTES = 40;
-  private static final int TOKEN_BYTES = 150;
+  private static final int TOKEN_BYTES = 158;
   private static final int IDENTITY_BYTES = 150;
   private static final int SESSION_BYTES = 136;
   private static final int PICTURE_BYTES = 120;
@@ -51,8 +55,25 @@ public record Account(
     tokens = List.copyOf(tokens);
   }
 
-  /** A token, and the index of the command that created it. */
-  public record GivenToken(Command.Token token, long index) {}
+  /**
+   * A token, and the index of the command that created it.
+   *
+   * @param renewalIndex that of the command from which it has its end; 0 if it was never renewed
+   */
+  public record GivenToken(Command.Token token, long index, long renewalIndex) {
+    /** Returns the same token after a renewal. */
+    public GivenToken renewed(long expiresMs, long at) {
+      return new GivenToken(token.until(expiresMs), index, at);
+    }
+
+    /** Passes on the indexes of its commands, in log order. */
+    public void forEachSource(LongConsumer source) {
+      source.accept(index);
+      if (renewalIndex != 0) {
+        source.accept(renewalIndex);
+      }
+    }
+  }
 
   /**
    * The indexes up to which the user has read; 0 for nothing yet.
@@ -92,19 +113,57 @@ public record Account(
     return new Account(profile, profileIndex, chosen, from, linked, List.of(), read);
   }
 
-  /** Adds a token. Ends the expired ones, and the oldest one if there are too many. */
-  Account withToken(Command.Token given, long index) {
+  /**
+   * Adds a token. Ends the expired ones. If there are too many, it ends the one that was not used
+   * for the longest time, or in older log formats the oldest.
+   */
+  Account withToken(Command.Token given, long index, int format) {
     List<GivenToken> left = new ArrayList<>(tokens);
     left.removeIf(token -> token.token().expiresMs() <= given.createdMs());
     if (left.size() >= TOKENS_MAX) {
-      left.remove(0);
+      left.remove(
+          format >= EntryCodec.PRECONDITION_FORMAT
+              ? Collections.min(left, Comparator.comparingLong(it -> it.token().expiresMs()))
+              : left.get(0));
     }
-    left.add(new GivenToken(given, index));
+    left.add(new GivenToken(given, index, 0));
     return withTokens(left);
   }
 
+  /** Has no stream, because every write asks. */
+  boolean hasTokenAt(long index) {
+    for (GivenToken token : tokens) {
+      if (token.index() == index) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  Optional<Command.Token> tokenAt(long index) {
+    return tokens.stream().filter(it -> it.index() == index).map(GivenToken::token).findFirst();
+  }
+
+  Account after(Command.RenewToken renew, long index) {
+    return withTokens(
+        tokens.stream()
+            .map(it -> it.index() == renew.token() ? it.renewed(renew.expiresMs(), index) : it)
+            .toList());
+  }
+
+  /** Ends the tokens that were renewed for longer than staff and administrators may have one. */
+  Account promoted() {
+    return withTokens(
+        tokens.stream()
+            .filter(
+                it ->
+                    it.renewalIndex() == 0 || it.token().expiresMs() <= it.token().officialEndMs())
+            .toList());
+  }
+
   Account without(Command.RemoveToken ended) {
-    return withTokens(tokens.stream().filter(token -> !ended.includes(token.token())).toList());
+    return withTokens(
+        tokens.stream().filter(token -> !ended.includes(token.token().id())).toList());
   }
 
   Account withoutTokens() {
@@ -144,7 +203,7 @@ public record Account(
     if (passwordIndex != 0) {
       source.accept(passwordIndex);
     }
-    tokens.forEach(token -> source.accept(token.index()));
+    tokens.forEach(token -> token.forEachSource(source));
   }
 
   boolean isNone() {

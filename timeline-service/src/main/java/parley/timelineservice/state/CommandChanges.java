@@ -302,7 +302,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.AddToken add) {
     int user = graph.id(add.name());
-    return account(user, graph.account(user).withToken(add.token(), index));
+    return account(user, graph.account(user).withToken(add.token(), index, format));
+  }
+
+  @Override
+  public List<Change> of(Command.RenewToken renew) {
+    int user = graph.id(renew.name());
+    return account(user, graph.account(user).after(renew, index));
   }
 
   @Override
@@ -449,7 +455,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
         one ->
             one.deed().by().equals(name) && !(set.standing() == Standing.MEMBER && stays.test(one));
     changes.addAll(withoutInvitations(name, isAdministrator ? one -> one.isFor(name) : revoked));
-    if (set.standing() == Standing.SUSPENDED) {
+    if (isAdministrator) {
+      changes.addAll(promoted(name));
+    } else if (set.standing() == Standing.SUSPENDED) {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
       changes.addAll(follows.endRequestsBy(name));
@@ -461,10 +469,15 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetStaff set) {
     return set.staff()
-        ? List.of(inForce())
+        ? join(List.of(inForce()), promoted(set.name()))
         : join(
             ended(community.staffSince(set.name())),
             withoutStaffInvitations(set.name(), one -> one.deed().by().equals(set.name())));
+  }
+
+  private List<Change> promoted(String name) {
+    int user = graph.id(name);
+    return account(user, graph.account(user).promoted());
   }
 
   /** Ends invitations whose creators lose a role. Those of administrators need no other role. */

@@ -1,6 +1,7 @@
 package parley.timelineservice.state;
 
 import java.util.List;
+import java.util.Optional;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
@@ -9,6 +10,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
+import parley.log.Precondition;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
@@ -97,6 +99,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   /** Judges the key first, so that a retry finds a post from before posts were reserved. */
   private Outcome ofPost(String author, Command.PostKey key, long parent) {
     Outcome byKey = posted(author, key);
+    if (byKey == Outcome.DONE && hasOldDefaults(author)) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
     return byKey == Outcome.DONE
         ? WriteRule.inCommunity(
             community.settings().settings(),
@@ -104,6 +109,17 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
             parent != 0,
             community.isOfficial(author))
         : byKey;
+  }
+
+  private boolean hasOldDefaults(String author) {
+    long read = entry.precondition().defaults();
+    return read != Precondition.ANY_DEFAULTS
+        && read
+            != community
+                .records()
+                .find(author, RecordKind.PREFERENCES, 0)
+                .map(Records.Stored::index)
+                .orElse(0L);
   }
 
   private Outcome posted(String name, Command.PostKey key) {
@@ -394,7 +410,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.SetProfile set) {
-    return ofUser(set.name(), true, Outcome.DONE);
+    boolean isCurrent =
+        set.replaces() == Command.SetProfile.ANY
+            || set.replaces() == graph.account(graph.id(set.name())).profileIndex();
+    return ofUser(set.name(), isCurrent, Outcome.OUT_OF_SEQUENCE);
   }
 
   /** An administrator keeps a password. Otherwise anybody could set one, and administer. */
@@ -429,6 +448,25 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     boolean isProven =
         add.token().secondFactor() || community.secondFactors().indexOf(add.name()) == 0;
     return ofUser(add.name(), isProven, Outcome.NEEDS_SECOND_FACTOR);
+  }
+
+  /** A delayed renewal must not revive a token that frontends have refused as expired. */
+  @Override
+  public Outcome of(Command.RenewToken renew) {
+    Optional<Command.Token> token =
+        graph
+            .account(graph.id(renew.name()))
+            .tokenAt(renew.token())
+            .filter(found -> found.expiresMs() > renew.timeMs());
+    if (token.isEmpty()) {
+      return Outcome.NO_SUCH_TOKEN;
+    }
+    if (renew.expiresMs() <= token.get().expiresMs()) {
+      return Outcome.ALREADY_FOLLOWING;
+    }
+    return community.isOfficial(renew.name()) && renew.expiresMs() > token.get().officialEndMs()
+        ? Outcome.OUT_OF_SEQUENCE
+        : Outcome.DONE;
   }
 
   @Override

@@ -6,6 +6,7 @@ import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.Precondition;
 
 /**
  * Hashes an entry that took effect. Replicas store this hash and compare it (R17). So the hash of a
@@ -26,6 +27,10 @@ final class EntryHash implements Command.Cases<Long> {
     long sender = hash(7, entry.producerId(), entry.sequence(), entry.authenticated() ? 1 : 0);
     sender = withIfSet(sender, entry.group().id() + 1L);
     sender = withIfSet(sender, entry.group().thread());
+    Precondition required = entry.precondition();
+    if (!required.equals(Precondition.NONE)) {
+      sender = hash(sender, required.token(), required.defaults(), 0);
+    }
     Deed deed = entry.deed();
     return entry
         .command()
@@ -90,7 +95,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.SetProfile set) {
-    return of(13, set.name(), 0);
+    return withIfSet(of(13, set.name(), 0), set.replaces() - Command.SetProfile.ANY);
   }
 
   @Override
@@ -122,6 +127,11 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.SetChallengeKey set) {
     return of(602, "", set.replaces());
+  }
+
+  @Override
+  public Long of(Command.RenewToken renew) {
+    return withIfSet(of(700, renew.name(), renew.token()), renew.expiresMs());
   }
 
   @Override

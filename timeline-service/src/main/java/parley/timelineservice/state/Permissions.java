@@ -12,8 +12,8 @@ import parley.log.Standing;
 
 /**
  * Decides whether the sender of an entry may send it, by the option {@code sent_by} in {@code
- * log.proto}. Frontends only say who has sent it. So from the index of a suspension on, no command
- * of that user takes effect, whatever a frontend believes.
+ * log.proto}. Frontends only say who has sent it. So from the index of a suspension or a sign-out
+ * on, no command of that user or token takes effect, whatever a frontend believes.
  */
 final class Permissions {
   private final SocialGraph graph;
@@ -28,13 +28,19 @@ final class Permissions {
    * @param format the log's format at the entry's position
    */
   boolean allow(Entry entry, int format) {
-    return entry.deed().isNone() ? allowUser(entry, format) : allowDeed(entry);
+    long token = entry.precondition().token();
+    boolean isAuthenticated =
+        entry.authenticated()
+            && (token == 0 || graph.account(graph.id(entry.sender())).hasTokenAt(token));
+    return entry.deed().isNone()
+        ? allowUser(entry, isAuthenticated, format)
+        : isAuthenticated && allowDeed(entry);
   }
 
-  private boolean allowUser(Entry entry, int format) {
+  private boolean allowUser(Entry entry, boolean isAuthenticated, int format) {
     Command command = entry.command();
     // The outcome of a SetPassword checks its link, and that of a deletion its retention rule.
-    if (SentBy.FRONTEND.maySend(command)
+    if (SentBy.FRONTEND.maySend(command) && (isAuthenticated || entry.precondition().token() == 0)
         || command instanceof Command.Deletion deletion && deletion.expiredBy() != 0
         || command instanceof Command.EditPost edit && edit.isAmendment()
         || command instanceof Command.SetPassword set && set.hasLink()) {
@@ -46,13 +52,13 @@ final class Permissions {
     String user = command.user();
     // Not even a user without a password lets anybody act in a talk or a group.
     boolean isAnybodys =
-        !entry.authenticated()
+        !isAuthenticated
             && !command.revealsTalk()
             && entry.group().isNone()
             && SentBy.ACTING_USER.maySend(command)
             && !community.isClosed()
             && !graph.account(graph.id(user)).isProtected();
-    return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
+    return (isAuthenticated || isAnybodys) && fits(community.standing(user), command, format);
   }
 
   /**
@@ -91,7 +97,7 @@ final class Permissions {
   private boolean allowDeed(Entry entry) {
     String by = entry.deed().by();
     Command command = entry.command();
-    if (!entry.authenticated() || !Deed.isPossibleFor(command) && !entry.isAnnouncement()) {
+    if (!Deed.isPossibleFor(command) && !entry.isAnnouncement()) {
       return false;
     }
     // GroupOutcomes checks that the sender is a manager.

@@ -125,6 +125,7 @@ final class StateChecksum implements StateSink {
     long hash = hash(13, user, account.profileIndex(), account.passwordIndex());
     for (Account.GivenToken token : account.tokens()) {
       hash = Hash64.mix(hash ^ token.index());
+      hash = token.renewalIndex() == 0 ? hash : Hash64.mix(hash ^ token.renewalIndex());
     }
     Account.ReadMarks read = account.read();
     return hash(hash, read.timeline(), read.notifications(), read.cleared());

@@ -113,8 +113,8 @@ class SocialGraphTest {
                 Account.NONE
                     .withProfile(profile, 1 + 4L * id)
                     .withPassword("x".repeat(56) + (1_000 + id % 9_000), Identity.NONE, 2 + 4L * id)
-                    .withToken(new Command.Token(digest, "device " + id, 0, 1), 3 + 4L * id)
-                    .withToken(new Command.Token(digest, "other " + id, 0, 1), 4 + 4L * id);
+                    .withToken(new Command.Token(digest, "device " + id, 0, 1), 3 + 4L * id, 0)
+                    .withToken(new Command.Token(digest, "other " + id, 0, 1), 4 + 4L * id, 0);
             graph.make(new Change.AccountStands(id, account));
           }
         });

@@ -20,7 +20,6 @@ import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
-import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse.Token;
 import parley.proto.v1.ParleyGrpc;
@@ -135,15 +134,13 @@ final class AccountEndpoints {
 
   /** Changes the fields that the app has sent, and the pictures that have a new id. */
   private static void updateProfile(AppRequest request, Map<String, Long> pictures) {
-    User user =
-        request.call(
-            ParleyGrpc.getGetUserMethod(),
-            GetUserRequest.newBuilder().setName(request.self()).build());
     UpdateUserRequest.Builder change =
         UpdateUserRequest.newBuilder()
-            .setName(user.getName())
-            .setDisplayName(request.field("display_name").orElse(user.getDisplayName()))
-            .setAbout(request.field("note").orElse(user.getAbout()));
+            .setName(request.self())
+            .setDisplayName(request.field("display_name").orElse(""))
+            .setKeepDisplayName(request.field("display_name").isEmpty())
+            .setAbout(request.field("note").orElse(""))
+            .setKeepAbout(request.field("note").isEmpty());
     Optional.ofNullable(pictures.get(AVATAR)).ifPresent(change::setPicture);
     Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
     profileFields(request).ifPresent(change::setFields);

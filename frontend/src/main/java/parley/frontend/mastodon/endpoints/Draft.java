@@ -14,7 +14,6 @@ import parley.frontend.mastodon.request.AppRequest;
 import parley.log.More;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
-import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
 import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.UpdatePostRequest;
@@ -48,7 +47,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
         .setWarning(draft.warning)
         .addAllPictures(draft.pictures)
         .setSensitive(request.flag("sensitive"))
-        .setLanguage(draft.language(""))
+        .setLanguage(draft.language())
         .setRequestId(draft.requestId());
   }
 
@@ -66,7 +65,8 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
         .setWarning(draft.warning)
         .addAllPictures(draft.pictures)
         .setSensitive(request.flag("sensitive"))
-        .setLanguage(draft.language(old.getLanguage()));
+        .setLanguage(draft.language())
+        .setKeepLanguage(draft.language().isEmpty());
   }
 
   /**
@@ -96,14 +96,14 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
         .setWarning(draft.warning)
         .addAllPictures(draft.pictures)
         .setSensitive(request.flag("sensitive"))
-        .setLanguage(draft.language(""))
+        .setLanguage(draft.language())
         .setRequestId(draft.requestId());
   }
 
   /** A warning with nothing behind it becomes the text. */
   private static Draft of(AppRequest request, Text ifEmpty, String text, Post old) {
     String warning = request.value("spoiler_text");
-    List<ShownPicture> pictures = pictures(request, old.getPicturesList());
+    List<ShownPicture> pictures = pictures(request);
     if (!isBlank(text)
         || !pictures.isEmpty()
         || old.getDocumentsCount() > 0
@@ -119,14 +119,9 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
     return new Draft(request, warning, "", pictures);
   }
 
-  /**
-   * Reads the pictures. An app may send their descriptions again.
-   *
-   * @param shown the pictures before an edit
-   */
-  private static List<ShownPicture> pictures(AppRequest request, List<Picture> shown) {
+  /** Reads the pictures. An app may send their descriptions again. */
+  private static List<ShownPicture> pictures(AppRequest request) {
     Map<String, String> descriptions = new HashMap<>();
-    shown.forEach(old -> descriptions.put(Long.toString(old.getId()), old.getDescription()));
     request.objects("media_attributes").stream()
         .filter(attributes -> attributes.containsKey("description"))
         .forEach(
@@ -142,9 +137,9 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   }
 
   /** Reads the language. Apps send what the phone is set to, such as "en_US". */
-  private String language(String otherwise) {
+  private String language() {
     String language = request.value("language").replace('_', '-');
-    return !language.isEmpty() && More.isLanguage(language) ? language : otherwise;
+    return !language.isEmpty() && More.isLanguage(language) ? language : "";
   }
 
   private static boolean isBlank(String text) {

@@ -94,7 +94,14 @@ final class FilterEndpoints {
   }
 
   private static JsonObject updateFilter(AppRequest request) {
-    return request.entities().filter(update(request, request.id(), change(request)));
+    FilterChange.Builder change = change(request);
+    // Such an app sees BLUR as "warn", and sends that back with any other change.
+    if (!request.knowsBlur()
+        && change.getAction() == Filter.Action.WARN
+        && filter(request).getAction() == Filter.Action.BLUR) {
+      change.clearAction();
+    }
+    return request.entities().filter(update(request, request.id(), change));
   }
 
   private static JsonObject addKeyword(AppRequest request) {
@@ -176,10 +183,15 @@ final class FilterEndpoints {
 
   /** An empty filter would count against the limit, and an old app could never delete it. */
   private static JsonObject deletePhrase(AppRequest request) {
-    Filter filter = keyword(request).filter;
-    return filter.getKeywordsCount() + filter.getPostsCount() == 1
-        ? delete(request, filter.getId())
-        : deleteKeyword(request);
+    DeleteFilterRequest ifAlone =
+        DeleteFilterRequest.newBuilder()
+            .setUser(request.self())
+            .setId(keyword(request).filter.getId())
+            .setOnlyKeyword(request.id())
+            .build();
+    return request.call(ParleyGrpc.getDeleteFilterMethod(), ifAlone).getKept()
+        ? deleteKeyword(request)
+        : Json.object();
   }
 
   private static JsonObject phrase(Part<Filter.Keyword> keyword) {

@@ -43,7 +43,7 @@ final class StatusEndpoints {
 
   /** Succeeds for a thread that is not muted, even before all hosts know records. */
   static Response unmute(AppRequest request) {
-    if (inPath(request).get("muted").getAsBoolean()) {
+    if (isSet(request, "muted")) {
       request.call(ParleyGrpc.getUnmuteThreadMethod(), thread(request));
     }
     return one(request);
@@ -59,10 +59,19 @@ final class StatusEndpoints {
 
   /** Succeeds for a status that is not pinned, even before all hosts know pins. */
   static Response unpin(AppRequest request) {
-    if (inPath(request).get("pinned").getAsBoolean()) {
+    if (isSet(request, "pinned")) {
       request.call(ParleyGrpc.getUnpinPostMethod(), pinRequest(request));
     }
     return one(request);
+  }
+
+  /** An open community shows the status also for a token that has ended, but with no flag set. */
+  private static boolean isSet(AppRequest request, String flag) {
+    boolean isSet = inPath(request).get(flag).getAsBoolean();
+    if (!isSet && !request.user().isEmpty()) {
+      AccountEndpoints.token(request);
+    }
+    return isSet;
   }
 
   private static PinPostRequest pinRequest(AppRequest request) {

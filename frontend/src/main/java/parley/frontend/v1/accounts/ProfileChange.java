@@ -16,7 +16,7 @@ import parley.proto.v1.UpdateUserRequest;
 
 /**
  * Computes the profile that one UpdateUser asks for. The command replaces the whole profile, so it
- * must repeat the parts that the request leaves out.
+ * must repeat the parts that the request leaves out, and name the profile that it has read.
  */
 record ProfileChange(Call call, NamedUser user, UpdateUserRequest request) {
   private static final ApiError ONLY_CLEAR =
@@ -53,28 +53,32 @@ record ProfileChange(Call call, NamedUser user, UpdateUserRequest request) {
   }
 
   /**
-   * Returns the new profile. A missing user is no error here, because the log reports it. Monitors
-   * take that answer as proof of a commit ({@code ClusterProbe}).
+   * Reads the profile, and returns the command that replaces it. A missing user is no error here,
+   * because the log reports it. Monitors take that answer as proof of a commit ({@code
+   * ClusterProbe}).
    */
-  Command.Profile newProfile() {
+  Command.SetProfile command() {
     if (clearsAll()) {
-      return Command.Profile.EMPTY;
+      return new Command.SetProfile(user.name(), Command.Profile.EMPTY);
     }
     if (request.getHeader() != 0 || !fields().isEmpty()) {
       call.requireFormat(EntryCodec.PROTECTED_FORMAT);
     }
-    Command.Profile present =
-        moderates() || call.services().hasPictures()
-            ? UploadedPictures.readProfile(call, user.name())
-            : Command.Profile.EMPTY;
-    if (moderates() && !onlyClears(present)) {
+    return UploadedPictures.changeProfile(call, user.name(), this::applyTo);
+  }
+
+  private Command.Profile applyTo(Command.Profile present) {
+    String displayName =
+        request.getKeepDisplayName() ? present.displayName() : request.getDisplayName();
+    String about = request.getKeepAbout() ? present.about() : request.getAbout();
+    if (moderates() && !onlyClears(present, displayName, about)) {
       throw ONLY_CLEAR;
     }
     Picture picture = present.picture();
     Picture header = present.details().header();
     return new Command.Profile(
-        request.getDisplayName(),
-        request.getAbout(),
+        displayName,
+        about,
         request.hasPicture() ? find("picture", request.getPicture(), picture) : picture,
         new ProfileDetails(
             request.hasHeader()
@@ -95,15 +99,17 @@ record ProfileChange(Call call, NamedUser user, UpdateUserRequest request) {
         && !call.caller().proves(user.name())
         && request.getDisplayName().isEmpty()
         && request.getAbout().isEmpty()
+        && !request.getKeepDisplayName()
+        && !request.getKeepAbout()
         && request.hasPicture()
         && request.getPicture() == 0
         && !request.hasHeader()
         && !request.hasFields();
   }
 
-  private boolean onlyClears(Command.Profile present) {
-    return List.of("", present.displayName()).contains(request.getDisplayName())
-        && List.of("", present.about()).contains(request.getAbout())
+  private boolean onlyClears(Command.Profile present, String displayName, String about) {
+    return List.of("", present.displayName()).contains(displayName)
+        && List.of("", present.about()).contains(about)
         && List.of(0L, present.picture().upload()).contains(request.getPicture())
         && List.of(0L, present.details().header().upload()).contains(request.getHeader())
         && present.details().fields().stream().filter(fields()::contains).toList().equals(fields());

@@ -143,7 +143,7 @@ public record SignInMethods(Passwords passwords) {
 
   /** A caller who knows the password counts as signed in. */
   static Principal userNamed(String name) {
-    return new Principal.SignedIn(name, ByteString.EMPTY, Long.MAX_VALUE);
+    return new Principal.SignedIn(name, ByteString.EMPTY, Standing.MEMBER);
   }
 
   private SignOutResponse signOut(Call call, SignOutRequest request) {

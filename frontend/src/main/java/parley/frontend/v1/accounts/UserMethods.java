@@ -63,9 +63,9 @@ public record UserMethods(Pages pages) {
     ProfileChange change = new ProfileChange(call, user, request);
     change.validate();
     call.requireRule(request.getRule());
-    call.sync();
-    Command.Profile profile = change.newProfile();
-    submit(call, user, new Command.SetProfile(user.name(), profile), request.getRule());
+    do {
+      call.sync();
+    } while (!submit(call, user, change.command(), request.getRule()));
     return Profiles.current(call, user, "");
   }
 
@@ -76,10 +76,11 @@ public record UserMethods(Pages pages) {
     return DeleteUserResponse.getDefaultInstance();
   }
 
-  private static void submit(Call call, NamedUser user, Command command, int rule) {
-    call.submit(command, rule)
+  /** Returns false if the profile has changed since it was read. */
+  private static boolean submit(Call call, NamedUser user, Command command, int rule) {
+    return call.submit(command, rule)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER, Outcome.USER_REMOVED)
-        .check();
+        .check(Outcome.OUT_OF_SEQUENCE);
   }
 
   private User get(Call call, GetUserRequest request) {

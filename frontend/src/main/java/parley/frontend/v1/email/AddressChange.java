@@ -1,6 +1,9 @@
 package parley.frontend.v1.email;
 
 import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
@@ -24,7 +27,10 @@ final class AddressChange {
 
   /** Stores an address, and ends a pause. The switches of a previous address remain. */
   static void set(EmailRecords records, String address, boolean isFromProvider) {
-    StoredEmail old = records.email();
+    replace(records, old -> withAddress(old, address, isFromProvider));
+  }
+
+  private static StoredEmail withAddress(StoredEmail old, String address, boolean isFromProvider) {
     StoredEmail.Builder email =
         AddressBook.newRecord(address).toBuilder().setFromProvider(isFromProvider);
     if (!old.getAddress().isEmpty()) {
@@ -36,28 +42,31 @@ final class AddressChange {
     if (isSame(old.getAddress(), address)) {
       email.setUnsubscribeSecret(old.getUnsubscribeSecret());
     }
-    replace(records, old, email.build());
+    return email.build();
   }
 
   static void remove(EmailRecords records) {
-    StoredEmail old = records.email();
-    replace(records, old, StoredEmail.newBuilder().setRemoved(true).build());
+    replace(records, old -> StoredEmail.newBuilder().setRemoved(true).build());
   }
 
   static boolean isSame(String address, String other) {
     return MailAddress.key(address).equals(MailAddress.key(other));
   }
 
-  private static void replace(EmailRecords records, StoredEmail old, StoredEmail email) {
-    boolean isFirstSignOn = old.getAddress().isEmpty() && email.getFromProvider();
-    // The notices come first, so that a caller cannot avoid them by disconnecting.
-    if (!isSame(old.getAddress(), email.getAddress()) && !isFirstSignOn) {
-      notifyOwner(records, old.getAddress());
-    }
-    records
-        .write(
-            RecordKind.EMAIL.put(records.user(), 0, email.toByteString(), Command.RecordWrite.ANY))
-        .check();
+  private static void replace(EmailRecords records, UnaryOperator<StoredEmail> change) {
+    Set<String> notified = new HashSet<>();
+    records.updateEmail(
+        old -> {
+          StoredEmail email = change.apply(old);
+          boolean isFirstSignOn = old.getAddress().isEmpty() && email.getFromProvider();
+          // The notices come first, so that a caller cannot avoid them by disconnecting.
+          if (!isSame(old.getAddress(), email.getAddress())
+              && !isFirstSignOn
+              && notified.add(old.getAddress())) {
+            notifyOwner(records, old.getAddress());
+          }
+          return email;
+        });
     CommunityReader.withInvitationsAsHost(records.call(), records.user())
         .passwordLinksOf(records.user())
         .stream()

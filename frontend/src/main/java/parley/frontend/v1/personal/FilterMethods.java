@@ -84,10 +84,23 @@ public record FilterMethods(RandomGenerator random) {
 
   private DeleteFilterResponse delete(Call call, DeleteFilterRequest request) {
     InputRules.checkIndex("id", request.getId());
-    if (!FILTERS.open(call, call.user("user", request.getUser())).drop(request.getId())) {
+    InputRules.checkIndexIfAny("only_keyword", request.getOnlyKeyword());
+    OwnRecords<Filter> filters = FILTERS.open(call, call.user("user", request.getUser()));
+    if (request.getOnlyKeyword() != 0) {
+      boolean isDeleted =
+          filters.dropIf(request.getId(), filter -> hasOnly(filter, request.getOnlyKeyword()));
+      return DeleteFilterResponse.newBuilder().setKept(!isDeleted).build();
+    }
+    if (!filters.drop(request.getId())) {
       throw notFound(request.getId());
     }
     return DeleteFilterResponse.getDefaultInstance();
+  }
+
+  private static boolean hasOnly(Filter filter, long keyword) {
+    return filter.getPostsCount() == 0
+        && filter.getKeywordsCount() == 1
+        && filter.getKeywords(0).getId() == keyword;
   }
 
   private FilterEditor editor(Call call, OwnRecords<Filter> filters, long id, FilterChange change) {

@@ -34,6 +34,7 @@ public final class PersonalRules {
   private final LongSupplier nowMs;
   private final FilterSet filters;
   private final Preferences preferences;
+  private final long preferencesIndex;
   private final Map<Integer, Long> postAlerts;
   private final List<Long> pins;
 
@@ -56,6 +57,8 @@ public final class PersonalRules {
             .map(one -> PreferenceMethods.PREFERENCES.decode(one.value()))
             .findFirst()
             .orElse(Preferences.getDefaultInstance());
+    preferencesIndex =
+        ofKind.apply(RecordKind.PREFERENCES).mapToLong(UserRecord::index).findFirst().orElse(0);
     postAlerts =
         ofKind
             .apply(RecordKind.POST_ALERT)
@@ -70,6 +73,11 @@ public final class PersonalRules {
             .sorted(Comparator.comparingLong(UserRecord::index).reversed())
             .map(UserRecord::key)
             .toList();
+  }
+
+  /** Returns the index of the record with the {@link #defaults}; 0 if there is none. */
+  public long defaultsIndex() {
+    return preferencesIndex;
   }
 
   /** Returns the indexes of the pinned posts, including deleted ones, the newest pin first. */

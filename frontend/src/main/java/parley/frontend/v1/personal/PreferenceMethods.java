@@ -57,8 +57,7 @@ public record PreferenceMethods(PersonalRulesCache personal) {
                 0,
                 "language",
                 old -> changed(old.orElse(Preferences.getDefaultInstance()), request));
-    // Posting does not wait for the timeline, so this frontend must have the change before it
-    // replies.
+    // Before log format 22, a post at this frontend would otherwise get the old defaults.
     call.sync();
     return saved;
   }

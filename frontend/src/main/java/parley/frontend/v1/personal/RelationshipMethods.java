@@ -154,6 +154,10 @@ public record RelationshipMethods() {
           return all.keySet().stream()
               .filter(key -> !groups.contains(key) && !all.get(key).equals(follows.get(key)));
         });
-    alerts.update(id, "notify", old -> Int64Value.of(sinceIndex));
+    // A delayed call must not replace the alert of a newer follow or membership.
+    alerts.update(
+        id,
+        "notify",
+        old -> old.filter(it -> it.getValue() > sinceIndex).orElse(Int64Value.of(sinceIndex)));
   }
 }

@@ -60,12 +60,12 @@ final class PictureDeletion {
       submit(removals(indexes, found));
       upTo = indexes.size() < AT_ONCE ? 0 : indexes.get(AT_ONCE - 1) - 1;
     }
-    List<Command> removals = owner.isEmpty() ? List.of() : uploadRemovals();
-    if (posts + others == 0 && removals.isEmpty()) {
+    boolean wasInProfile = !owner.isEmpty() && removeFromProfile();
+    if (posts + others == 0 && id == 0 && !wasInProfile) {
       String text = "there is no picture named " + Picture.name(file);
       throw new ApiError(ErrorReason.PICTURE_NOT_FOUND, text).at("name");
     }
-    submit(removals);
+    submit(id == 0 ? List.of() : List.of(new Command.RemovePicture(owner, id)));
     return posts;
   }
 
@@ -120,16 +120,16 @@ final class PictureDeletion {
     others++;
   }
 
-  private List<Command> uploadRemovals() {
-    Command.Profile profile = UploadedPictures.readProfile(call, owner);
-    List<Command> removals = new ArrayList<>();
-    if (profile.shows(file)) {
-      removals.add(new Command.SetProfile(owner, profile.without(file)));
+  /** Returns whether the owner's profile has shown the picture. */
+  private boolean removeFromProfile() {
+    boolean wasShown = false;
+    while (UploadedPictures.readProfile(call, owner).shows(file)) {
+      wasShown = true;
+      submit(
+          List.of(UploadedPictures.changeProfile(call, owner, profile -> profile.without(file))));
+      call.sync();
     }
-    if (id != 0) {
-      removals.add(new Command.RemovePicture(owner, id));
-    }
-    return removals;
+    return wasShown;
   }
 
   /** Fails only on a refusal, because somebody else may have removed a post meanwhile. */

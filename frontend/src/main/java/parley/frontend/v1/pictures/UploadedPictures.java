@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -214,6 +215,16 @@ public final class UploadedPictures {
     return call.profile(Reader.HOST, user, "")
         .map(PublicProfile::own)
         .orElse(Command.Profile.EMPTY);
+  }
+
+  /** Returns the command that changes a user's profile, unless another one does so first. */
+  public static Command.SetProfile changeProfile(
+      Call call, String user, UnaryOperator<Command.Profile> change) {
+    Optional<PublicProfile> present = call.profile(Reader.HOST, user, "");
+    return new Command.SetProfile(
+        user,
+        change.apply(present.map(PublicProfile::own).orElse(Command.Profile.EMPTY)),
+        present.map(PublicProfile::ownIndex).orElse(0L));
   }
 
   /**

@@ -69,14 +69,14 @@ public record EditMethod(Pages pages, PostSender sender) {
     }
     call.rules().checkPost("", request.getText(), request.getWarning());
     UploadedPictures.checkShown(request.getPicturesList());
-    More wanted = PostMapping.readMore("", request);
+    PostMapping.readMore("", request); // Refuses bad input before any read.
     call.sync();
     Viewer viewer = new Viewer(author.name(), call.actAs(author).id(), true);
-    Post post = PostMapping.encode(edit(call, author, request, wanted));
+    Post post = PostMapping.encode(edit(call, author, request));
     return pages.detailed(call, viewer, List.of(post)).get(0);
   }
 
-  private IndexedPost edit(Call call, NamedUser author, UpdatePostRequest request, More wanted) {
+  private IndexedPost edit(Call call, NamedUser author, UpdatePostRequest request) {
     long index = request.getIndex();
     String text = request.getText();
     ApiError gone = CallError.noPost("index", author.name(), index);
@@ -90,6 +90,12 @@ public record EditMethod(Pages pages, PostSender sender) {
         throw gone;
       }
       More before = More.decode(post.more());
+      More wanted =
+          PostMapping.readMore(
+              "",
+              request.getKeepLanguage()
+                  ? request.toBuilder().setLanguage(before.language())
+                  : request);
       List<Picture> shown =
           UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
       More more = LinkPreview.keptFrom(post, text, wanted.withPictures(shown).withPlaceOf(before));

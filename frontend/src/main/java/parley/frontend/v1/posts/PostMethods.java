@@ -116,7 +116,7 @@ public record PostMethods(
         && request.getDocumentsCount() == 0
         && !request.hasPoll()
         && audience.isEmpty()) {
-      submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request);
+      submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request, 0);
       return;
     }
     NamedUser author = new NamedUser("author", post.author());
@@ -140,7 +140,7 @@ public record PostMethods(
           if (audience.isPresent() || whole.format() >= EntryCodec.POLL_FORMAT) {
             services.checkFits("text", call.caller(), to, post.with(whole));
           }
-          submit(call, to, post, whole, request);
+          submit(call, to, post, whole, request, 0);
         });
   }
 
@@ -167,22 +167,41 @@ public record PostMethods(
     return post.with(more);
   }
 
+  /**
+   * Takes the defaults from the cache, so a post waits for no read. If the log has newer ones, it
+   * refuses the post, which is then sent again with the same key.
+   */
   private void submit(
       UnaryCall<?, Post> call,
       Destination to,
       Command.Post bare,
       More more,
-      CreatePostRequest request) {
+      CreatePostRequest request,
+      int conflicts) {
+    OutcomeListener answer =
+        (sent, outcome, index) -> {
+          if (outcome != Outcome.OUT_OF_SEQUENCE) {
+            onOutcome(call, to, sent, outcome, index);
+          } else if (conflicts + 1 == CallError.CONFLICTS_MAX) {
+            call.fail(CallError.tooManyConflicts());
+          } else {
+            readings.whenCurrent(call, () -> submit(call, to, bare, more, request, conflicts + 1));
+          }
+        };
     personal.read(
         bare.author(),
         call::isPending,
-        rules -> send(call, to, bare, PostMapping.withDefaults(more, request, rules.defaults())));
+        rules -> {
+          More whole = PostMapping.withDefaults(more, request, rules.defaults());
+          whenPossible(
+              call,
+              to,
+              whole,
+              () -> sender.send(call, to, bare.with(whole), rules.defaultsIndex(), answer));
+        });
   }
 
-  private void send(UnaryCall<?, Post> call, Destination to, Command.Post bare, More more) {
-    Command.Post post = bare.with(more);
-    OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
-    Runnable send = () -> sender.send(call, to, post, answer);
+  private void whenPossible(UnaryCall<?, Post> call, Destination to, More more, Runnable send) {
     if (to.isDeed() && to.group().isNone()) {
       readings.whenCurrent(call, EntryCodec.TALK_FORMAT, send);
     } else {

@@ -47,6 +47,7 @@ final class Phone {
   private long restedMs;
 
   private long pausedUntilMs;
+  private long expiresMs;
   private long farewellMs;
   private long refusedSinceMs = NEVER;
   private boolean isUnheard;
@@ -88,11 +89,20 @@ final class Phone {
     retries = new Backoff(RETRY_MS, RETRY_MS_MAX, random);
     urgent.doneUpTo(markIndex);
     others.doneUpTo(markIndex);
-    farewellMs = expiresMs - FAREWELL_MS;
+    expireAt(expiresMs);
+  }
+
+  private void expireAt(long newExpiresMs) {
+    expiresMs = newExpiresMs;
+    farewellMs = newExpiresMs - FAREWELL_MS;
+    farewell = Optional.empty();
   }
 
   /** Learns the present subscription. A new one is tried at once, and only for later news. */
   void learn(PushAccount.Subscribed subscribed) {
+    if (subscribed.token().expiresMs() > expiresMs) {
+      expireAt(subscribed.token().expiresMs());
+    }
     if (subscribed.index() > subscriptionIndex) {
       subscriptionIndex = subscribed.index();
       // The greeting has the index of the subscription.

@@ -18,7 +18,7 @@ record Recipient(
   /** Returns the user, signed in with this phone's token. */
   Principal principal(Standing standing) {
     Command.Token token = subscribed.token();
-    return new Principal.SignedIn(user, token.digest(), token.expiresMs(), standing).withGroups();
+    return new Principal.SignedIn(user, token.digest(), standing).withGroups();
   }
 
   /** Returns the command that ends this subscription, and no newer one. */

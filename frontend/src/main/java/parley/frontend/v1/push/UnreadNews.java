@@ -178,8 +178,7 @@ public record UnreadNews(
 
     @Override
     public Principal caller() {
-      return new Principal.SignedIn(
-              query.user, ByteString.EMPTY, Long.MAX_VALUE, query.account.standing())
+      return new Principal.SignedIn(query.user, ByteString.EMPTY, query.account.standing())
           .withGroups();
     }
 

@@ -50,8 +50,8 @@ record PublishTask(String author) implements TimedTask {
 
   private void publish(HostSteps host, PendingPost pending) {
     Principal asAuthor =
-        new Principal.SignedIn(
-            author, ByteString.EMPTY, Long.MAX_VALUE, host.account(author).standing(), true);
+        new Principal.SignedIn(author, ByteString.EMPTY, host.account(author).standing())
+            .withGroups();
     Outcome outcome =
         host.await(
             result ->

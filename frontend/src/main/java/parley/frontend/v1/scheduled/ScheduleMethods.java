@@ -211,19 +211,31 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
 
   private ScheduledPost move(Call call, MoveScheduledPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    return replace(call, user, request.getId(), request.getPublishTime(), UnaryOperator.identity());
+    return replace(
+        call,
+        user,
+        request.getId(),
+        Optional.of(request.getPublishTime()),
+        UnaryOperator.identity());
   }
 
   private ScheduledPost edit(Call call, EditScheduledPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
     call.rules().checkPost("", request.getText(), request.getWarning());
     return replace(
-        call, user, request.getId(), request.getPublishTime(), old -> edited(call, old, request));
+        call,
+        user,
+        request.getId(),
+        Optional.of(request.getPublishTime()).filter(any -> !request.getKeepPublishTime()),
+        old -> edited(call, old, request));
   }
 
   private static PendingPost edited(Call call, PendingPost old, EditScheduledPostRequest request) {
     More more = old.more();
-    if (request.getText().isBlank()
+    String text = request.getKeepText() ? old.value().getText() : request.getText();
+    String warning = request.getKeepWarning() ? more.warning() : request.getWarning();
+    call.rules().checkPost("", text, warning);
+    if (text.isBlank()
         && more.pictures().isEmpty()
         && more.documents().isEmpty()
         && !more.isQuote()) {
@@ -232,19 +244,25 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
           ErrorReason.FIELD_EMPTY,
           "the post would be empty: write something, or cancel it");
     }
-    PendingPost edited = old.withText(request.getText(), request.getWarning());
+    PendingPost edited = old.withText(text, warning);
     edited.checkSize(call, "text");
     return edited;
   }
 
   /** Replaces the record with one command, so the timer publishes either version, never both. */
   private static ScheduledPost replace(
-      Call call, NamedUser user, long id, Timestamp time, UnaryOperator<PendingPost> change) {
+      Call call,
+      NamedUser user,
+      long id,
+      Optional<Timestamp> time,
+      UnaryOperator<PendingPost> change) {
     InputRules.checkIndex("id", id);
-    long dueMs = dueMs(call, time);
+    Optional<Long> wantedMs = time.map(wanted -> dueMs(call, wanted));
     PendingPost changed;
     do {
-      changed = change.apply(find(call, user, id)).movedTo(dueMs, call.cluster());
+      PendingPost present = find(call, user, id);
+      long dueMs = wantedMs.orElseGet(() -> dueMs(call, PostMapping.time(present.dueMs())));
+      changed = change.apply(present).movedTo(dueMs, call.cluster());
       checkPublishable(call, changed);
     } while (!maybeWrite(call, changed.put()));
     return encode(changed);

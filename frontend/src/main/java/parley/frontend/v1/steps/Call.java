@@ -53,6 +53,7 @@ public final class Call implements PendingCall {
   private final Coroutine coroutine;
   private boolean isStarted;
   private boolean isAborted;
+  private int conflicts;
 
   Call(FrontendServices services, UnaryCall<?, ?> unary, Consumer<Call> handler) {
     this.services = services;
@@ -361,7 +362,17 @@ public final class Call implements PendingCall {
             commands.size(), listener -> services.submit(unary, rule, to, commands, listener));
   }
 
+  /** Bounds every handler that reads again and retries after another call has written first. */
   List<CommandResult> outcomes(int count, Consumer<OutcomeListener> send) {
+    if (conflicts == CallError.CONFLICTS_MAX) {
+      throw CallError.tooManyConflicts();
+    }
+    List<CommandResult> results = awaitOutcomes(count, send);
+    conflicts += results.stream().anyMatch(CommandResult::isConflict) ? 1 : 0;
+    return results;
+  }
+
+  private List<CommandResult> awaitOutcomes(int count, Consumer<OutcomeListener> send) {
     List<CommandResult> all = new ArrayList<>();
     return await(
         then ->

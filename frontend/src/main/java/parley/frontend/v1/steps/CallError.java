@@ -16,7 +16,16 @@ import parley.proto.v1.User;
 public final class CallError {
   private static final String USER_TYPE = User.getDescriptor().getFullName();
 
+  /** Each conflict means that another call has succeeded, so this many calls at once all do. */
+  public static final int CONFLICTS_MAX = 100;
+
   private CallError() {}
+
+  /** Returns the error for a write that has lost against others {@link #CONFLICTS_MAX} times. */
+  public static ApiError tooManyConflicts() {
+    return new ApiError(
+        ErrorReason.HOST_BUSY, "other calls keep changing the same thing; try again later");
+  }
 
   /** The user does not exist, or is hidden from the caller. */
   public static ApiError noUser(NamedUser user) {

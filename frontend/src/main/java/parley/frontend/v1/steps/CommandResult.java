@@ -14,6 +14,11 @@ import parley.log.Outcome;
  * @param caller as of the outcome
  */
 public record CommandResult(Principal caller, Command command, Outcome outcome, long index) {
+  /** Returns whether something that the command names may have changed since it was read. */
+  boolean isConflict() {
+    return outcome == Outcome.OUT_OF_SEQUENCE || outcome == Outcome.NO_SUCH_TOKEN;
+  }
+
   /** Throws the error if the command has one of these outcomes. */
   public CommandResult failWith(ApiError error, Outcome... outcomes) {
     if (List.of(outcomes).contains(outcome)) {

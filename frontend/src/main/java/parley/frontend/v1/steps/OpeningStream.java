@@ -178,6 +178,11 @@ public abstract class OpeningStream<Q extends Message, R>
   }
 
   @Override
+  public final boolean hasEntered() {
+    return userStream != null;
+  }
+
+  @Override
   public final void onBroken(Status status) {
     end(status);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
@@ -89,7 +90,6 @@ public final class OwnRecords<T extends Message> {
    *     if another call has written meanwhile
    */
   public T update(long key, String field, Function<Optional<T>, T> change) {
-    // Each conflict means that another call has succeeded, and the call's deadline ends the loop.
     while (true) {
       Optional<UserRecord> stored = read(List.of(key)).stream().findFirst();
       Optional<T> old = stored.map(found -> type.decode(found.value()));
@@ -114,17 +114,41 @@ public final class OwnRecords<T extends Message> {
    * @param dispensable takes {@link #all}, and returns the keys that may go, the best choice first
    */
   public void makeRoom(long key, Function<Map<Long, T>, Stream<Long>> dispensable) {
-    Map<Long, T> all = all();
+    List<UserRecord> stored = read(List.of());
+    Map<Long, T> all = decode(stored);
     if (all.size() >= type.kind.limit() && !all.containsKey(key)) {
-      dispensable.apply(all).findFirst().ifPresent(this::drop);
+      // A record that has changed meanwhile may be needed again.
+      dispensable
+          .apply(all)
+          .findFirst()
+          .flatMap(chosen -> stored.stream().filter(one -> one.key() == chosen).findFirst())
+          .ifPresent(one -> drop(one.key(), one.index()));
     }
   }
 
   /** Deletes a record. Returns false if there was none. */
   public boolean drop(long key) {
-    return call.submit(type.kind.drop(owner.name(), key, Command.RecordWrite.ANY))
+    return drop(key, Command.RecordWrite.ANY);
+  }
+
+  /** Deletes a record atomically if its value passes a test. Returns whether it did. */
+  public boolean dropIf(long key, Predicate<T> test) {
+    while (true) {
+      Optional<UserRecord> stored =
+          read(List.of(key)).stream()
+              .filter(one -> test.test(type.decode(one.value())))
+              .findFirst();
+      if (stored.isEmpty() || drop(key, stored.get().index())) {
+        return stored.isPresent();
+      }
+      call.sync();
+    }
+  }
+
+  private boolean drop(long key, long replaces) {
+    return call.submit(type.kind.drop(owner.name(), key, replaces))
         .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
-        .check(Outcome.NOT_FOLLOWING);
+        .check(Outcome.NOT_FOLLOWING, Outcome.OUT_OF_SEQUENCE);
   }
 
   private boolean put(long key, String field, ByteString value, long replaces) {

@@ -9,6 +9,7 @@ import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.log.Precondition;
 
 /**
  * Sends the single commands that carry a text, so that all of them count as posts in their author's
@@ -28,15 +29,23 @@ public final class PostSender {
   /** Sends the command of a request with a field {@code text}, and waits for its outcome. */
   public CommandResult submit(Call call, Destination to, Command command) {
     services.checkFits("text", call.caller(), to, command);
-    return call.outcomes(1, listener -> send(call.unary(), to, command, listener)).get(0);
+    return call.outcomes(
+            1, listener -> send(call.unary(), to, command, Precondition.ANY_DEFAULTS, listener))
+        .get(0);
   }
 
   /**
    * Sends a command in the caller's name. Ends the call instead if a limit is reached, or if the
    * text seems meant for another group.
+   *
+   * @param defaults see {@link Precondition#defaults}
    */
   public void send(
-      UnaryCall<?, ?> call, Destination to, Command command, OutcomeListener listener) {
+      UnaryCall<?, ?> call,
+      Destination to,
+      Command command,
+      long defaults,
+      OutcomeListener listener) {
     if (!call.isPending()) {
       return;
     }
@@ -66,7 +75,7 @@ public final class PostSender {
             call.fail(GroupAccess.namedInText("text", group));
           }
         };
-    CommandLane lane = services.commands(call.caller(), call.host(), to, counted);
+    CommandLane lane = services.commands(call.caller(), call.host(), to, defaults, counted);
     lane.add(command);
     call.onGone(() -> underWay -= call.withdraw(lane));
   }

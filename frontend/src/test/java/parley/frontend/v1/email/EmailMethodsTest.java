@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,10 +51,12 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.mail.smtp.MailException;
+import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.records.StoredEmail;
 import parley.proto.v1.Community;
 import parley.proto.v1.Email;
 
@@ -118,6 +121,39 @@ class EmailMethodsTest {
 
   private Email setAddress(String user, String address) {
     return verify(user, sendCode(user, address));
+  }
+
+  /**
+   * Before each of the first commits of the change, the switches take another of their eight
+   * states.
+   */
+  @Test
+  void newAddressKeepsSwitchesThatChangeMeanwhile() throws Exception {
+    setAddress("ann", HOME);
+    String request = "user: 'ann' code: '%s'".formatted(sendCode("ann", WORK));
+    store.holdCommits();
+    Future<Email> verified = members.get("ann").begin(getVerifyEmailMethod(), request);
+    for (int state = 1; state <= 6; state++) {
+      Simulation.runUntil(() -> store.waiting() > 0);
+      StoredEmail.Builder email =
+          StoredEmail.parseFrom(store.records("ann", RecordKind.EMAIL).get(0)).toBuilder();
+      if (email.getAddress().equals(HOME)) {
+        email
+            .setAnnouncements((state & 1) != 0)
+            .setMessages((state & 2) != 0)
+            .setMentions((state & 4) != 0);
+        store.commit(
+            RecordKind.EMAIL.put("ann", 0, email.build().toByteString(), Command.RecordWrite.ANY));
+      }
+      store.release();
+      store.holdCommits();
+    }
+    store.release();
+
+    assertThat(Simulation.finished(verified).get())
+        .extracting(
+            Email::getAddress, Email::getAnnouncements, Email::getMessages, Email::getMentions)
+        .containsExactly(WORK, false, true, true);
   }
 
   private void requestReset(String account) {

@@ -612,6 +612,26 @@ class PushSenderTest {
   }
 
   @Test
+  void phoneWhoseTokenIsRenewedKeepsRingingWithoutAWarning() {
+    AccessToken token = AccessToken.draw("bob");
+    long added =
+        store.commit(
+            new Command.AddToken(
+                "bob", new Command.Token(token.digest(), "", nowMs, nowMs + DAYS.toMillis(90))));
+    Device renewed = device("bob", token.text(), ALL);
+    long first = mention("alice", "bob");
+    awaitMark(first);
+    store.commit(new Command.RenewToken("bob", added, nowMs + DAYS.toMillis(170), nowMs));
+
+    pass(DAYS.toMillis(100));
+
+    long second = mention("alice", "bob");
+    awaitMark(second);
+    assertThat(renewed.ids()).containsExactly(first, second);
+    assertThat(renewed.phone.rings()).hasSize(2);
+  }
+
+  @Test
   void nextSenderGoesOnBehindTheMark() {
     Device bob = device("bob", ALL);
     Device carol = device("carol", ALL);

@@ -31,7 +31,11 @@ final class AccountsTable {
 
   static final String ALL = SELECT + "ORDER BY a.id";
 
-  /** An account with the indexes of its texts; 0 for none. */
+  /**
+   * An account with the indexes of its texts; 0 for none.
+   *
+   * @param tokens each AddToken, followed by its last RenewToken if it has one
+   */
   record Row(int user, long profile, long password, long[] tokens, Account.ReadMarks read) {
     /** Returns the account with empty texts, which has the same hash. */
     Change.AccountStands withoutTexts() {
@@ -41,9 +45,13 @@ final class AccountsTable {
     private Change.AccountStands with(LongFunction<Texts> texts) {
       Texts ofProfile = texts.apply(profile);
       Texts ofPassword = password == profile ? ofProfile : texts.apply(password);
-      Account.GivenToken[] given = new Account.GivenToken[tokens.length];
-      for (int i = 0; i < tokens.length; i++) {
-        given[i] = new Account.GivenToken(texts.apply(tokens[i]).token(), tokens[i]);
+      List<Account.GivenToken> given = new ArrayList<>(tokens.length);
+      for (long index : tokens) {
+        Texts of = texts.apply(index);
+        given.add(
+            of.renewedUntilMs() == 0
+                ? new Account.GivenToken(of.token(), index, 0)
+                : given.remove(given.size() - 1).renewed(of.renewedUntilMs(), index));
       }
       return new Change.AccountStands(
           user,
@@ -53,26 +61,32 @@ final class AccountsTable {
               ofPassword.password(),
               password,
               ofPassword.identity(),
-              List.of(given),
+              given,
               read));
     }
   }
 
   /** What accounts keep of a command. The rest of millions of commands would not fit the heap. */
   private record Texts(
-      Command.Profile profile, String password, Identity identity, Command.Token token) {
+      Command.Profile profile,
+      String password,
+      Identity identity,
+      Command.Token token,
+      long renewedUntilMs) {
     static final Texts NONE =
-        new Texts(Command.Profile.EMPTY, "", Identity.NONE, Command.Token.NONE);
+        new Texts(Command.Profile.EMPTY, "", Identity.NONE, Command.Token.NONE, 0);
 
     static Texts of(Command command) {
       if (command instanceof Command.CreateUser create) {
-        return new Texts(create.profile(), create.password(), create.identity(), NONE.token);
+        return new Texts(create.profile(), create.password(), create.identity(), NONE.token, 0);
       } else if (command instanceof Command.SetProfile set) {
-        return new Texts(set.profile(), "", Identity.NONE, NONE.token);
+        return new Texts(set.profile(), "", Identity.NONE, NONE.token, 0);
       } else if (command instanceof Command.SetPassword set) {
-        return new Texts(NONE.profile, set.password(), set.identity(), NONE.token);
+        return new Texts(NONE.profile, set.password(), set.identity(), NONE.token, 0);
       } else if (command instanceof Command.AddToken add) {
-        return new Texts(NONE.profile, "", Identity.NONE, add.token());
+        return new Texts(NONE.profile, "", Identity.NONE, add.token(), 0);
+      } else if (command instanceof Command.RenewToken renew) {
+        return new Texts(NONE.profile, "", Identity.NONE, NONE.token, renew.expiresMs());
       }
       throw StorageFailure.damagedState(
           "an account refers to a command of type %s", command.getClass().getSimpleName());
@@ -105,7 +119,9 @@ final class AccountsTable {
     put.setInt(1, stands.user());
     put.setLong(2, account.profileIndex());
     put.setLong(3, account.passwordIndex());
-    put.setObject(4, account.tokens().stream().map(Account.GivenToken::index).toArray(Long[]::new));
+    List<Long> tokens = new ArrayList<>();
+    account.tokens().forEach(token -> token.forEachSource(tokens::add));
+    put.setObject(4, tokens.toArray(Long[]::new));
     Account.ReadMarks read = account.read();
     put.setLong(5, read.timeline());
     put.addBatch();

@@ -78,6 +78,26 @@ public record EmailRecords(Call call, String user) {
     }
   }
 
+  /**
+   * Changes the address and its switches atomically.
+   *
+   * @param change runs again if another call has written meanwhile
+   */
+  public void updateEmail(UnaryOperator<StoredEmail> change) {
+    Command put;
+    do {
+      Optional<UserRecord> stored = read(RecordKind.EMAIL, 0);
+      StoredEmail email =
+          change.apply(stored.map(AddressBook::decode).orElse(StoredEmail.getDefaultInstance()));
+      put =
+          RecordKind.EMAIL.put(
+              user,
+              0,
+              email.toByteString(),
+              stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW));
+    } while (!write(put).check(Outcome.OUT_OF_SEQUENCE));
+  }
+
   /** Submits a command, and waits until reads reflect it. */
   public CommandResult write(Command command) {
     CommandResult result = call.submitAsHost(Deed.MAIL_RESET, command);

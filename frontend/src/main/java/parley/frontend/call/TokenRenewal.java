@@ -1,0 +1,120 @@
+package parley.frontend.call;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.replicas.ClusterTime;
+import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.CommandProducer;
+import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.ReplicaReader;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+
+/**
+ * Extends the tokens that are in use, so that a sign-in ends 90 days after the day of its last use.
+ * It writes at most once a day for each token, and no call waits for it. Owned by the loop.
+ */
+public final class TokenRenewal {
+  private static final long LIFETIME_MS = TimeUnit.DAYS.toMillis(90);
+  private static final long INTERVAL_MS = TimeUnit.DAYS.toMillis(1);
+
+  /** Further tokens are renewed at their next use. */
+  private static final int UNDER_WAY_MAX = 1_000;
+
+  private final AppliedTimeline timeline;
+  private final ReplicaReader replicas;
+  private final CommandProducer producer;
+  private final ClusterTime time;
+  private final IntSupplier logFormat;
+  private int underWay;
+
+  /**
+   * @param logFormat the newest format that commands may have
+   */
+  public TokenRenewal(
+      AppliedTimeline timeline,
+      ReplicaReader replicas,
+      CommandProducer producer,
+      ClusterTime time,
+      IntSupplier logFormat) {
+    this.timeline = timeline;
+    this.replicas = replicas;
+    this.producer = producer;
+    this.time = time;
+    this.logFormat = logFormat;
+  }
+
+  static long dueMs(long expiresMs) {
+    return expiresMs - LIFETIME_MS + INTERVAL_MS;
+  }
+
+  /** Returns when a token ends that is created or renewed now, in cluster time. */
+  long newExpiryMs() {
+    return time.nowMs() + LIFETIME_MS;
+  }
+
+  boolean isExpired(Principal principal) {
+    return principal instanceof Principal.SignedIn caller
+        && caller.lease().expiresMs <= time.nowMs();
+  }
+
+  /** Renews a token that has not expired, if that is due. Also fills in a missing index. */
+  void onUse(Principal.SignedIn caller) {
+    long nowMs = time.nowMs();
+    if ((nowMs < caller.lease().dueMs && caller.lease().index != 0)
+        || underWay == UNDER_WAY_MAX
+        || logFormat.getAsInt() < EntryCodec.PRECONDITION_FORMAT) {
+      return;
+    }
+    caller.lease().dueMs = nowMs + INTERVAL_MS;
+    underWay++;
+    // Another frontend may have renewed the token today.
+    replicas.account(
+        caller.name(),
+        timeline.appliedIndex(),
+        new ReplicaCallback<>(
+            () -> true,
+            account ->
+                account
+                    .token(caller.token())
+                    .flatMap(token -> renewal(caller, account, token))
+                    .ifPresentOrElse(renew -> submit(renew, caller.lease()), () -> underWay--),
+            () -> underWay--));
+  }
+
+  private Optional<Command.RenewToken> renewal(
+      Principal.SignedIn caller, PrivateAccount account, Command.Token token) {
+    caller.lease().index = account.indexOf(token);
+    caller.lease().expiresMs = Math.max(caller.lease().expiresMs, token.expiresMs());
+    if (time.nowMs() < dueMs(token.expiresMs())) {
+      caller.lease().dueMs = dueMs(token.expiresMs());
+      return Optional.empty();
+    }
+    long expiresMs =
+        account.isOfficial() ? Math.min(newExpiryMs(), token.officialEndMs()) : newExpiryMs();
+    return expiresMs > token.expiresMs()
+        ? Optional.of(new Command.RenewToken(caller.name(), account.indexOf(token), expiresMs, 0))
+        : Optional.empty();
+  }
+
+  private void submit(Command.RenewToken renew, TokenLease lease) {
+    CommandLane.References none =
+        (commands, isWanted, then) ->
+            then.accept(new CommandLane.Found(List.copyOf(commands), Optional.empty(), ""));
+    OutcomeListener listener =
+        (sent, outcome, index) -> {
+          underWay--;
+          if (outcome == Outcome.DONE || outcome == Outcome.ALREADY_FOLLOWING) {
+            lease.expiresMs = Math.max(lease.expiresMs, renew.expiresMs());
+          }
+        };
+    producer.commands(none, new BackgroundSender(GroupRef.NONE), listener).add(renew);
+  }
+}
