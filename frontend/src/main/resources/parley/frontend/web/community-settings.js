@@ -1,6 +1,6 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
 import { community, isClosed, learnCommunity } from './community.js';
-import { ask, choice, field, form, h, say } from './dom.js';
+import { ask, changesOf, choice, field, form, h, say } from './dom.js';
 import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
 import { passwordOffer, withoutPassword } from './invitation/passwords.js';
@@ -18,10 +18,6 @@ export async function save(body) {
   await learnCommunity();
   tell('outdated');
 }
-
-/** Returns the values that differ from those that the form has shown. */
-const changesOf = (values, shown) =>
-  Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== (shown[name] ?? '')));
 
 function description() {
   let shown = community;

@@ -166,6 +166,17 @@ function passwordToggle(input) {
 }
 
 /**
+ * Returns the values that the reader has changed. Sending the others, too, would undo changes from another device.
+ *
+ * @template {object} T
+ * @param {T} values
+ * @param {Record<string, any>} shown what the form has shown. False and '' may be absent
+ * @returns {Partial<T>}
+ */
+export const changesOf = (values, shown) =>
+  Object.fromEntries(Object.entries(values).filter(([name, value]) => String(value || '') !== String(shown[name] || '')));
+
+/**
  * Creates a form. While its action runs, it ignores clicks. After an error, it moves to the wrong field, and shows the
  * message below it. The action gets the values of the fields by name.
  */

@@ -1,6 +1,6 @@
 /** A group's settings: each member's own choices, and what managers and administrators decide for all. */
 import { administers } from '../community.js';
-import { actionButton, ask, choice, field, form, h, say, sure, wrong } from '../dom.js';
+import { actionButton, ask, changesOf, choice, field, form, h, say, sure, wrong } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { leaversOf } from '../member/bulk.js';
 import { call, inTurn, path, query, unlessGone } from '../net.js';
@@ -57,9 +57,7 @@ function settingsForm(group) {
     }
     const body = {
       user: me(),
-      displayName,
-      about,
-      managersOnly: Boolean(managersOnly),
+      ...changesOf({ displayName, about, managersOnly: Boolean(managersOnly) }, group),
       ...(closed && { closed: true }),
     };
     await call('PATCH', path`/v1/groups/${group.name}`, { body });

@@ -1,5 +1,5 @@
 /** The settings in which the reader adds, edits and deletes filters. */
-import { ask, choice, field, h, say, sure, wrong } from '../dom.js';
+import { ask, changesOf, choice, field, h, say, sure, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
@@ -77,18 +77,23 @@ function edit(filter) {
   /** @param {Record<string, string>} values */
   function save(values) {
     const words = values.keywords.split('\n').flatMap(line => line.trim() || []);
-    const change = {
+    const settings = {
       title: values.title.trim(),
-      contexts: Object.keys(CONTEXTS).filter(name => values[name]),
+      contexts: Object.keys(CONTEXTS)
+        .filter(name => values[name])
+        .sort(),
       action: values.effect,
-      seconds: values.seconds || undefined,
+    };
+    const change = {
+      ...changesOf(settings, { ...filter, contexts: [...(filter?.contexts ?? [])].sort() }),
+      seconds: values.seconds === (filter?.expireTime ? '' : '0') ? undefined : values.seconds,
       keywords: keywordChanges(filter, words, Boolean(values.wholeWord)),
     };
-    if (!change.title) {
+    if (!settings.title) {
       throw wrong('title', t('Give the filter a name.'));
     } else if (!filter && !words.length) {
       throw wrong('keywords', t('Write at least one word.'));
-    } else if (!change.contexts.length) {
+    } else if (!settings.contexts.length) {
       throw wrong('HOME', t('Choose at least one place where the filter applies.'));
     }
     return filter

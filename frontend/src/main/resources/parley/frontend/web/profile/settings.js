@@ -63,15 +63,19 @@ const fieldsIn = values =>
 
 /** @param {User} mine @param {Record<string, string>} values @param {import('./draft.js').Draft['pictures']} pictures */
 function update(mine, values, pictures) {
-  const items = fieldsIn(values);
-  const body = {
-    displayName: values.displayName,
-    about: values.about,
-    // Hosts of release 0.4 do not know `fields`.
-    fields: items.length || mine.fields?.length ? { items } : undefined,
+  const { displayName, about, ...fieldTexts } = changesFrom(textsOf(mine), values);
+  const others = {
+    fields: Object.keys(fieldTexts).some(name => name.startsWith('field-')) ? { items: fieldsIn(values) } : undefined,
     ...Object.fromEntries(Object.entries(pictures).map(([part, upload]) => [part, upload?.id ?? '0'])),
   };
-  return call('PATCH', path`/v1/users/${mine.name}`, { body });
+  const address = path`/v1/users/${mine.name}`;
+  const texts = { displayName, about, keepDisplayName: displayName === undefined, keepAbout: about === undefined };
+  // Hosts of release 1.1 and older cannot keep a text.
+  return call('PATCH', address, { body: { ...texts, ...others }, optional: true }).catch(error =>
+    error.outdated
+      ? call('PATCH', address, { body: { displayName: values.displayName, about: values.about, ...others } })
+      : Promise.reject(error),
+  );
 }
 
 /** Creates the editor, with the changes that the reader has left unsaved. @param {User} mine */

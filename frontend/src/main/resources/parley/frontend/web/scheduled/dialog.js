@@ -68,19 +68,25 @@ export function edit(address, post, present, isDraft) {
   const warning = h('input', { name: 'warning', dir: 'auto', autocomplete: 'off', value: post.warning });
   const time = timeInput(isDraft ? undefined : (present ?? Date.now() + HOUR_MS));
   const isUnchanged = (/** @type {HTMLInputElement} */ input) => input.value === input.defaultValue;
+  /** @param {string} publishTime @param {boolean} keepPublishTime */
+  function replace(publishTime, keepPublishTime) {
+    const body = { publishTime, text: text.value, warning: warning.value.trim() };
+    const keeps = { keepPublishTime, keepText: isUnchanged(text), keepWarning: isUnchanged(warning) };
+    // Hosts of release 1.1 replace all three, and those of 1.0 can only move a post.
+    return call('PUT', address, { body: { ...body, ...keeps }, optional: true })
+      .catch(error => (error.outdated ? call('PUT', address, { body }) : Promise.reject(error)))
+      .catch(error => {
+        throw error.status === 405
+          ? new Error(t('Not all hosts run this release yet: until then you can’t edit posts.'))
+          : error;
+      });
+  }
   async function save() {
     const kept = isUnchanged(time) && present; // the field has no seconds
     const publishTime = kept || chosenTime(time);
-    // Hosts of release 1.0 can only move a post.
     const saved = await ([text, warning].every(isUnchanged)
-      ? call('PATCH', address, { body: { publishTime } })
-      : call('PUT', address, { body: { publishTime, text: text.value, warning: warning.value.trim() } }).catch(
-          error => {
-            throw error.status === 405
-              ? new Error(t('Not all hosts run this release yet: until then you can’t edit posts.'))
-              : error;
-          },
-        ));
+      ? kept || call('PATCH', address, { body: { publishTime } })
+      : replace(publishTime, Boolean(kept)));
     return kept ? showSaved(t('Post saved')) : showTime(saved);
   }
   const fields = [

@@ -1,7 +1,7 @@
 /** Finishes what `parley setup` began: the first administrator names the community, creates groups and invites people. */
 import { administers, community, learnCommunity } from '../community.js';
 import { CHARACTERS_MAX, save as saveSettings } from '../community-settings.js';
-import { field, form, h, wrong } from '../dom.js';
+import { changesOf, field, form, h, wrong } from '../dom.js';
 import { openCreation } from '../group/directory.js';
 import { fullName } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
@@ -46,8 +46,8 @@ async function nameStep(done) {
     if (!name.trim()) {
       throw wrong('name', t('Enter a name for your community.'));
     }
-    meet([await call('PATCH', account, { body: { displayName, about: mine.about } })]);
-    await saveSettings({ name: name.trim(), contact });
+    meet([await call('PATCH', account, { body: { displayName, keepAbout: true } })]);
+    await saveSettings(changesOf({ name: name.trim(), contact }, shown));
     done();
   }
 

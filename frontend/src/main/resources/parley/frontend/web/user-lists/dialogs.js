@@ -1,5 +1,5 @@
 /** Creates and changes the reader's lists of people. */
-import { ask, choice, field, h, openDialog, say } from '../dom.js';
+import { ask, changesOf, choice, field, h, openDialog, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, tell } from '../session.js';
@@ -36,7 +36,8 @@ export function editList(list, addMemberIds) {
   ];
   /** @param {Record<string, string>} values */
   async function save(values) {
-    const body = { ...values, exclusive: Boolean(values.exclusive), addMemberIds };
+    const settings = { ...values, exclusive: Boolean(values.exclusive) };
+    const body = { ...(list ? changesOf(settings, list) : settings), addMemberIds };
     await (list
       ? call('PATCH', listAddress(list.id), { body })
       : call('POST', path`/v1/users/${me()}/lists`, { body: { ...body, requestId }, limited: true }));
