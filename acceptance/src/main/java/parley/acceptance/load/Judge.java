@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.history.Event;
 import parley.acceptance.history.HistoryCheck;
@@ -41,12 +42,25 @@ public final class Judge {
 
   /** Judges a history that is over, once all hosts serve and have applied the same. */
   public Findings judge(Path historyFile) throws IOException, InterruptedException {
+    return judge(historyFile, author -> false);
+  }
+
+  /** Does the same without the posts of some authors, whom the history does not record. */
+  public Findings judge(Path historyFile, Predicate<String> isForeign)
+      throws IOException, InterruptedException {
     hosts.awaitServing(); // A frontend that starts draws a new key, without which no log is read.
     hosts.awaitLevel();
     List<HostLog> logs = new ArrayList<>();
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       HostLog log = new HostLog("host " + host);
-      hosts.storedPosts(host, index, post -> log.add(post.index(), post.author(), post.text()));
+      hosts.storedPosts(
+          host,
+          index,
+          post -> {
+            if (!isForeign.test(post.author())) {
+              log.add(post.index(), post.author(), post.text());
+            }
+          });
       logs.add(log);
     }
     return new HistoryCheck(SHOWN_MAX).check(HistoryFile.read(historyFile), logs);

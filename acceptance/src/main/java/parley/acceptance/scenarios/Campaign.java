@@ -20,6 +20,8 @@ import parley.acceptance.history.HistoryCheck.Findings;
 import parley.acceptance.load.Judge;
 import parley.acceptance.load.Load;
 import parley.acceptance.load.UserPlans;
+import parley.acceptance.objects.ObjectLoad;
+import parley.acceptance.objects.Workload;
 
 /**
  * Injects random faults under a mixed load, and judges the history. If a victim is not back when
@@ -62,6 +64,7 @@ final class Campaign {
     Judge judge = new Judge(hosts);
     List<String> violations = new ArrayList<>();
     try (ProcessCounter processCounter = new ProcessCounter(hosts, COUNT_EVERY);
+        ObjectLoad objects = new ObjectLoad(hosts, seed);
         Load load = Load.start("c", hosts, UserPlans.mixed("c", random), historyFile)) {
       RandomFaults plans = new RandomFaults(random, hosts.wires().isPresent(), spared);
       long start = System.nanoTime();
@@ -81,6 +84,8 @@ final class Campaign {
       hosts.awaitServing();
       closeIfAllAreOver();
       progress.say("letting all users end");
+      violations.addAll(objects.finish());
+      progress.say("checked the histories of objects in %,d HTTP requests", objects.requests());
       violations.addAll(load.finish(PATIENCE));
       violations.addAll(processCounter.violations());
     }
@@ -90,7 +95,7 @@ final class Campaign {
           violations.addAll(watched.violations());
         });
     progress.say("judging the history");
-    Findings findings = judge.judge(historyFile);
+    Findings findings = judge.judge(historyFile, Workload::hasUser);
     System.out.println(costs);
     System.out.printf(
         "%d faults, of which %d found nothing to hit, and %d had not healed when the next was"

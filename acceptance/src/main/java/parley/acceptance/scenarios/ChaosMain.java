@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
       "users post in the rhythm of a real trace and in bursts. Fails if anything is lost, doubled,",
       "altered or out of order, a stream to a living frontend breaks, or the library tells a user"
           + " of",
-      "an error. Then, for a fifth of that time, sends random and nearly right bytes to each door"
-          + " of",
+      "an error, or the history of a profile, a setting or a sign-in is not linearizable.",
+      "Then, for a fifth of that time, sends random and nearly right bytes to each door of",
       "three new hosts. Fails if a process ends, a log has a stack trace, or others are not served."
     },
     footer = {"", "Example: make chaos MINUTES=30 SEED=7"},
@@ -108,6 +108,7 @@ final class ChaosMain implements Callable<Integer> {
         if (hosts.wires().isEmpty()) {
           progress.say("left out: interfaces that go down, as loopback addresses have none");
         }
+        hosts.addSettings("web.plaintext=yes");
         start(hosts);
         OptionalInt host = spared == null ? OptionalInt.empty() : OptionalInt.of(spared);
         good = new Campaign(hosts, chosen, host, history, progress).run(time);
