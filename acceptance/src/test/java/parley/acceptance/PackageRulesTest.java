@@ -20,12 +20,18 @@ class PackageRulesTest {
   private static final String FOREIGN_SERVICES =
       "parley\\.frontend\\.fake\\.(FakePushService|FakePhone|FakePasskey|LoopbackMailServer).*";
 
+  /** These set up simulated hosts and their faults. Their clients see only HTTP. */
+  private static final String SIMULATED_HISTORIES =
+      ".*\\.objects\\.(HistoriesTest|SimulatedHosts).*";
+
   @ArchTest
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =
       noClasses()
           .that()
           .resideOutsideOfPackages(
               "parley.acceptance.fake", "parley.acceptance.evaluation.million.generator")
+          .and()
+          .haveNameNotMatching(SIMULATED_HISTORIES)
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(
