@@ -69,7 +69,7 @@
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
-    <h2.version>2.6.260</h2.version>
+    <h2.version>2.4.240</h2.version> <!-- Held back: see design/decisions.md. -->
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <snappy.version>1.1.10.12</snappy.version>
@@ -447,6 +447,7 @@
   </dependencies>
 
   <build>
+    <!-- The newest Surefire, enforcer and license plugins need Maven 3.9. -->
     <pluginManagement>
       <plugins>
         <plugin>
