@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import com.google.common.base.Ascii;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CancellationException;
@@ -27,6 +28,9 @@ final class RpcErrors {
 
   private static final Logger log = LoggerFactory.getLogger(RpcErrors.class);
 
+  /** A character takes up to 9 bytes in a trailer. */
+  private static final int DESCRIPTION_CHARS_MAX = 500;
+
   private RpcErrors() {}
 
   /** Converts an exception that was thrown while a call was served. */
@@ -35,7 +39,9 @@ final class RpcErrors {
       return status;
     }
     if (failure instanceof QueryException refused) {
-      return status(refused.reason()).withDescription(refused.getMessage()).asRuntimeException();
+      return status(refused.reason())
+          .withDescription(shortened(refused.getMessage()))
+          .asRuntimeException();
     }
     if (failure instanceof IllegalArgumentException) {
       return invalid(failure.getMessage());
@@ -73,7 +79,12 @@ final class RpcErrors {
   }
 
   static StatusRuntimeException invalid(String text) {
-    return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
+    return Status.INVALID_ARGUMENT.withDescription(shortened(text)).asRuntimeException();
+  }
+
+  /** A text may quote the request, and trailers above 8 KB end the caller's whole connection. */
+  private static String shortened(String text) {
+    return Ascii.truncate(String.valueOf(text), DESCRIPTION_CHARS_MAX, "…");
   }
 
   static StatusRuntimeException noPrimary(int host) {
