@@ -11,14 +11,13 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/**
- * A certificate for 127.0.0.1, müller.test and *.site.test that vouches for itself, and its key, as
- * operators have them.
- */
+/** A certificate for 127.0.0.1 that vouches for itself, and its key, as operators have them. */
 public record PemFiles(Path certificate, Path key) {
   /** How long each certificate is valid from now on. */
   public static final int DAYS = 45;
@@ -28,10 +27,15 @@ public record PemFiles(Path certificate, Path key) {
   /** By name: the JDK's keytool, which makes them, takes a second. */
   private static final Map<String, KeyStore> MADE = new HashMap<>();
 
-  /** Writes both files. Those of one name are always the same. */
-  public static synchronized PemFiles write(Path folder, String name) throws Exception {
+  /**
+   * Writes both files. Those of one name are always the same.
+   *
+   * @param hosts the certificate's DNS names. Without any, its own name counts as one
+   */
+  public static synchronized PemFiles write(Path folder, String name, String... hosts)
+      throws Exception {
     if (!MADE.containsKey(name)) {
-      MADE.put(name, make(folder.resolve(name + ".p12"), name));
+      MADE.put(name, make(folder.resolve(name + ".p12"), name, hosts));
     }
     KeyStore made = MADE.get(name);
     return new PemFiles(
@@ -43,11 +47,12 @@ public record PemFiles(Path certificate, Path key) {
             made.getKey("own", PASSWORD.toCharArray()).getEncoded()));
   }
 
-  private static KeyStore make(Path store, String name) throws Exception {
+  private static KeyStore make(Path store, String name, String... hosts) throws Exception {
     String keytool = Path.of(System.getProperty("java.home"), "bin/keytool").toString();
     String options =
-        "-genkeypair -keyalg EC -alias own -validity %d -dname CN=%s ".formatted(DAYS, name)
-            + "-ext san=ip:127.0.0.1,dns:xn--mller-kva.test,dns:*.site.test"
+        "-genkeypair -keyalg EC -alias own -validity %d -dname CN=%s -ext san=ip:127.0.0.1"
+                .formatted(DAYS, name)
+            + Stream.of(hosts).map(host -> ",dns:" + host).collect(Collectors.joining())
             + " -storepass %s -keystore".formatted(PASSWORD);
     List<String> command = new ArrayList<>(List.of(keytool));
     command.addAll(List.of(options.split(" ")));

@@ -209,7 +209,7 @@ class OutboundClientTest {
   @Test
   void handshakeNamesAndVerifiesHostsInPunycodeOrWithUnderscores(@TempDir Path folder)
       throws Exception {
-    PemFiles files = PemFiles.write(folder, "first");
+    PemFiles files = PemFiles.write(folder, "unusual", "xn--mller-kva.test", "*.site.test");
     String echoName =
         """
         const [cert, key] = process.argv.slice(1).map((file) => fs.readFileSync(file));
