@@ -141,7 +141,8 @@ class SmallHeapTest {
       connect();
     }
     await().atMost(LONG).until(() -> greedy.stream().anyMatch(connection -> !connection.isOpen()));
-    assertThat(frontend.files()).isBetween(FILES_MAX / 2L, FILES_MAX - 50L);
+    // Clients get half of the files, and each jar of the class path takes another.
+    assertThat(frontend.files()).isBetween(FILES_MAX / 2L, FILES_MAX - 30L);
     checkThatOthersAreServed();
   }
 }
