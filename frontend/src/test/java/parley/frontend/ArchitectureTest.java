@@ -135,15 +135,14 @@ class ArchitectureTest {
           .because("each can be changed by itself; what they share belongs in .call");
 
   @ArchTest
-  static final ArchRule interfacesDoNotSpeakTheProtocolOfReplicas =
+  static final ArchRule everyQuestionHasItsReadersRights =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              "parley.frontend.call..", "parley.frontend.hw2..", "parley.frontend.v1..")
+          .resideOutsideOfPackages("parley.frontend.replicas..", "parley.frontend.pictures..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("parley.proto.store..")
-          .because("commands and outcomes have plain types in .replicas");
+          .haveNameMatching("parley\\.proto\\.store\\.StoreGrpc.*")
+          .because("Queries fills in the caller of each request: use ReplicaReader.ask");
 
   @ArchTest
   static final ArchRule appsMadeForMastodonAreServedThroughParleysOwnInterface =
@@ -221,7 +220,7 @@ class ArchitectureTest {
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|Challenges|SecondFactorCheck|LoggedPictures"
-                  + "|PersonalRulesCache.*|RetentionQuestions|GroupDeletion|PollEndTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|GroupDeletion|PollEndTask.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
@@ -253,7 +252,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask|PublishTask|PinMethods)")
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask.*|PublishTask|PinMethods)")
           .should()
           .accessTargetWhere(
               describe(

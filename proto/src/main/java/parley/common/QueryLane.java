@@ -29,6 +29,9 @@ public enum QueryLane {
   /** The largest ordinary page, in posts, users or groups. */
   public static final int PAGE_MAX = 256;
 
+  /** The most requests in one {@code BatchRequest}. */
+  public static final int BATCH_MAX = 16;
+
   public boolean isExpensive() {
     return this != ORDINARY;
   }

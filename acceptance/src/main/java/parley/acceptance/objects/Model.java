@@ -14,10 +14,8 @@ import java.util.regex.Pattern;
 /**
  * An object with the requests that create, change and read it. {@code models.txt} explains the
  * rows.
- *
- * @param isException whether {@code design.md} lists its anomaly as an exception to the guarantee
  */
-public record Model(String name, boolean isException, List<Row> rows) {
+public record Model(String name, List<Row> rows) {
   private static final Pattern ROW =
       Pattern.compile(
           "(?<kind>\\w+)(?: (?<values>\\S+))?? +(?<caller>ann|bob|op|-) +(?<method>[A-Z]+)"
@@ -61,8 +59,7 @@ public record Model(String name, boolean isException, List<Row> rows) {
     for (String line : lines()) {
       String[] words = line.split(" +", 2);
       switch (words[0]) {
-        case "model", "exception" ->
-            models.add(new Model(words[1], words[0].equals("exception"), new ArrayList<>()));
+        case "model" -> models.add(new Model(words[1], new ArrayList<>()));
         case "field" -> field = words[1];
         default -> models.get(models.size() - 1).rows.add(row(line, field));
       }

@@ -59,10 +59,7 @@ public final class ObjectLoad implements Hosts, AutoCloseable {
   public List<String> finish() {
     isOver = true;
     rounds.join();
-    return workloads.stream()
-        .filter(it -> !it.model().isException())
-        .flatMap(it -> it.anomalies().stream())
-        .toList();
+    return workloads.stream().flatMap(it -> it.anomalies().stream()).toList();
   }
 
   /** Returns how many requests were sent. */

@@ -113,6 +113,7 @@ public final class Frontend implements AutoCloseable {
   private final Environment environment;
   private final AppliedTimeline timeline;
   private final CommandProducer producer;
+  private final Replicas replicas;
   private final PrimaryLink primaryLink;
   private final Availability availability;
 
@@ -238,7 +239,7 @@ public final class Frontend implements AutoCloseable {
     String ownPage = settings.publicPage(stores.get(host).getHostString()).orElse("");
     EventDecoder decoder =
         new EventDecoder(new OutgoingMessages(ownPage), new HomeTimelineMessages());
-    Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
+    replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(voters);
 
     httpsPorts = tls.ports();
@@ -256,10 +257,8 @@ public final class Frontend implements AutoCloseable {
     TimelineTail tail = new TimelineTail(loop, replicas, decoder, timeline);
     LocalPresence presence = new LocalPresence();
     ReadIndex reads = new ReadIndex(timeline);
-    ReplicaReader reader = new ReplicaReader(loop, replicas, tail, reads);
-    timeline
-        .fanout()
-        .fetchBoostedPostsFrom(new OlderPosts(reader, decoder, timeline::appliedIndex));
+    ReplicaReader reader = new ReplicaReader(loop, replicas, tail, timeline, reads);
+    timeline.fanout().fetchBoostedPostsFrom(new OlderPosts(reader, decoder));
     OpenCalls openCalls =
         new OpenCalls(settings.callWaitMs(), limits.connectionsMax(), clients::hasRoom);
     FairRateLimit fairRateLimit =
@@ -279,7 +278,7 @@ public final class Frontend implements AutoCloseable {
             reads,
             reader,
             presence,
-            new TokenRenewal(timeline, reader, producer, replicas.time(), replicas::logFormat),
+            new TokenRenewal(reader, producer, replicas.time(), replicas::logFormat),
             replicas::logFormat,
             operatorKey,
             settings.ownNamesOnly(),
@@ -626,7 +625,7 @@ public final class Frontend implements AutoCloseable {
   }
 
   private boolean hasPrimary() {
-    return timeline.isStarted() && primaryLink.isOpen();
+    return timeline.isStarted() && primaryLink.isOpen() && replicas.canAnswer();
   }
 
   private void updateHttpsPorts() {
@@ -637,13 +636,16 @@ public final class Frontend implements AutoCloseable {
     if (hasPrimary()) {
       availability.onServing();
     }
-    boolean ready = timeline.isStarted() && primaryLink.brokenMs() == 0;
+    boolean ready = timeline.isStarted() && primaryLink.brokenMs() == 0 && replicas.canAnswer();
     if (ready && !serving) {
       setServing(true);
       listener.onServing();
     } else if (serving && primaryLink.brokenMs() > BROKEN_MS_MAX) {
       setServing(false);
       listener.onWaiting("a primary");
+    } else if (serving && !replicas.canAnswer()) {
+      setServing(false);
+      listener.onWaiting("a timeline service of release 1.1 or newer");
     }
   }
 

@@ -9,31 +9,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Steps;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.RecordPage;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.ReplicaReader;
-import parley.frontend.replicas.UserPage;
-import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
-import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.Profile;
+import parley.proto.store.RecordsReply;
+import parley.proto.store.UsersReply;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -41,17 +41,10 @@ import parley.proto.v1.ErrorReason;
  *
  * <p>Each step runs on the loop while its caller blocks, so call it on a {@linkplain
  * parley.frontend.loop.Platform#newBlockingPool blocking pool}. After 20 s without an answer it
- * throws {@link io.grpc.StatusRuntimeException}; commands may still take effect. Reads are as of
- * the newest applied index: call {@link #sync} first.
+ * throws {@link io.grpc.StatusRuntimeException}; commands may still take effect.
  */
-public record HostSteps(FrontendLoop loop, FrontendServices services) {
+public record HostSteps(FrontendLoop loop, FrontendServices services) implements Steps {
   private static final int TIMEOUT_MS = 20_000;
-  private static final int PROFILES_AT_ONCE = 1_000;
-
-  /** Waits until this frontend has applied everything that was committed before. */
-  public void sync() {
-    await(done -> services.access().whenCurrent(() -> !done.isDone(), () -> done.complete(true)));
-  }
 
   /** Reads state that the loop owns. */
   public <T> T onLoop(Supplier<T> read) {
@@ -62,93 +55,53 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
     return services.time().nowMs();
   }
 
-  /** Returns {@link PrivateAccount#NOBODYS} for an unknown user. */
-  public PrivateAccount account(String user) {
-    return ask(PrivateAccount.NOBODYS, then -> services.replicas().account(user, asOf(), then));
+  @Override
+  public Reader reader() {
+    return Reader.HOST;
   }
 
-  public Optional<String> linkedUser(Identity identity) {
-    return Optional.ofNullable(
-        this.<String>ask(null, then -> services.replicas().linkedUser(identity, asOf(), then)));
+  @Override
+  public <T> T step(BiConsumer<BooleanSupplier, Consumer<T>> start) {
+    return await(result -> start.accept(() -> !result.isDone(), result::complete));
+  }
+
+  /** Returns {@link PrivateAccount#NOBODYS} for an unknown user. */
+  public PrivateAccount accountOrBlank(String user) {
+    return account(user).orElse(PrivateAccount.NOBODYS);
   }
 
   /** Returns the linked accounts with a token of this session. */
   public List<String> signedOnUsers(ByteString session) {
-    return allNames(
-        (from, then) ->
-            asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
+    List<String> users = new ArrayList<>();
+    forEachName(UsersRequest.newBuilder().setSignedOn(true).setSession(session), users::add);
+    return users;
   }
 
   /** Passes on each linked account that has a token, and holds only one page of them in memory. */
   public void forEachSignedOnUser(Consumer<String> action) {
-    forEachName(
-        (from, then) ->
-            asHost().signedOnUsers(ByteString.EMPTY, asOf(), from, ReplicaReader.NAMES_MAX, then),
-        action);
+    forEachName(UsersRequest.newBuilder().setSignedOn(true), action);
   }
 
   public List<String> staff() {
-    return knows(EntryCodec.STAFF_FORMAT)
-        ? allNames((from, then) -> asHost().staff("", "", asOf(), from, PROFILES_AT_ONCE, then))
-        : List.of();
-  }
-
-  private List<String> allNames(BiConsumer<Long, ReplicaCallback<UserPage>> readPage) {
     List<String> users = new ArrayList<>();
-    forEachName(readPage, users::add);
+    forEachName(UsersRequest.newBuilder().setStaff(true), users::add);
     return users;
   }
 
-  private void forEachName(
-      BiConsumer<Long, ReplicaCallback<UserPage>> readPage, Consumer<String> action) {
-    UserPage page = UserPage.NONE;
+  private void forEachName(UsersRequest.Builder which, Consumer<String> action) {
+    UsersReply page = UsersReply.getDefaultInstance();
     do {
-      long from = page.next();
-      page = ask(UserPage.NONE, then -> readPage.accept(from, then));
-      page.names().forEach(action);
-    } while (page.more());
+      page = ask(Queries.users(which.setFrom(page.getNext()).setLimit(Queries.NAMES_MAX)));
+      page.getNamesList().forEach(action);
+    } while (page.getMore());
   }
 
   /** Reads a post with its newest text, unless it is deleted, or for a group or for followers. */
   public Optional<Command.Post> publicPost(long index) {
-    Lookup.Found found =
-        await(
-            result ->
-                asHost()
-                    .lookup(
-                        new Lookup(asOf()).command(index),
-                        new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
-    return found.commands().get(index) instanceof Command.Post post && found.group(index).isNone()
-        ? Optional.of(post)
-        : Optional.empty();
-  }
-
-  public List<UserRecord> records(String user, RecordKind kind) {
-    return ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(), asOf(), then));
-  }
-
-  public Optional<UserRecord> record(String user, RecordKind kind, long key) {
-    List<UserRecord> found =
-        ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(key), asOf(), then));
-    return found.stream().findFirst();
-  }
-
-  /** Returns the users who have any record of a kind. The kind needs log format 16 or later. */
-  public List<String> recordOwners(RecordKind kind) {
-    return ask(List.of(), then -> asHost().recordOwners(kind, asOf(), then));
-  }
-
-  /** See {@link ReaderQuestions#recordPage}. */
-  public RecordPage recordPage(RecordKind kind, long key, String afterOwner) {
-    return await(
-        result ->
-            asHost()
-                .recordPage(
-                    kind,
-                    key,
-                    afterOwner,
-                    asOf(),
-                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+    return ask(new Lookup().command(index))
+        .logged(index)
+        .filter(found -> found.group().isNone())
+        .map(LoggedPost::post);
   }
 
   /** Returns the cluster's identity, which a restore changes. */
@@ -161,21 +114,17 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
    * block.
    */
   public void ifHasRecord(String user, RecordKind kind, Runnable action) {
-    services
-        .access()
-        .whenCurrent(
-            () -> true,
-            () ->
-                asHost()
-                    .records(
-                        user,
-                        List.of(kind),
-                        List.of(),
-                        asOf(),
-                        new ReplicaCallback<>(
-                            () -> true,
-                            found -> found.stream().findAny().ifPresent(any -> action.run()),
-                            () -> {})));
+    Query<List<RecordsReply.Record>> records = Queries.records(user, List.of(kind), List.of());
+    Runnable ask =
+        () ->
+            services
+                .replicas()
+                .ask(
+                    reader(),
+                    records,
+                    () -> true,
+                    found -> found.stream().findAny().ifPresent(any -> action.run()));
+    services.access().whenCurrent(() -> true, ask);
   }
 
   public void pause(int ms) {
@@ -187,80 +136,29 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
   }
 
   /** Finds the user with a name, in any case. */
-  public Optional<PublicProfile> named(String name) {
-    List<PublicProfile> found = ask(List.of(), then -> asHost().named(List.of(name), asOf(), then));
-    return found.stream().findFirst();
-  }
-
-  public CommunityView community() {
-    return community(ByteString.EMPTY);
-  }
-
-  /** Also finds the link with this digest. */
-  public CommunityView community(ByteString link) {
-    return await(
-        result ->
-            asHost()
-                .community(
-                    link, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
-  }
-
-  /** See {@link ReaderQuestions#workingInvitations}. */
-  public CommunityView withInvitations(String name) {
-    return await(
-        result ->
-            asHost()
-                .workingInvitations(
-                    name, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+  public Optional<Profile> named(String name) {
+    return ask(Queries.named(List.of(name))).stream().findFirst();
   }
 
   /** Returns the invitation at an index with its single links; none if it does not exist. */
-  public List<CommunityView.Invitation> invitation(long index) {
-    CommunityView view =
-        await(
-            result ->
-                asHost()
-                    .invitations(
-                        index,
-                        asOf(),
-                        new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
-    return view.invitations();
+  public List<CommunityReply.Invitation> invitation(long index) {
+    return ask(Queries.invitations(index));
   }
 
-  /** Finds those of at most 1,000 groups that exist. */
-  public List<GroupView> groups(List<String> names) {
-    return await(result -> asHost().groups(asOf()).find(names, List.of(), items(result)));
-  }
-
-  /** Does the same with a user's roles. Finds none if the user may not read. */
+  /**
+   * Finds those of some groups that exist, with a user's roles. Finds none if the user may not
+   * read.
+   */
   public List<GroupView> groupsAs(String user, List<String> names) {
-    return await(
-        result ->
+    return step(
+        (isWanted, then) ->
             services
                 .replicas()
-                .as(Reader.of(user, () -> result.complete(List.of())))
-                .groups(asOf())
-                .find(names, List.of(), items(result)));
-  }
-
-  public Optional<GroupView.Member> member(GroupRef group, String user) {
-    List<GroupView.Member> found =
-        await(result -> asHost().groups(asOf()).findMembers(group, List.of(user), items(result)));
-    return found.stream().findFirst();
-  }
-
-  /** Lists at most 1,000 members, from 0 or from where the previous page has ended. */
-  public GroupView.Page<GroupView.Member> members(GroupRef group, long from, int limit) {
-    return await(
-        result ->
-            asHost()
-                .groups(asOf())
-                .listMembers(
-                    group,
-                    false,
-                    from,
-                    limit,
-                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+                .ask(
+                    Reader.of(user, () -> then.accept(List.of())),
+                    Queries.groups(names, List.of()),
+                    isWanted,
+                    then));
   }
 
   /** Returns whether a command is within {@code batch.bytes.max}. */
@@ -297,28 +195,6 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
     services
         .hostCommands(by, group, (sent, outcome, index) -> result.complete(outcome))
         .add(command);
-  }
-
-  private ReaderQuestions asHost() {
-    return services.replicas().as(Reader.HOST);
-  }
-
-  private long asOf() {
-    return services.timeline().appliedIndex();
-  }
-
-  private static <T> ReplicaCallback<GroupView.Page<T>> items(CompletableFuture<List<T>> result) {
-    return new ReplicaCallback<>(() -> !result.isDone(), page -> result.complete(page.items()));
-  }
-
-  private <T> T ask(T forUnknownUser, Consumer<ReplicaCallback<T>> question) {
-    return await(
-        result ->
-            question.accept(
-                new ReplicaCallback<>(
-                    () -> !result.isDone(),
-                    result::complete,
-                    () -> result.complete(forUnknownUser))));
   }
 
   /** Starts any step on the loop, and waits until it completes its future. */

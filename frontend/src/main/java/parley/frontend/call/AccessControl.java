@@ -19,13 +19,15 @@ import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.ReadIndex;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.proto.store.AccountRequest;
 
 /**
  * Finds the principal behind a call, and decides in whose name it may act. It also ends streams
@@ -79,6 +81,15 @@ public final class AccessControl implements AccessListener {
           ? this
           : new Remembered(caller.with(status -> status.withRequired(isRequired)), id, changes);
     }
+  }
+
+  /** Receives the principal behind a call. */
+  interface Identified {
+    /**
+     * @param isConfirmed whether this frontend has applied everything that was committed before the
+     *     call
+     */
+    void accept(Principal principal, boolean isConfirmed);
   }
 
   /** A stream that acts in the name of a user. */
@@ -183,20 +194,20 @@ public final class AccessControl implements AccessListener {
   public void read(
       String name, BooleanSupplier isWanted, Consumer<PrivateAccount> known, Runnable unknown) {
     int before = changes(name);
-    replicas.account(
-        name,
-        timeline.appliedIndex(),
-        new ReplicaCallback<>(
-            isWanted,
-            privateAccount -> {
-              if (changes(name) == before) {
-                known.accept(privateAccount);
-              } else {
-                // The account has changed meanwhile, so the answer may be too old.
-                read(name, isWanted, known, unknown);
-              }
-            },
-            unknown));
+    Consumer<PrivateAccount> found =
+        account -> {
+          if (changes(name) == before) {
+            known.accept(account);
+          } else {
+            // The account has changed meanwhile, so the answer may be too old.
+            read(name, isWanted, known, unknown);
+          }
+        };
+    replicas.ask(
+        Reader.HOST,
+        Queries.account(AccountRequest.newBuilder().setName(name)),
+        isWanted,
+        answer -> answer.ifPresentOrElse(found, unknown));
   }
 
   /** Returns whether the principal may act in the name of the user with this account. */
@@ -260,7 +271,8 @@ public final class AccessControl implements AccessListener {
   }
 
   /** Finds the principal behind a call. */
-  void identify(Credentials credentials, BooleanSupplier isWanted, Consumer<Principal> then) {
+  void identify(Credentials credentials, BooleanSupplier isWanted, Identified receiver) {
+    Consumer<Principal> then = principal -> receiver.accept(principal, false);
     String authorization = credentials.authorization();
     Optional<AccessToken> token = AccessToken.in(authorization);
     if (authorization == null) {
@@ -269,7 +281,9 @@ public final class AccessControl implements AccessListener {
       identify(
           token.get(),
           isWanted,
-          found -> then.accept(credentials.asksForGroups() ? found.withGroups() : found));
+          (found, isConfirmed) ->
+              receiver.accept(
+                  credentials.asksForGroups() ? found.withGroups() : found, isConfirmed));
     } else if (authorization.regionMatches(true, 0, OPERATOR, 0, OPERATOR.length())) {
       byte[] key =
           authorization.substring(OPERATOR.length()).strip().getBytes(StandardCharsets.UTF_8);
@@ -283,17 +297,17 @@ public final class AccessControl implements AccessListener {
     }
   }
 
-  private void identify(AccessToken token, BooleanSupplier isWanted, Consumer<Principal> then) {
+  private void identify(AccessToken token, BooleanSupplier isWanted, Identified then) {
     String user = token.user();
     ByteString digest = token.digest();
     Remembered known = remembered.get(digest);
     if (known != null && known.changes == changes(user) && isSufficient(known.caller)) {
-      then.accept(unlessExpired(known.caller));
+      then.accept(unlessExpired(known.caller), false);
       return;
     }
     Principal ended = new Principal.Anybody(Refusals.TOKEN_ENDED);
     if (user.isEmpty()) {
-      then.accept(ended);
+      then.accept(ended, false);
       return;
     }
     find(
@@ -302,7 +316,7 @@ public final class AccessControl implements AccessListener {
         privateAccount -> {
           Command.Token found = privateAccount.token(digest).orElse(null);
           if (found == null) {
-            then.accept(ended);
+            then.accept(ended, false);
             return;
           }
           Principal.SignedIn caller =
@@ -314,9 +328,9 @@ public final class AccessControl implements AccessListener {
                   false,
                   SecondFactorStatus.of(privateAccount, staffNeedSecondFactor()));
           remembered.put(digest, new Remembered(caller, privateAccount.id(), changes(user)));
-          then.accept(unlessExpired(caller));
+          then.accept(unlessExpired(caller), true);
         },
-        () -> then.accept(ended));
+        () -> then.accept(ended, false));
   }
 
   /** An expired token may have been renewed elsewhere, and the log needs a token's index. */

@@ -13,12 +13,12 @@ import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.CommandProducer;
+import parley.frontend.replicas.FolloweesQuery;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostReferences;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.CommunitySettings;
@@ -265,24 +265,28 @@ public record FrontendServices(
    * Reads whom a user follows, for a subscription. Answers once this frontend's own timeline can
    * continue from there.
    */
-  public void readFollowees(Reader user, ReplicaCallback<Followees> callback) {
-    Consumer<Followees> found =
-        followees ->
-            timeline.whenApplied(
-                followees.index(), () -> continueBehind(user, followees, callback));
-    ReaderQuestions questions = replicas.as(user);
-    questions.followees(
-        user.caller(),
-        timeline.appliedIndex(),
-        new ReplicaCallback<>(callback.isWanted(), found, callback.onUnknownUser()));
+  public void readFollowees(
+      Reader user, BooleanSupplier isWanted, Consumer<Followees> then, Runnable unknown) {
+    Consumer<Followees> onApplied =
+        followees -> {
+          if (timeline.holds(followees.index() + 1)) {
+            then.accept(followees);
+          } else {
+            readFollowees(user, isWanted, then, unknown);
+          }
+        };
+    replicas.ask(
+        user,
+        FolloweesQuery.of(user.caller(), 0),
+        isWanted,
+        answer ->
+            answer.ifPresentOrElse(
+                found -> timeline.whenApplied(found.index(), () -> onApplied.accept(found)),
+                unknown));
   }
 
-  private void continueBehind(
-      Reader user, Followees followees, ReplicaCallback<Followees> callback) {
-    if (timeline.holds(followees.index() + 1)) {
-      callback.onAnswer().accept(followees);
-    } else {
-      readFollowees(user, callback);
-    }
+  /** Asks a replica for a call. The query is dropped when the call ends. */
+  public <T> void ask(PendingCall call, Reader reader, Query<T> query, Consumer<T> then) {
+    replicas.ask(reader, query, call::isPending, then);
   }
 }

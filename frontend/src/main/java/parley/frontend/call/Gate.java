@@ -52,7 +52,11 @@ public final class Gate implements AccessListener {
     private final Entrant call;
     private Principal principal;
 
-    private Pass(Principal principal, Audience audience, Entrant call) {
+    /** See {@link PendingCall#isConfirmed}. */
+    final boolean isConfirmed;
+
+    private Pass(Principal principal, Audience audience, Entrant call, boolean isConfirmed) {
+      this.isConfirmed = isConfirmed;
       this.user = principal instanceof Principal.SignedIn caller ? caller.name() : "";
       this.principal = principal;
       this.audience = audience;
@@ -151,13 +155,15 @@ public final class Gate implements AccessListener {
     }
     BooleanSupplier isWanted = call::isPending;
     Runnable decide =
-        () -> access.identify(credentials, isWanted, found -> decide(found, audience, call));
+        () ->
+            access.identify(
+                credentials, isWanted, (found, isConfirmed) -> decide(found, audience, call));
     access.identify(
         credentials,
         isWanted,
-        found -> {
+        (found, isConfirmed) -> {
           if (refusal(found, audience).isEmpty()) {
-            enter(found, audience, call);
+            enter(found, audience, call, isConfirmed);
           } else {
             access.whenCurrent(isWanted, decide);
           }
@@ -167,11 +173,11 @@ public final class Gate implements AccessListener {
   private void decide(Principal principal, Audience audience, Entrant call) {
     refusal(principal, audience)
         .ifPresentOrElse(
-            why -> call.onRefused(principal, why), () -> enter(principal, audience, call));
+            why -> call.onRefused(principal, why), () -> enter(principal, audience, call, true));
   }
 
-  private void enter(Principal principal, Audience audience, Entrant call) {
-    Pass pass = new Pass(principal, audience, call);
+  private void enter(Principal principal, Audience audience, Entrant call, boolean isConfirmed) {
+    Pass pass = new Pass(principal, audience, call, isConfirmed);
     passes.computeIfAbsent(pass.user, user -> new LinkedHashSet<>()).add(pass);
     call.onAdmitted(pass);
   }

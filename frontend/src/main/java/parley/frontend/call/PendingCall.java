@@ -1,10 +1,8 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
-import java.util.function.Consumer;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 
 /** A call that can be ended by an error, and whose client may still wait. Owned by the loop. */
 public interface PendingCall {
@@ -34,9 +32,9 @@ public interface PendingCall {
     fail(why);
   }
 
-  /** Creates a callback for a replica's answer. The question is dropped when this call ends. */
-  default <T> ReplicaCallback<T> callback(Consumer<T> then) {
-    return new ReplicaCallback<>(this::isPending, then);
+  /** Returns whether the call has waited for a read confirmation on its way through the gate. */
+  default boolean isConfirmed() {
+    return false;
   }
 
   /** Ends the call with an error. Does nothing if the call has ended. */

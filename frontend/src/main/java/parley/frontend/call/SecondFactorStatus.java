@@ -17,7 +17,7 @@ public record SecondFactorStatus(boolean isRequired, boolean isStaff, boolean ha
 
   static SecondFactorStatus of(PrivateAccount account, boolean isRequired) {
     return new SecondFactorStatus(
-        isRequired, account.staff(), account.hasSecondFactor() || account.isLinked());
+        isRequired, account.reply().getStaff(), account.hasSecondFactor() || account.isLinked());
   }
 
   /** Returns whether the owner of an account must add a second factor. */

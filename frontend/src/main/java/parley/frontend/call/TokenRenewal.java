@@ -4,18 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.store.AccountRequest;
 
 /**
  * Extends the tokens that are in use, so that a sign-in ends 90 days after the day of its last use.
@@ -28,7 +29,6 @@ public final class TokenRenewal {
   /** Further tokens are renewed at their next use. */
   private static final int UNDER_WAY_MAX = 1_000;
 
-  private final AppliedTimeline timeline;
   private final ReplicaReader replicas;
   private final CommandProducer producer;
   private final ClusterTime time;
@@ -39,12 +39,7 @@ public final class TokenRenewal {
    * @param logFormat the newest format that commands may have
    */
   public TokenRenewal(
-      AppliedTimeline timeline,
-      ReplicaReader replicas,
-      CommandProducer producer,
-      ClusterTime time,
-      IntSupplier logFormat) {
-    this.timeline = timeline;
+      ReplicaReader replicas, CommandProducer producer, ClusterTime time, IntSupplier logFormat) {
     this.replicas = replicas;
     this.producer = producer;
     this.time = time;
@@ -75,18 +70,18 @@ public final class TokenRenewal {
     }
     caller.lease().dueMs = nowMs + INTERVAL_MS;
     underWay++;
-    // Another frontend may have renewed the token today.
-    replicas.account(
-        caller.name(),
-        timeline.appliedIndex(),
-        new ReplicaCallback<>(
-            () -> true,
-            account ->
-                account
-                    .token(caller.token())
-                    .flatMap(token -> renewal(caller, account, token))
-                    .ifPresentOrElse(renew -> submit(renew, caller.lease()), () -> underWay--),
-            () -> underWay--));
+    replicas.ask(
+        Reader.HOST,
+        Queries.account(AccountRequest.newBuilder().setName(caller.name())),
+        () -> true,
+        answer ->
+            answer
+                .flatMap(
+                    account ->
+                        account
+                            .token(caller.token())
+                            .flatMap(token -> renewal(caller, account, token)))
+                .ifPresentOrElse(renew -> submit(renew, caller.lease()), () -> underWay--));
   }
 
   private Optional<Command.RenewToken> renewal(

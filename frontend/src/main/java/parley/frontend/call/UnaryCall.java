@@ -146,6 +146,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     return pass.principal();
   }
 
+  @Override
+  public boolean isConfirmed() {
+    return pass.isConfirmed;
+  }
+
   /**
    * Sets the task to run if the call ends without a reply, because the client left or waited too
    * long. Set it once the call has added commands: it then waits for their outcomes, even if its

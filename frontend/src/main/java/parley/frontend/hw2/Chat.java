@@ -19,15 +19,16 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.error.ApiError;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.FoundPosts;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.OutcomeListener;
-import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.hw2.Message;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
 
 /**
  * One Chat from its first message to its end.
@@ -268,7 +269,9 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     become(State.READING_HISTORY);
     services.readFollowees(
         Reader.of(name, () -> end(Replies.mayNotActAs(client.caller(), name))),
-        new ReplicaCallback<>(this::isPending, this::onFollowees, this::onUnknownUser));
+        this::isPending,
+        this::onFollowees,
+        this::onUnknownUser);
   }
 
   private void onFollowees(Followees followees) {
@@ -279,18 +282,25 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
       subscription = services.timeline().fanout().subscribe(followees, this);
     }
     long index = services.timeline().appliedIndex();
+    HistoryRequest.Builder newest =
+        HistoryRequest.newBuilder()
+            .setReader(name)
+            .setSinceFollow(true)
+            .setFollowedByIndex(index)
+            .setUpToIndex(index)
+            .setLimit(services.historyPosts());
     services
         .replicas()
-        .as(client.reader())
-        .posts(
-            PostQuery.newest(new PostQuery.Followees(name, true, index), index),
-            services.historyPosts(),
-            new ReplicaCallback<>(this::isPending, this::onHistory, this::onUnknownUser));
+        .ask(client.reader(), Queries.history(newest), this::isPending, this::onHistory);
   }
 
-  private void onHistory(FoundPosts history) {
+  private void onHistory(HistoryReply history) {
+    if (history.getUnknownUser()) {
+      onUnknownUser();
+      return;
+    }
     OutgoingMessages messages = new OutgoingMessages(services.thisHost().page());
-    history.posts().forEach(p -> client.send(messages.encodeAsHistory(p.post())));
+    LoggedPost.all(history).forEach(p -> client.send(messages.encodeAsHistory(p.post())));
     become(State.LIVE);
     if (subscription != null) {
       services.timeline().fanout().start(subscription);

@@ -1,5 +1,6 @@
 package parley.frontend.hw2;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.grpc.Metadata;
@@ -7,15 +8,14 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.ReplicaReader;
-import parley.frontend.replicas.UserPage;
 import parley.proto.hw2.ListReply;
+import parley.proto.store.FolloweesRequest;
+import parley.proto.store.UsersRequest;
 
 /**
  * Answers List: first the users whom the caller follows, then all users from the oldest on, as many
@@ -91,23 +91,25 @@ final class ListMethod {
         };
     services
         .replicas()
-        .as(question.call.caller().reader(refuse))
-        .followees(
-            question.caller,
-            services.timeline().appliedIndex(),
-            from,
-            ReplicaReader.NAMES_MAX,
-            always(
-                page -> {
-                  int field = ListReply.JOINED_ROOMS_FIELD_NUMBER;
-                  ByteString joined =
-                      before.concat(encode(field, page.names(), BYTES_MAX - before.size()));
-                  if (!page.more() || joined.size() > BYTES_MAX - NAME_BYTES_MAX) {
-                    reply(question, joined);
-                  } else {
-                    addJoined(question, joined, page.next());
-                  }
-                }));
+        .ask(
+            question.call.caller().reader(refuse),
+            Queries.followees(
+                FolloweesRequest.newBuilder()
+                    .setUser(question.caller)
+                    .setWithNames(true)
+                    .setBehindIndex(from)
+                    .setLimit(Queries.NAMES_MAX)),
+            () -> true,
+            page -> {
+              int field = ListReply.JOINED_ROOMS_FIELD_NUMBER;
+              ByteString joined =
+                  before.concat(encode(field, page.getNamesList(), BYTES_MAX - before.size()));
+              if (!page.getMore() || joined.size() > BYTES_MAX - NAME_BYTES_MAX) {
+                reply(question, joined);
+              } else {
+                addJoined(question, joined, Iterables.getLast(page.getSinceList()));
+              }
+            });
   }
 
   /**
@@ -128,21 +130,22 @@ final class ListMethod {
     }
     services
         .replicas()
-        .as(Reader.HOST)
-        .users(
-            services.timeline().appliedIndex(),
-            nextId,
-            ReplicaReader.NAMES_MAX,
-            always(
-                page -> {
-                  add(page.names());
-                  nextId = page.next();
-                  if (page.more()) {
-                    addAll(question);
-                  } else {
-                    addJoined(question, ByteString.EMPTY, 0);
-                  }
-                }));
+        .ask(
+            Reader.HOST,
+            Queries.users(
+                UsersRequest.newBuilder()
+                    .setFrom(Math.toIntExact(nextId))
+                    .setLimit(Queries.NAMES_MAX)),
+            () -> true,
+            page -> {
+              add(page.getNamesList());
+              nextId = page.getNext();
+              if (page.getMore()) {
+                addAll(question);
+              } else {
+                addJoined(question, ByteString.EMPTY, 0);
+              }
+            });
   }
 
   private void add(List<String> names) {
@@ -183,11 +186,6 @@ final class ListMethod {
   private void onAnswered() {
     busy = false;
     answerNext();
-  }
-
-  /** Creates a callback that runs even if the client has gone, because others wait behind it. */
-  private static ReplicaCallback<UserPage> always(Consumer<UserPage> then) {
-    return new ReplicaCallback<>(() -> true, then, () -> then.accept(UserPage.NONE));
   }
 
   /** Encodes names as a repeated field, as many as fit. */

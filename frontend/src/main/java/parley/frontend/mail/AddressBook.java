@@ -19,14 +19,13 @@ import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.mail.smtp.MailAddress;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.RecordPage;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.UserRecord;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 
 /**
  * Indexes the verified addresses in memory, because no stored key may derive from one. It loads at
@@ -64,9 +63,9 @@ public final class AddressBook implements NoticeListener {
   }
 
   /** Decodes an {@link RecordKind#EMAIL} record. An erased one has no address. */
-  public static StoredEmail decode(UserRecord stored) {
+  public static StoredEmail decode(RecordsReply.Record stored) {
     try {
-      return StoredEmail.parseFrom(stored.value());
+      return StoredEmail.parseFrom(stored.getValue());
     } catch (InvalidProtocolBufferException partlyErased) {
       return StoredEmail.getDefaultInstance();
     }
@@ -122,13 +121,13 @@ public final class AddressBook implements NoticeListener {
 
   private void load(String afterOwner) {
     isReading = true;
-    asHost()
-        .recordPage(
-            RecordKind.EMAIL,
-            0,
-            afterOwner,
-            asOf(),
-            new ReplicaCallback<>(() -> true, this::onPage));
+    services
+        .replicas()
+        .ask(
+            Reader.HOST,
+            Queries.recordPage(RecordKind.EMAIL, 0, afterOwner),
+            () -> true,
+            this::onPage);
   }
 
   private void onPage(RecordPage page) {
@@ -151,23 +150,23 @@ public final class AddressBook implements NoticeListener {
   private void read(String owner) {
     queuedOwners.remove(owner);
     isReading = true;
-    asHost()
-        .records(
-            owner,
-            List.of(RecordKind.EMAIL),
-            List.of(),
-            asOf(),
-            new ReplicaCallback<>(() -> true, found -> update(owner, found)));
+    services
+        .replicas()
+        .ask(
+            Reader.HOST,
+            Queries.records(owner, List.of(RecordKind.EMAIL), List.of()),
+            () -> true,
+            found -> update(owner, found));
   }
 
-  private void update(String owner, List<UserRecord> records) {
+  private void update(String owner, List<RecordsReply.Record> records) {
     Optional.ofNullable(byOwner.remove(owner)).ifPresent(byAddress::remove);
     subscribers.remove(owner);
     records.forEach(stored -> add(owner, stored));
     endRead();
   }
 
-  private void add(String owner, UserRecord stored) {
+  private void add(String owner, RecordsReply.Record stored) {
     StoredEmail email = decode(stored);
     if (email.getAddress().isEmpty()) {
       return;
@@ -184,13 +183,5 @@ public final class AddressBook implements NoticeListener {
   private void endRead() {
     isReading = false;
     advance();
-  }
-
-  private ReaderQuestions asHost() {
-    return services.replicas().as(Reader.HOST);
-  }
-
-  private long asOf() {
-    return services.timeline().appliedIndex();
   }
 }

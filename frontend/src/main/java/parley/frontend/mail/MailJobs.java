@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
+import parley.proto.store.RecordsReply;
 
 /**
  * Reads queued mails, and creates the commands that change them. A call or a host submits those.
@@ -25,11 +25,12 @@ public final class MailJobs {
 
   /** A stored job, with the index of its last write. */
   public record Job(String owner, long key, long index, MailJob value) {
-    static Job of(String owner, UserRecord stored) {
+    static Job of(String owner, RecordsReply.Record stored) {
       try {
-        return new Job(owner, stored.key(), stored.index(), MailJob.parseFrom(stored.value()));
+        return new Job(
+            owner, stored.getKey(), stored.getIndex(), MailJob.parseFrom(stored.getValue()));
       } catch (InvalidProtocolBufferException partlyErased) {
-        return new Job(owner, stored.key(), stored.index(), MailJob.getDefaultInstance());
+        return new Job(owner, stored.getKey(), stored.getIndex(), MailJob.getDefaultInstance());
       }
     }
 
@@ -87,7 +88,7 @@ public final class MailJobs {
   /** Reads an owner's live jobs on the loop, with a host's rights: authorize the caller first. */
   public static void list(
       FrontendServices services, String owner, BooleanSupplier isWanted, Consumer<List<Job>> then) {
-    Consumer<List<UserRecord>> decode =
+    Consumer<List<RecordsReply.Record>> decode =
         records ->
             then.accept(
                 records.stream()
@@ -97,13 +98,11 @@ public final class MailJobs {
                     .toList());
     services
         .replicas()
-        .as(Reader.HOST)
-        .records(
-            owner,
-            List.of(RecordKind.MAIL_JOB),
-            List.of(),
-            services.timeline().appliedIndex(),
-            new ReplicaCallback<>(isWanted, decode, () -> then.accept(List.of())));
+        .ask(
+            Reader.HOST,
+            Queries.records(owner, List.of(RecordKind.MAIL_JOB), List.of()),
+            isWanted,
+            decode);
   }
 
   /** Does the same on a blocking thread. */

@@ -19,12 +19,13 @@ import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.mail.smtp.MailException;
 import parley.frontend.mail.smtp.MailTransport;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.RecordPage;
-import parley.frontend.replicas.UserRecord;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 
 /**
  * Runs one task on the sender's blocking thread. It reads the log again for each attempt, and
@@ -99,13 +100,13 @@ record MailWorker(
 
   /** The log refuses most records of other users, so their mails would repeat. */
   private boolean isMember(String user) {
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     return !account.equals(PrivateAccount.NOBODYS) && account.standing().isMember();
   }
 
   private Result scan() {
     List<FollowUp> next = new ArrayList<>();
-    for (String owner : host.recordOwners(RecordKind.MAIL_JOB)) {
+    for (String owner : host.ask(Queries.recordOwners(RecordKind.MAIL_JOB))) {
       next.add(new FollowUp(new Task(TaskType.LOAD, owner), 0));
     }
     return Result.done(next);
@@ -113,7 +114,8 @@ record MailWorker(
 
   private Result findVerifications(Task task) {
     RecordPage page =
-        host.recordPage(RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY, task.owner());
+        host.ask(
+            Queries.recordPage(RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY, task.owner()));
     List<FollowUp> next = new ArrayList<>();
     for (String owner : Maps.filterValues(page.byOwner(), Verifications::isPending).keySet()) {
       next.add(new FollowUp(new Task(TaskType.EXPIRY, owner), 0));
@@ -166,7 +168,7 @@ record MailWorker(
 
   private Result sendJob(Task task) {
     return host.record(task.owner(), RecordKind.MAIL_JOB, task.key())
-        .filter(stored -> stored.index() == task.index())
+        .filter(stored -> stored.getIndex() == task.index())
         .map(stored -> Job.of(task.owner(), stored))
         .filter(job -> isTakeoverNotice(job) || isMember(job.owner()))
         .map(this::sendJob)
@@ -252,11 +254,11 @@ record MailWorker(
   }
 
   /** Pauses the owner's address if the mail went there. A concurrent change by the owner wins. */
-  private void maybePause(String owner, UserRecord stored, Mail mail) {
+  private void maybePause(String owner, RecordsReply.Record stored, Mail mail) {
     StoredEmail email = AddressBook.decode(stored);
     if (MailAddress.key(email.getAddress()).equals(MailAddress.key(mail.to()))) {
       StoredEmail paused = email.toBuilder().setPaused(true).build();
-      host.submit(RecordKind.EMAIL.put(owner, 0, paused.toByteString(), stored.index()));
+      host.submit(RecordKind.EMAIL.put(owner, 0, paused.toByteString(), stored.getIndex()));
     }
   }
 }

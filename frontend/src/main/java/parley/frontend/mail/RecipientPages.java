@@ -7,8 +7,9 @@ import parley.frontend.background.LogReplay;
 import parley.frontend.mail.MailQueue.Task;
 import parley.frontend.mail.MailQueue.TaskType;
 import parley.frontend.mail.MailWorker.FollowUp;
-import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.log.GroupRef;
+import parley.proto.store.GroupMembersReply;
 
 /**
  * Finds the subscribers to check after an announcement or a failover. Each task yields one page of
@@ -71,17 +72,20 @@ record RecipientPages(HostSteps host, AddressBook addresses) {
   }
 
   List<FollowUp> members(Task task) {
-    GroupView.Page<GroupView.Member> page =
-        host.members(new GroupRef((int) task.key(), task.owner()), task.index(), MEMBERS_AT_ONCE);
-    List<String> names = page.items().stream().map(one -> one.profile().name()).toList();
+    GroupMembersReply page =
+        host.ask(
+            Queries.members(
+                new GroupRef((int) task.key(), task.owner()), task.index(), MEMBERS_AT_ONCE));
+    List<String> names =
+        page.getMembersList().stream().map(one -> one.getProfile().getName()).toList();
     List<String> subscribers =
         host.await(
             found ->
                 addresses.whenCurrent(
                     book -> found.complete(names.stream().filter(book::isSubscriber).toList())));
     List<FollowUp> next = checks(subscribers);
-    if (page.more()) {
-      next.add(new FollowUp(new Task(TaskType.GROUP, task.owner(), task.key(), page.next()), 0));
+    if (page.getMore()) {
+      next.add(new FollowUp(new Task(TaskType.GROUP, task.owner(), task.key(), page.getNext()), 0));
     }
     return next;
   }

@@ -3,10 +3,10 @@ package parley.frontend.mail;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Optional;
 import parley.frontend.background.HostSteps;
-import parley.frontend.replicas.UserRecord;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
+import parley.proto.store.RecordsReply;
 
 /** Erases the address and the code of a pending verification when it expires. */
 public final class Verifications {
@@ -27,7 +27,7 @@ public final class Verifications {
    * again after each change of either. Blocks.
    */
   static Optional<Long> expire(HostSteps host, String user) {
-    Optional<UserRecord> stored = host.record(user, RecordKind.MAIL_STATE, REQUESTS_KEY);
+    Optional<RecordsReply.Record> stored = host.record(user, RecordKind.MAIL_STATE, REQUESTS_KEY);
     MailRequests requests =
         stored.map(Verifications::decode).orElse(MailRequests.getDefaultInstance());
     if (requests.getPending().getAddress().isEmpty()) {
@@ -40,17 +40,17 @@ public final class Verifications {
     MailRequests erased = requests.toBuilder().setPending(MailJob.getDefaultInstance()).build();
     host.submit(
         RecordKind.MAIL_STATE.put(
-            user, REQUESTS_KEY, erased.toByteString(), stored.orElseThrow().index()));
+            user, REQUESTS_KEY, erased.toByteString(), stored.orElseThrow().getIndex()));
     return Optional.empty();
   }
 
-  static boolean isPending(UserRecord stored) {
+  static boolean isPending(RecordsReply.Record stored) {
     return !decode(stored).getPending().getAddress().isEmpty();
   }
 
-  private static MailRequests decode(UserRecord stored) {
+  private static MailRequests decode(RecordsReply.Record stored) {
     try {
-      return MailRequests.parseFrom(stored.value());
+      return MailRequests.parseFrom(stored.getValue());
     } catch (InvalidProtocolBufferException partlyErased) {
       return MailRequests.getDefaultInstance();
     }

@@ -11,7 +11,7 @@ import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.NewsSource;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.push.NewsItem;
 import parley.frontend.v1.push.NewsItem.Kind;
 import parley.frontend.v1.push.UnreadNews;
@@ -19,6 +19,7 @@ import parley.log.Command;
 import parley.log.RecordKind;
 import parley.proto.records.MailProgress;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 
 /**
  * Decides whether a member's notification mail is due. The answer depends only on the log and on
@@ -58,18 +59,18 @@ final class NewsOffers implements NewsSource {
     if (startIndex == 0) {
       startIndex = host.onLoop(host.services().timeline()::appliedIndex);
     }
-    Optional<UserRecord> stored = host.record(member, RecordKind.EMAIL, 0);
+    Optional<RecordsReply.Record> stored = host.record(member, RecordKind.EMAIL, 0);
     StoredEmail email = stored.map(AddressBook::decode).orElse(StoredEmail.getDefaultInstance());
     if (email.getAddress().isEmpty()) {
       return new Nothing();
     }
     MailProgress progress = progress(host, member);
-    PrivateAccount account = host.account(member);
+    PrivateAccount account = host.accountOrBlank(member);
     if (mayHaveLeft(account, host.nowMs())) {
       return new Nothing();
     }
     // A new address or switch applies only to later items.
-    long afterIndex = Math.max(progress.getMailedIndex(), stored.orElseThrow().index());
+    long afterIndex = Math.max(progress.getMailedIndex(), stored.orElseThrow().getIndex());
     UnreadNews.Query query = new UnreadNews.Query(member, account, kinds(email), afterIndex);
     UnreadNews.Found found = host.await(result -> unread.read(query, result));
     if (found.items().isEmpty()) {
@@ -163,7 +164,7 @@ final class NewsOffers implements NewsSource {
     if (restartIndex == 0) {
       long cluster = host.cluster();
       restartIndex =
-          host.recordPage(RecordKind.MAIL_STATE, 0, "").byOwner().values().stream()
+          host.ask(Queries.recordPage(RecordKind.MAIL_STATE, 0, "")).byOwner().values().stream()
               .map(NewsOffers::decode)
               .filter(other -> other.getCluster() == cluster && other.getRestartIndex() != 0)
               .mapToLong(MailProgress::getRestartIndex)
@@ -172,9 +173,9 @@ final class NewsOffers implements NewsSource {
     return MailProgress.newBuilder().setMailedIndex(restartIndex).setRestartIndex(restartIndex);
   }
 
-  private static MailProgress decode(UserRecord stored) {
+  private static MailProgress decode(RecordsReply.Record stored) {
     try {
-      return MailProgress.parseFrom(stored.value());
+      return MailProgress.parseFrom(stored.getValue());
     } catch (InvalidProtocolBufferException partlyErased) {
       return MailProgress.getDefaultInstance();
     }

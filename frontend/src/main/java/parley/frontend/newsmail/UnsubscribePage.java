@@ -9,7 +9,6 @@ import parley.frontend.background.HostSteps;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.mail.AddressBook;
-import parley.frontend.replicas.UserRecord;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.PlainPage;
 import parley.frontend.web.Request;
@@ -18,6 +17,7 @@ import parley.frontend.web.Router;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 
 /**
  * Turns a member's notification mails off without a sign-in or a redirect (RFC 8058). {@code GET}
@@ -45,7 +45,7 @@ record UnsubscribePage(HostSteps host) {
 
   private Response unsubscribe(Request request) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<UserRecord> stored = find(request);
+      Optional<RecordsReply.Record> stored = find(request);
       if (stored.isEmpty()) {
         return gone(request);
       }
@@ -61,16 +61,16 @@ record UnsubscribePage(HostSteps host) {
   }
 
   /** The write is conditional, so that it cannot bring back a replaced address. */
-  private Outcome clearSwitches(String user, UserRecord stored) {
+  private Outcome clearSwitches(String user, RecordsReply.Record stored) {
     StoredEmail email = AddressBook.decode(stored);
     StoredEmail off =
         email.toBuilder().clearAnnouncements().clearMessages().clearMentions().build();
     return off.equals(email)
         ? Outcome.DONE
-        : host.submit(RecordKind.EMAIL.put(user, 0, off.toByteString(), stored.index()));
+        : host.submit(RecordKind.EMAIL.put(user, 0, off.toByteString(), stored.getIndex()));
   }
 
-  private Optional<UserRecord> find(Request request) {
+  private Optional<RecordsReply.Record> find(Request request) {
     byte[] shown = request.part("secret").getBytes(UTF_8);
     host.sync();
     return host.record(request.part("user"), RecordKind.EMAIL, 0)

@@ -9,11 +9,12 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
-import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.RecordKind;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.RecordsReply;
 
 /**
  * Asks the provider whether one person still has access, and ends it if not. Blocks as {@link
@@ -39,7 +40,7 @@ record AccountCheck(
    */
   long run(String user, Supplier<Boolean> isPrimary) throws ProviderException {
     host.sync();
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
     if (!account.isLinked() || !account.standing().isMember()) {
       return REGULAR;
@@ -49,11 +50,11 @@ record AccountCheck(
     if (stored.isEmpty()) {
       return endOldAccess(user, account);
     }
-    List<UserRecord> requests =
+    List<RecordsReply.Record> requests =
         onlyPrimaryRefreshes() ? host.records(user, RecordKind.AWAITED_CHECK) : List.of();
     try {
       long againMs = refresh(account, stored.get());
-      requests.forEach(one -> host.submit(RecordKind.AWAITED_CHECK.drop(user, 0, one.index())));
+      requests.forEach(one -> host.submit(RecordKind.AWAITED_CHECK.drop(user, 0, one.getIndex())));
       return againMs;
     } catch (ProviderException e) {
       if (e.kind() != ProviderException.Kind.NO_OFFLINE_ACCESS) {
@@ -97,11 +98,11 @@ record AccountCheck(
   void refuse(Person person) {
     LOG.info("Single sign-on has refused a sign-in: {}", provider.problems().mismatch(person));
     host.sync();
-    host.linkedUser(person.identity())
+    host.ask(Queries.linkedUser(person.identity()))
         .ifPresent(
             user -> {
               Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
-              endAccess(user, host.account(user));
+              endAccess(user, host.accountOrBlank(user));
               entitlements.apply(user, person);
               stored.ifPresent(refreshTokens::drop);
               endLateTokens(user);
@@ -118,7 +119,7 @@ record AccountCheck(
     host.sync();
     boolean needsCheck =
         !token.isEmpty()
-            && !host.account(user).tokens().isEmpty()
+            && !host.accountOrBlank(user).tokens().isEmpty()
             && refreshTokens.read(user).filter(old -> !old.token().equals(token)).isPresent();
     return (!needsCheck || onlyPrimaryRefreshes() && checkAtPrimary(user) || checkHere(user))
         && refreshTokens.store(user, token);
@@ -139,7 +140,7 @@ record AccountCheck(
 
   /** Uses the stored token up, and returns whether the provider has given a verdict. */
   private boolean checkHere(String user) {
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     Optional<RefreshTokens.Stored> old = refreshTokens.read(user);
     try {
       if (old.isPresent()) {
@@ -169,7 +170,7 @@ record AccountCheck(
     host.sync();
     // A sign-in stores its refresh token first. So if the record is unchanged after this read, none
     // of these tokens is from a newer sign-in.
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     Optional<RefreshTokens.Stored> stored =
         refreshTokens.read(user).filter(present -> judged.contains(present.token()));
     if (stored.isEmpty()) {
@@ -190,9 +191,9 @@ record AccountCheck(
   private void endAccess(String user, PrivateAccount account) {
     host.removeTokens(user, account.tokens().stream());
     host.sync();
-    host.withInvitations(user)
+    host.ask(Queries.workingInvitations(user))
         .passwordLinksOf(user)
-        .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
+        .forEach(link -> host.submit(new Command.RemoveLinks(link.getIndex())));
   }
 
   /**
@@ -200,7 +201,7 @@ record AccountCheck(
    */
   private void endLateTokens(String user) {
     host.sync();
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     if (account.isLinked() && refreshTokens.read(user).isEmpty()) {
       host.removeTokens(user, account.tokens().stream());
     }
@@ -209,11 +210,12 @@ record AccountCheck(
   /** Ends the tokens and password links that are too old. Returns when the next one must end. */
   private long endOldAccess(String user, PrivateAccount account) {
     long nowMs = host.nowMs();
-    List<CommunityView.Invitation> links = host.withInvitations(user).passwordLinksOf(user);
+    List<CommunityReply.Invitation> links =
+        host.ask(Queries.workingInvitations(user)).passwordLinksOf(user);
     // Links go first, because after a crash the next check needs the tokens to compute their end.
     links.stream()
         .filter(link -> endMs(link, account) <= nowMs)
-        .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
+        .forEach(link -> host.submit(new Command.RemoveLinks(link.getIndex())));
     host.removeTokens(user, account.tokens().stream().filter(token -> endMs(token) <= nowMs));
     return LongStream.concat(
             account.tokens().stream().mapToLong(AccountCheck::endMs),
@@ -227,14 +229,14 @@ record AccountCheck(
    * A link ends with the last sign-in. A later one may be meant to let the person back in, so only
    * its age counts.
    */
-  private static long endMs(CommunityView.Invitation link, PrivateAccount account) {
+  private static long endMs(CommunityReply.Invitation link, PrivateAccount account) {
     long signedOutMs =
         account.tokens().stream()
             .mapToLong(AccountCheck::endMs)
-            .filter(ms -> ms > link.timeMs())
+            .filter(ms -> ms > link.getTimeMs())
             .max()
             .orElse(Long.MAX_VALUE);
-    return Math.min(signedOutMs, link.timeMs() + UNCHECKED_AGE_MS_MAX);
+    return Math.min(signedOutMs, link.getTimeMs() + UNCHECKED_AGE_MS_MAX);
   }
 
   private static long endMs(Command.Token token) {

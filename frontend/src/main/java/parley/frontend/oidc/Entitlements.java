@@ -14,11 +14,9 @@ import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
 import parley.frontend.background.HostSteps;
-import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
@@ -27,6 +25,10 @@ import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.Profile;
+import parley.proto.store.RecordsReply;
 
 /**
  * Applies the provider's verdicts and claims to the standing, staff role, invitations and groups of
@@ -59,7 +61,7 @@ final class Entitlements {
   void apply(String user, Person person) {
 
     host.sync();
-    PrivateAccount account = host.account(user);
+    PrivateAccount account = host.accountOrBlank(user);
     if (!account.identity().equals(person.identity()) || !account.standing().isMember()) {
       return;
     }
@@ -95,7 +97,7 @@ final class Entitlements {
       return;
     }
     if (settings.administrators().isPresent()
-        && host.account(user).standing() == Standing.ADMINISTRATOR) {
+        && host.accountOrBlank(user).standing() == Standing.ADMINISTRATOR) {
       host.submit(new Command.SetStanding(user, Standing.MEMBER));
     }
     if (settings.staff().isPresent()) {
@@ -124,7 +126,7 @@ final class Entitlements {
     boolean needsAdministrator =
         hasPausedLinks
             && (!isConfirmedStaff
-                || invitationsBy(user).stream().anyMatch(one -> one.groups().isEmpty()));
+                || invitationsBy(user).stream().anyMatch(one -> one.getGroupsList().isEmpty()));
     return settings
         .administrators()
         .filter(isMissing)
@@ -141,11 +143,11 @@ final class Entitlements {
   /** Ends a hold. The paused invitations work again if the user could still create them. */
   private void release(String user) {
     host.sync();
-    if (host.account(user).standing() != Standing.ADMINISTRATOR) {
+    if (host.accountOrBlank(user).standing() != Standing.ADMINISTRATOR) {
       boolean isStaff = isStaff(user);
-      for (CommunityView.Invitation one : invitationsBy(user)) {
-        if (!isStaff || !managesAll(user, one.groups())) {
-          host.submit(new Command.RemoveLinks(one.index()));
+      for (CommunityReply.Invitation one : invitationsBy(user)) {
+        if (!isStaff || !managesAll(user, one.getGroupsList())) {
+          host.submit(new Command.RemoveLinks(one.getIndex()));
         }
       }
     }
@@ -159,7 +161,7 @@ final class Entitlements {
   }
 
   private boolean isStaff(String user) {
-    return host.named(user).filter(PublicProfile::staff).isPresent();
+    return host.named(user).filter(Profile::getStaff).isPresent();
   }
 
   private void setStaff(String user, boolean staff) {
@@ -168,15 +170,17 @@ final class Entitlements {
     }
   }
 
-  private List<CommunityView.Invitation> invitationsBy(String user) {
-    return host.withInvitations(user).invitations().stream()
-        .filter(one -> one.by().equals(user))
+  private List<CommunityReply.Invitation> invitationsBy(String user) {
+    return host.ask(Queries.workingInvitations(user)).reply().getInvitationsList().stream()
+        .filter(one -> one.getBy().equals(user))
         .toList();
   }
 
   /** Returns the keys of a user's records of a kind. */
   private Set<Long> marks(String user, RecordKind kind) {
-    return host.records(user, kind).stream().map(UserRecord::key).collect(Collectors.toSet());
+    return host.records(user, kind).stream()
+        .map(RecordsReply.Record::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** Stores a record without a value. Returns false during an upgrade. */
@@ -197,10 +201,14 @@ final class Entitlements {
     if (belongs && !group.isMember()) {
       setRole(user, group.ref(), wasManager ? GroupRole.MANAGER : GroupRole.MEMBER);
     } else if (!belongs && group.isMember()) {
-      Optional<GroupView.Member> added =
-          host.member(group.ref(), user).filter(member -> member.addedBy().equals(Deed.SIGN_ON));
+      Optional<GroupMembersReply.Member> added =
+          host.ask(Queries.members(group.ref(), List.of(user))).stream()
+              .findFirst()
+              .filter(member -> member.getAddedBy().equals(Deed.SIGN_ON));
       if (added.isPresent()) {
-        if (!isFinal && !wasManager && added.get().role() == GroupRole.MANAGER) {
+        if (!isFinal
+            && !wasManager
+            && GroupRole.of(added.get().getRoleValue()) == GroupRole.MANAGER) {
           mark(user, RecordKind.FORMER_MANAGER, group.ref().id());
         }
         problems.noteLoss(person, rule.claim());
@@ -236,8 +244,8 @@ final class Entitlements {
   private List<String> readUsableGroups() {
     List<String> usable =
         Lists.partition(List.copyOf(settings.groups().keySet()), GROUPS_AT_ONCE).stream()
-            .flatMap(names -> host.groups(names).stream())
-            .filter(GroupView::createdByAdministrator)
+            .flatMap(names -> host.ask(Queries.groups(names, List.of())).stream())
+            .filter(each -> each.reply().getCreatedByAdministrator())
             .map(Entitlements::key)
             .toList();
     Set<String> others =

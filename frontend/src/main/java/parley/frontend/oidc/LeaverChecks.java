@@ -19,6 +19,7 @@ import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Queries;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
@@ -149,13 +150,16 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   private Listing list(Optional<CheckPlan> current, long first, long last) {
     host.sync();
     CheckPlan signedIn = current.orElseGet(() -> readPlan(first));
-    CommunityView community = host.withInvitations("");
+    CommunityView community = host.ask(Queries.workingInvitations(""));
     Stream<String> withLinks =
-        community.invitations().stream()
-            .flatMap(link -> Stream.of(link.forUser(), link.by()))
+        community.reply().getInvitationsList().stream()
+            .flatMap(link -> Stream.of(link.getFor(), link.getBy()))
             .filter(user -> !user.isEmpty() && !Deed.isHost(user));
     Stream<String> privileged =
-        Streams.concat(withLinks, host.staff().stream(), community.administrators().stream())
+        Streams.concat(
+                withLinks,
+                host.staff().stream(),
+                community.reply().getAdministratorsList().stream())
             .filter(user -> first + CheckPlan.offset(user, first, phases) <= last);
     return new Listing(
         signedIn, Stream.concat(signedIn.accounts(first, last), privileged).toList());

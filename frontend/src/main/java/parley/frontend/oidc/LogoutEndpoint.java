@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.background.HostSteps;
+import parley.frontend.replicas.Queries;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.log.Command;
@@ -51,7 +52,7 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
 
   private List<String> usersOf(Provider.Logout logout) {
     if (!logout.identity().isNone()) {
-      return host.linkedUser(logout.identity()).stream().toList();
+      return host.ask(Queries.linkedUser(logout.identity())).stream().toList();
     }
     return logout.session().isEmpty() ? List.of() : host.signedOnUsers(logout.session());
   }
@@ -71,7 +72,8 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
     } else {
       host.removeTokens(
           user,
-          host.account(user).tokens().stream().filter(token -> token.session().equals(session)));
+          host.accountOrBlank(user).tokens().stream()
+              .filter(token -> token.session().equals(session)));
     }
     // This follows the removals, so that the provider's retry finishes the work after a crash.
     for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
@@ -91,8 +93,10 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
         .map(
             found ->
                 new Finished(
-                    Splitter.on(' ').omitEmptyStrings().splitToList(found.value().toStringUtf8()),
-                    found.index()))
+                    Splitter.on(' ')
+                        .omitEmptyStrings()
+                        .splitToList(found.getValue().toStringUtf8()),
+                    found.getIndex()))
         .orElse(new Finished(List.of(), Command.RecordWrite.NEW));
   }
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
 import parley.frontend.background.HostSteps;
-import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.StoredRefreshToken;
+import parley.proto.store.RecordsReply;
 
 /** Keeps the newest refresh token of each linked account. Methods block as {@link HostSteps} do. */
 record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems problems) {
@@ -37,12 +37,12 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
     return host.records(user, KIND).stream().findFirst().flatMap(found -> decode(user, found));
   }
 
-  private Optional<Stored> decode(String user, UserRecord found) {
+  private Optional<Stored> decode(String user, RecordsReply.Record found) {
     try {
-      return Optional.of(StoredRefreshToken.parseFrom(found.value()))
+      return Optional.of(StoredRefreshToken.parseFrom(found.getValue()))
           .filter(
               value -> value.getIssuer().equals(settings.issuer()) && !value.getToken().isBlank())
-          .map(value -> new Stored(user, value.getToken(), value.getStoredMs(), found.index()));
+          .map(value -> new Stored(user, value.getToken(), value.getStoredMs(), found.getIndex()));
     } catch (InvalidProtocolBufferException halfErased) {
       return Optional.empty();
     }

@@ -21,6 +21,7 @@ import parley.frontend.oauth.SecondStep;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.oidc.Provider.Tokens;
 import parley.frontend.oidc.SignOnPages.Failure;
+import parley.frontend.replicas.Queries;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
@@ -255,7 +256,7 @@ final class SignInFlow {
         || parts
             .host
             .named(wanted)
-            .filter(owner -> owner.isProtected() && !owner.singleSignOn())
+            .filter(owner -> owner.getHasPassword() && !owner.getSingleSignOn())
             .isPresent()) {
       return pages().askForName(ticket, wanted, problem);
     }
@@ -272,7 +273,8 @@ final class SignInFlow {
   }
 
   private boolean isFree(String name) {
-    return parts.host.named(name).isEmpty() && parts.host.groups(List.of(name)).isEmpty();
+    return parts.host.named(name).isEmpty()
+        && parts.host.ask(Queries.groups(List.of(name), List.of())).isEmpty();
   }
 
   /** Returns an empty name for a new person. */

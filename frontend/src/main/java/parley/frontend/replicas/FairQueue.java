@@ -63,6 +63,14 @@ final class FairQueue<T> {
     return next.waiting.poll();
   }
 
+  /** Removes and returns a caller's next item if it passes a test, without a turn; else null. */
+  T pollIf(String caller, Predicate<T> test) {
+    Share<T> share = shares.get(caller);
+    return share != null && !share.waiting.isEmpty() && test.test(share.waiting.peek())
+        ? share.waiting.poll()
+        : null;
+  }
+
   void removeIf(Predicate<T> isUnwanted) {
     shares.values().forEach(share -> share.waiting.removeIf(isUnwanted));
   }

@@ -1,6 +1,6 @@
 package parley.frontend.replicas;
 
-import com.google.common.collect.Maps;
+import com.google.common.collect.Lists;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -8,62 +8,68 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import parley.log.Command;
 import parley.log.Command.React;
-import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
+import parley.proto.store.StoreGrpc;
+import parley.proto.store.ThreadCursor;
 
 /**
- * A question to a replica's posting index. The answer has lists of indexes, and also the commands
- * at these indexes. Use an object only once.
+ * A query of a replica's posting index. The answer has lists of indexes, and also the commands at
+ * these indexes. It covers the timeline that this frontend has applied. Use an object only once.
  */
-public final class Lookup {
+public final class Lookup extends Query<Lookup.Found> {
   /** The highest limit that replicas accept for one list. */
   private static final int LIMIT_MAX = 1_024;
 
-  private final LookupRequest.Builder request;
+  private final LookupRequest.Builder request =
+      LookupRequest.newBuilder().setLimit(1).setWithCommands(true);
+
+  private long upToIndex = Long.MAX_VALUE;
 
   /**
-   * The answer of a replica.
+   * A replica's answer, with its commands decoded.
    *
-   * @param lists in the order of the calls of {@link #list}
+   * @param entries by index, without removed ones and without reactions to removed posts
+   * @param commands the same as readers see them
    * @param lengths by the keys in the calls of {@link Lookup#length}
-   * @param commands commands by index, without removed ones and without reactions to removed posts
-   * @param deeds the deeds of those commands that have one, by index
-   * @param groups the same for their groups
-   * @param cutBehind the answer was too large, and lacks the commands behind this index; 0 if it
-   *     has all
-   * @param gaps the deleted replies that link other posts of a thread, each with the post that it
-   *     answered
-   * @param roots see {@link #root}
-   * @param polls by post, without deleted and hidden ones
-   * @param threadNext see {@link Lookup#threadAfter}; empty if an older replica has ignored that
-   * @param summaries by the keys of {@link Lookup#summaries}; empty from an older replica
-   * @param muted the indexes of {@link Lookup#command} whose users the reader has muted; likewise
    */
   public record Found(
-      List<List<Long>> lists,
-      Map<Long, Integer> lengths,
+      LookupReply reply,
+      Map<Long, Entry> entries,
       NavigableMap<Long, Command> commands,
-      Map<Long, Deed> deeds,
-      Map<Long, GroupRef> groups,
-      long cutBehind,
-      Map<Long, Long> gaps,
-      Map<Long, Long> roots,
-      Map<Long, PollResults> polls,
-      Optional<ThreadCursor> threadNext,
-      Map<String, NoticeSummary> summaries,
-      List<Long> muted) {
+      Map<Long, Integer> lengths) {
+    static Found of(LookupRequest request, LookupReply reply) {
+      Found found = new Found(reply, new HashMap<>(), new TreeMap<>(), new HashMap<>());
+      for (int i = 0; i < reply.getLengthsCount(); i++) {
+        found.lengths.put(request.getCountedKeys(i), reply.getLengths(i));
+      }
+      for (IndexedEntry stored : reply.getCommandsList()) {
+        Entry entry = EntryCodec.entry(stored.getEntry());
+        found.entries.put(stored.getIndex(), entry);
+        found.commands.put(stored.getIndex(), entry.shownCommand());
+      }
+      return found;
+    }
+
+    /** Returns the lists, in the order of the calls of {@link Lookup#list}. */
+    public List<List<Long>> lists() {
+      return Lists.transform(reply.getListsList(), Postings::getIndexesList);
+    }
+
     /** Returns the first post of a post's thread, if the question was {@link Lookup#withRoots}. */
     public long root(long post) {
-      return roots.getOrDefault(post, post);
+      return reply.getRootsOrDefault(post, post);
     }
 
     /** Returns the length of a list that the question has counted. */
@@ -73,7 +79,14 @@ public final class Lookup {
 
     /** Returns the group of the command at an index, or {@link GroupRef#NONE}. */
     public GroupRef group(long index) {
-      return groups.getOrDefault(index, GroupRef.NONE);
+      return entries.containsKey(index) ? entries.get(index).group().at(index) : GroupRef.NONE;
+    }
+
+    /** Returns the post at exactly this index. */
+    public Optional<LoggedPost> logged(long index) {
+      return commands.get(index) instanceof Command.Post post
+          ? Optional.of(new LoggedPost(index, post, group(index)))
+          : Optional.empty();
     }
 
     /** Returns the post that a user means by this index, which may be the index of a boost. */
@@ -88,33 +101,12 @@ public final class Lookup {
     }
   }
 
-  /**
-   * A position in a thread's reading order: after the reply at an index.
-   *
-   * @param skipsReplies whether it is also after the replies below that one
-   */
-  public record ThreadCursor(long index, boolean skipsReplies) {
-    /** The start of a thread in a question, and its end in an answer. */
-    public static final ThreadCursor NONE = new ThreadCursor(0, false);
-  }
-
-  /** Describes a {@link NoticeGroup}. An index is 0 if the replica found no visible member. */
-  public record NoticeSummary(
-      int count,
-      List<String> users,
-      long newestIndex,
-      long pageOldestIndex,
-      long pageNewestIndex,
-      long pageNewestTimeMs) {}
-
-  /** Creates a question about the timeline up to an index that this frontend has applied. */
-  public Lookup(long asOfIndex) {
-    request =
-        LookupRequest.newBuilder()
-            .setAppliedIndex(asOfIndex)
-            .setUpToIndex(asOfIndex)
-            .setLimit(1)
-            .setWithCommands(true);
+  /** Asks for the commands at up to 1,024 indexes. Without an index, it asks no replica. */
+  public static Query<Found> of(Collection<Long> indexes) {
+    return indexes.isEmpty()
+        ? Query.answered(
+            Found.of(LookupRequest.getDefaultInstance(), LookupReply.getDefaultInstance()))
+        : new Lookup().commands(indexes);
   }
 
   /** Asks for the newest index of this list, or for the {@link #part} of it. */
@@ -126,12 +118,14 @@ public final class Lookup {
   /**
    * Asks for a part of each list instead of its newest index.
    *
+   * @param upToIndex {@link Long#MAX_VALUE} for the newest applied index
    * @param oldest true for the oldest indexes of this part, oldest first; false for the newest,
    *     newest first
    * @param limit the limit for each list; all lists together may have 16,384
    */
   public Lookup part(long behindIndex, long upToIndex, boolean oldest, int limit) {
-    request.setBehindIndex(behindIndex).setUpToIndex(upToIndex).setOldest(oldest).setLimit(limit);
+    request.setBehindIndex(behindIndex).setOldest(oldest).setLimit(limit);
+    this.upToIndex = upToIndex;
     return this;
   }
 
@@ -159,6 +153,12 @@ public final class Lookup {
     return command(index);
   }
 
+  /** Asks for the commands at these indexes. */
+  public Lookup commands(Collection<Long> indexes) {
+    request.addAllIndexes(indexes);
+    return this;
+  }
+
   /** Asks for the command at this index. */
   public Lookup command(long index) {
     request.addIndexes(index);
@@ -175,27 +175,20 @@ public final class Lookup {
   }
 
   /**
-   * Asks for the first {@code end} indexes of a thread, and for their commands from position {@code
-   * start} on. An older replica answers with at most 1,024 indexes, and all their commands.
+   * Asks for a part of a thread in reading order.
    *
+   * @param cursor the part begins after it; empty to begin at position {@code start}, and to list
+   *     the earlier indexes without their commands
    * @param end at most 4,096
    */
-  public Lookup threadSlice(long upToIndex, int start, int end) {
+  public Lookup threadSlice(long upToIndex, Optional<ThreadCursor> cursor, int start, int end) {
+    cursor.ifPresent(request::setThreadCursor);
     request.setThreadStart(start).setThreadEnd(end);
     return withThreads().part(0, upToIndex, true, Math.min(end, LIMIT_MAX));
   }
 
-  /** Lets the {@link #threadSlice} begin at a cursor. Its list then has only the slice. */
-  public Lookup threadAfter(ThreadCursor cursor) {
-    request
-        .getThreadCursorBuilder()
-        .setIndex(cursor.index())
-        .setSkipsReplies(cursor.skipsReplies());
-    return this;
-  }
-
   /**
-   * Narrows a list of notifications. An older replica ignores this, so the caller must also filter.
+   * Narrows a list of notifications. The list may have more, so the caller must also filter.
    *
    * @param grouped of these kinds, only the first member of each group is needed
    * @param groupKey the only {@link NoticeGroup} that is needed; empty for all
@@ -268,59 +261,46 @@ public final class Lookup {
     return this;
   }
 
-  LookupRequest request(Reader reader, long nowMs) {
-    return request
-        .setCaller(reader.caller())
-        .setViewer(reader.muting())
-        .setWithMessages(reader.readsMessages())
-        .setWithGroups(reader.readsGroups())
-        .setNowMs(nowMs)
-        .build();
+  /** Asks only for the posts of 1 to 100 tags on the seven days from this one, since 1970. */
+  public Lookup tagWeeks(List<String> tags, int firstDay) {
+    request.addAllCountedTags(tags).setFirstDay(firstDay);
+    return this;
   }
 
-  Found found(LookupReply reply) {
-    Map<Long, Integer> lengths = new HashMap<>();
-    for (int i = 0; i < reply.getLengthsCount(); i++) {
-      lengths.put(request.getCountedKeys(i), reply.getLengths(i));
+  /** Asks for the reply's {@code page}. */
+  public Lookup details(HistoryRequest.Details details) {
+    request.setDetails(details);
+    return this;
+  }
+
+  /** Lets the lists reach to the replica's applied index, which may be ahead of this frontend. */
+  public Lookup openEnded(boolean isOpen) {
+    request.setOpenEnded(isOpen);
+    return this;
+  }
+
+  @Override
+  void start(ReplicaReader.Asker asker, Consumer<Found> then) {
+    if (request.hasDetails()) {
+      request.getDetailsBuilder().setAppliedIndex(asker.asOf());
     }
-    NavigableMap<Long, Command> commands = new TreeMap<>();
-    Map<Long, Deed> deeds = new HashMap<>();
-    Map<Long, GroupRef> groups = new HashMap<>();
-    for (var found : reply.getCommandsList()) {
-      Entry entry = EntryCodec.entry(found.getEntry());
-      commands.put(found.getIndex(), entry.shownCommand());
-      if (!entry.deed().isNone()) {
-        deeds.put(found.getIndex(), entry.deed());
-      }
-      if (!entry.group().isNone()) {
-        groups.put(found.getIndex(), entry.group().at(found.getIndex()));
-      }
-    }
-    return new Found(
-        reply.getListsList().stream().map(Postings::getIndexesList).toList(),
-        lengths,
-        commands,
-        deeds,
-        groups,
-        reply.getCutBehind(),
-        reply.getGapsMap(),
-        reply.getRootsMap(),
-        PollResults.byPost(reply.getPollsMap()),
-        reply.hasThreadNext()
-            ? Optional.of(
-                new ThreadCursor(
-                    reply.getThreadNext().getIndex(), reply.getThreadNext().getSkipsReplies()))
-            : Optional.empty(),
-        Maps.transformValues(
-            reply.getNoticeSummariesMap(),
-            group ->
-                new NoticeSummary(
-                    group.getCount(),
-                    group.getUsersList(),
-                    group.getNewestIndex(),
-                    group.getPageOldestIndex(),
-                    group.getPageNewestIndex(),
-                    group.getPageNewestTimeMs())),
-        reply.getMutedList());
+    LookupRequest sent =
+        request
+            .setAppliedIndex(asker.asOf())
+            .setUpToIndex(upToIndex == Long.MAX_VALUE ? asker.asOf() : upToIndex)
+            .setCaller(asker.reader().caller())
+            .setViewer(asker.reader().muting())
+            .setWithMessages(asker.reader().readsMessages())
+            .setWithGroups(asker.reader().readsGroups())
+            .setNowMs(asker.nowMs())
+            .build();
+    int weight = 1 + sent.getKeysCount() * sent.getLimit() + sent.getIndexesCount();
+    Queries.call(StoreGrpc.getLookupMethod(), weight, any -> sent)
+        .flatMap(
+            reply ->
+                sent.hasDetails() && !reply.hasPage()
+                    ? new Release11(sent.getDetails()).complete(sent, reply)
+                    : Queries.whenApplied(reply.getIndex(), reply))
+        .start(asker, reply -> then.accept(Found.of(sent, reply)));
   }
 }

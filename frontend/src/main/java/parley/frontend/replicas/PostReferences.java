@@ -20,11 +20,13 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Precondition;
 import parley.log.Standing;
 import parley.log.TextLinks;
+import parley.proto.store.HistoryReply;
 
 /**
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
@@ -33,7 +35,7 @@ import parley.log.TextLinks;
  */
 public final class PostReferences {
   /** The mentions of this many posts fit into one question. */
-  static final int POSTS_MAX = ReplicaReader.PROFILES_MAX / TextLinks.NAMES_MAX;
+  static final int POSTS_MAX = Queries.PROFILES_MAX / TextLinks.NAMES_MAX;
 
   /** Looks for a repeated post among this many of its author's newest posts. */
   private static final int NEWEST = 1_024;
@@ -179,32 +181,24 @@ public final class PostReferences {
         findAnswered();
         return;
       }
-      author()
-          .named(
-              names,
-              asOf,
-              callback(
-                  found -> {
-                    // Administrators know users who wait, whose names may pass to somebody else.
-                    found.stream()
-                        .filter(user -> user.standing() != Standing.WAITING)
-                        .forEach(user -> users.put(user.name(), user.name()));
-                    findGroups(names.stream().filter(name -> !users.containsKey(name)).toList());
-                  }));
+      ask(
+          Queries.named(names),
+          found -> {
+            // Administrators know users who wait, whose names may pass to somebody else.
+            found.stream()
+                .filter(user -> Standing.of(user.getStandingValue()) != Standing.WAITING)
+                .forEach(user -> users.put(user.getName(), user.getName()));
+            findGroups(names.stream().filter(name -> !users.containsKey(name)).toList());
+          });
     }
 
     private void findGroups(List<String> names) {
-      author()
-          .groups(asOf)
-          .findEver(
-              readsGroups() ? names : List.of(),
-              callback(
-                  found -> {
-                    found
-                        .items()
-                        .forEach(group -> groups.put(group.ref().name(), group.ref().name()));
-                    findOutsiders();
-                  }));
+      ask(
+          Queries.groupsEver(readsGroups() ? names : List.of()),
+          found -> {
+            found.forEach(group -> groups.put(group.ref().name(), group.ref().name()));
+            findOutsiders();
+          });
     }
 
     private void findOutsiders() {
@@ -212,18 +206,14 @@ public final class PostReferences {
       if (!origin.group().isNone() && !origin.group().isFollowers()) {
         outsiders.addAll(users.values());
       }
-      author()
-          .groups(asOf)
-          .findMembers(
-              origin.group(),
-              List.copyOf(outsiders),
-              callback(
-                  found -> {
-                    found.items().stream()
-                        .filter(user -> user.role().isMember())
-                        .forEach(user -> outsiders.remove(user.profile().name()));
-                    findAnswered();
-                  }));
+      ask(
+          Queries.members(origin.group(), List.copyOf(outsiders)),
+          found -> {
+            found.stream()
+                .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
+                .forEach(user -> outsiders.remove(user.getProfile().getName()));
+            findAnswered();
+          });
     }
 
     private void findAnswered() {
@@ -232,20 +222,18 @@ public final class PostReferences {
         complete(index -> PostPlace.NONE);
         return;
       }
-      Lookup lookup = new Lookup(asOf);
+      Lookup lookup = new Lookup();
       answered.forEach(lookup::command);
-      author()
-          .lookup(
-              lookup,
-              callback(
-                  found -> {
-                    if (found.cutBehind() > 0 && commands.size() > 1) {
-                      // The answered posts are too large for one answer. A single one always fits.
-                      find(commands.subList(0, 1), origin, isWanted, then);
-                    } else {
-                      complete(found::post);
-                    }
-                  }));
+      ask(
+          lookup,
+          found -> {
+            if (found.reply().getCutBehind() > 0 && commands.size() > 1) {
+              // The answered posts are too large for one answer. A single one always fits.
+              find(commands.subList(0, 1), origin, isWanted, then);
+            } else {
+              complete(found::post);
+            }
+          });
     }
 
     private void complete(LongFunction<PostPlace> answered) {
@@ -334,33 +322,38 @@ public final class PostReferences {
       }
       Consumer<Outcome> instead =
           outcome -> then.accept(new CommandLane.Found(refusal.commands(), Optional.of(outcome)));
-      Consumer<FoundPosts> decide =
+      Outcome unknown = origin.group().isNone() ? Outcome.INVALID_USER : Outcome.NO_SUCH_GROUP;
+      Consumer<HistoryReply> decide =
           newest -> {
-            if (newest.posts().stream()
-                .map(IndexedPost::post)
+            if (newest.getUnknownUser()) {
+              instead.accept(unknown);
+            } else if (LoggedPost.all(newest).stream()
+                .map(LoggedPost::post)
                 .anyMatch(it -> it.author().equals(post.author()) && it.key().equals(post.key()))) {
               instead.accept(Outcome.ALREADY_POSTED);
             } else {
               then.accept(refusal);
             }
           };
-      Outcome unknown = origin.group().isNone() ? Outcome.INVALID_USER : Outcome.NO_SUCH_GROUP;
-      replicas
-          .as(Reader.HOST.withGroups())
-          .posts(
-              PostQuery.newestNear(post.author(), origin.group(), asOf),
-              NEWEST,
-              new ReplicaCallback<>(isWanted, decide, () -> instead.accept(unknown)));
+      replicas.ask(
+          Reader.HOST.withGroups(),
+          Queries.newestPosts(post.author(), origin.group(), asOf, NEWEST),
+          isWanted,
+          decide);
     }
 
     /**
      * Returns the questions of the author, who can only mention and answer what the author sees.
      */
-    private ReaderQuestions author() {
+    private <T> void ask(Query<T> query, Consumer<T> onAnswer) {
       Runnable refuse =
           () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
       Reader author = Reader.of(commands.get(0).user(), refuse);
-      return replicas.as(readsGroups() && !origin.group().isNone() ? author.withGroups() : author);
+      replicas.ask(
+          readsGroups() && !origin.group().isNone() ? author.withGroups() : author,
+          query,
+          isWanted,
+          onAnswer);
     }
 
     private boolean readsGroups() {
@@ -369,10 +362,6 @@ public final class PostReferences {
 
     private Stream<Command.Post> posts() {
       return commands.stream().filter(Command.Post.class::isInstance).map(Command.Post.class::cast);
-    }
-
-    private <T> ReplicaCallback<T> callback(Consumer<T> onAnswer) {
-      return new ReplicaCallback<>(isWanted, onAnswer);
     }
   }
 

@@ -6,106 +6,117 @@ import java.util.Optional;
 import parley.log.Command;
 import parley.log.Identity;
 import parley.log.Standing;
+import parley.proto.store.AccountReply;
 
-/**
- * The part of a user's data that only this user and the hosts know.
- *
- * @param id counts users in order of creation, from 0
- * @param password see {@link Command.SetPassword}
- * @param tokenIndexes the index of each token; zeros from a replica of release 1.1 or older
- * @param readIndex the user has read the home timeline up to here; 0 for nothing yet
- * @param notificationsIndex the user has read notifications up to here
- * @param clearedIndex notifications up to here are no longer shown
- * @param membershipEnded see {@link Command.SetStanding}
- * @param rule the number of the rule that is the reason for the standing; 0 for none
- */
-public record PrivateAccount(
-    int id,
-    String password,
-    Identity identity,
-    List<Command.Token> tokens,
-    List<Long> tokenIndexes,
-    long readIndex,
-    long notificationsIndex,
-    long clearedIndex,
-    boolean membershipEnded,
-    Standing standing,
-    int rule,
-    boolean staff,
-    SecondFactors secondFactors) {
-  /**
-   * The fields of the user's last {@link Command.SetSecondFactors}.
-   *
-   * @param index that of the last change or use; 0 if the user has no second factor
-   */
-  public record SecondFactors(
-      long index,
-      ByteString factors,
-      ByteString codeSecret,
-      boolean operatorOnly,
-      ByteString usage) {
-    /** Those of a user who has none. */
-    public static final SecondFactors NONE =
-        new SecondFactors(0, ByteString.EMPTY, ByteString.EMPTY, false, ByteString.EMPTY);
-  }
-
+/** The part of a user's data that only this user and the hosts know. */
+public record PrivateAccount(AccountReply reply) {
   /** Stands for a user who does not exist. */
   public static final PrivateAccount NOBODYS =
-      new PrivateAccount(
-          -1,
-          "",
-          Identity.NONE,
-          List.of(),
-          List.of(),
-          0,
-          0,
-          0,
-          false,
-          Standing.MEMBER,
-          0,
-          false,
-          SecondFactors.NONE);
+      new PrivateAccount(AccountReply.newBuilder().setUser(-1).build());
+
+  /**
+   * A token that has a push subscription.
+   *
+   * @param index that of the command that made the subscription
+   * @param subscription as in {@link Command.SetPush}
+   * @param accessToken the token itself; empty if the phone does not need it, and after a restore
+   */
+  public record Subscribed(
+      Command.Token token, long index, ByteString subscription, String accessToken) {}
+
+  /** Returns the user's id, from 0. */
+  public int id() {
+    return reply.getUser();
+  }
+
+  /** See {@link Command.SetPassword}. */
+  public String password() {
+    return reply.getPassword();
+  }
+
+  public Identity identity() {
+    return new Identity(reply.getIdentity());
+  }
+
+  public Standing standing() {
+    return Standing.of(reply.getStandingValue());
+  }
 
   /**
    * Returns whether the user has a password or uses single sign-on. Otherwise anybody can act in
    * the name.
    */
   public boolean isProtected() {
-    return !password.isEmpty();
+    return !password().isEmpty();
+  }
+
+  public List<Command.Token> tokens() {
+    return reply.getTokensList().stream().map(PrivateAccount::decode).toList();
   }
 
   /** Finds one of the user's tokens by its SHA-256. */
   public Optional<Command.Token> token(ByteString digest) {
-    return tokens.stream().filter(token -> token.digest().equals(digest)).findFirst();
+    return find(digest).map(PrivateAccount::decode);
   }
 
-  /** Returns the index of one of the {@link #tokens}. */
+  /** Returns the index of one of the {@link #tokens}; 0 from a replica of release 1.1. */
   public long indexOf(Command.Token token) {
-    return tokenIndexes.get(tokens.indexOf(token));
+    return find(token.digest()).orElseThrow().getIndex();
+  }
+
+  private Optional<AccountReply.Token> find(ByteString digest) {
+    return reply.getTokensList().stream()
+        .filter(token -> token.getDigest().equals(digest))
+        .findFirst();
+  }
+
+  /** Returns the push subscriptions, if the request has asked for them. */
+  public List<Subscribed> subscriptions() {
+    return reply.getTokensList().stream()
+        .filter(AccountReply.Token::hasPush)
+        .map(
+            token ->
+                new Subscribed(
+                    decode(token),
+                    token.getPushIndex(),
+                    token.getPush().getSubscription(),
+                    // Backups have zeros in place of the token.
+                    token.getPush().getAccessToken().replace("\0", "")))
+        .toList();
+  }
+
+  private static Command.Token decode(AccountReply.Token token) {
+    return new Command.Token(
+        token.getDigest(),
+        token.getDevice(),
+        token.getCreatedMs(),
+        token.getExpiresMs(),
+        token.getSession(),
+        token.getSecondFactor());
   }
 
   /** Returns the index up to which notifications are read or cleared. */
   public long seenIndex() {
-    return Math.max(notificationsIndex, clearedIndex);
+    return Math.max(reply.getNotificationsIndex(), reply.getClearedIndex());
   }
 
   /** Returns whether the user is staff or an administrator. */
   public boolean isOfficial() {
-    return staff || standing == Standing.ADMINISTRATOR;
+    return reply.getStaff() || standing() == Standing.ADMINISTRATOR;
   }
 
   /** Returns whether the password alone gives no token. */
   public boolean hasSecondFactor() {
-    return secondFactors.index() != 0;
+    return reply.getSecondFactorsIndex() != 0;
   }
 
   /** Returns whether the user uses single sign-on. */
   public boolean isLinked() {
-    return !identity.isNone();
+    return !identity().isNone();
   }
 
   /** Returns whether the password and the identity are still those of an earlier read. */
   public boolean hasCredentialsOf(PrivateAccount earlier) {
-    return password.equals(earlier.password) && identity.equals(earlier.identity);
+    return password().equals(earlier.password()) && identity().equals(earlier.identity());
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.loop.FrontendLoop;
+import parley.log.EntryCodec;
 import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.WatchRequest;
@@ -25,6 +26,9 @@ import parley.proto.store.WatchRequest;
 public final class Replicas {
   private static final int TICK_MS = 200;
   private static final int RETRY_MS = 150;
+
+  /** Release 1.0 cannot open a log of this format. Its status looks like that of release 1.1. */
+  private static final int AFTER_1_0_FORMAT = EntryCodec.PROTECTED_FORMAT + 1;
 
   private final FrontendLoop loop;
   private final int ownHost;
@@ -139,6 +143,33 @@ public final class Replicas {
   public boolean isAlive(int host) {
     Watch watch = watches.get(host);
     return watch.statusUpdate != null && !watch.gone && watch.silence() < silentNanos;
+  }
+
+  /**
+   * Returns the replicas that can answer this frontend's queries: those of release 1.1 and newer.
+   * The preferred one comes first, even if it is silent.
+   */
+  public List<Integer> answering(int preferred) {
+    List<Integer> answering = new ArrayList<>(hosts.size());
+    for (int host : hosts) {
+      if ((host == preferred || isAlive(host))
+          && (batches(host) || logFormat >= AFTER_1_0_FORMAT)) {
+        answering.add(host == preferred ? 0 : answering.size(), host);
+      }
+    }
+    return answering;
+  }
+
+  /** Returns whether some living replica can answer this frontend's queries. */
+  public boolean canAnswer() {
+    return logFormat >= AFTER_1_0_FORMAT
+        || hosts.stream().anyMatch(host -> isAlive(host) && batches(host));
+  }
+
+  /** Returns whether the replica is newer than release 1.1. */
+  boolean batches(int host) {
+    StatusUpdate statusUpdate = watches.get(host).statusUpdate;
+    return statusUpdate != null && statusUpdate.getBatches();
   }
 
   /** Returns whether the replica is the primary, or has heard from one lately. */

@@ -122,7 +122,7 @@ public final class TimelineTail {
             new LoopCall<CommunityRequest, CommunityReply>(loop, LoopCall.AUTOMATIC) {
               @Override
               void onMessage(CommunityReply reply) {
-                CommunityView told = CommunityView.of(reply);
+                CommunityView told = new CommunityView(reply);
                 timeline.learn(told.settings(), told.settingsIndex());
                 then.run();
               }

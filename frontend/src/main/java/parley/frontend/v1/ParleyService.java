@@ -44,7 +44,6 @@ import parley.frontend.v1.notifications.ThreadMuteMethods;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.personal.FilterMethods;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.personal.PreferenceMethods;
@@ -249,7 +248,7 @@ public final class ParleyService implements AutoCloseable {
     this.handlers = new Handlers(loop, services);
     this.personal = new PersonalRulesCache(services);
     this.editedPosts = new EditedPostReader(loop, services, personal);
-    this.pages = new Pages(loop, services, readings, new PostDetails(services, personal));
+    this.pages = new Pages(loop, services, readings, personal);
     this.passwords = new Passwords(services.platform(), loop);
     this.sender = new PostSender(services);
     this.resent = new ResentPostLookup(services, readings);

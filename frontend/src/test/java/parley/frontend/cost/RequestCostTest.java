@@ -91,6 +91,15 @@ class RequestCostTest {
         .isEmpty();
   }
 
+  @Test
+  void noRequestExceedsItsBudgetOfReplicaCalls() {
+    assertThat(costs)
+        .filteredOn(cost -> cost.small().total(Unit.REPLICA_CALLS) > cost.row().callsMax())
+        .map(cost -> cost.row() + " " + cost.small().counts().get(Unit.REPLICA_CALLS))
+        .as("rows that need fewer questions, or the option 'calls'")
+        .isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void anExemptionIsStillNeededAndBounded(Exemption exemption) {

@@ -23,6 +23,7 @@ record Row(int line, String caller, String method, String request, Map<Option, S
     STATUS,
     UPLOAD,
     LIVE,
+    CALLS,
     GROWS
   }
 
@@ -51,6 +52,11 @@ record Row(int line, String caller, String method, String request, Map<Option, S
 
   Optional<String> option(Option option) {
     return Optional.ofNullable(options.get(option));
+  }
+
+  /** Returns the budget of calls to replicas, of which a batch is one. */
+  int callsMax() {
+    return option(Option.CALLS).map(Integer::parseInt).orElse(1);
   }
 
   boolean isHttp() {

@@ -2,9 +2,11 @@ package parley.frontend.fake;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.grpc.ForwardingServerCall;
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -17,6 +19,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +54,7 @@ import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.Applied;
+import parley.proto.store.BatchRequest;
 import parley.proto.store.Claim;
 import parley.proto.store.Claimed;
 import parley.proto.store.CommunityRequest;
@@ -58,19 +62,14 @@ import parley.proto.store.FollowRequest;
 import parley.proto.store.FrontendHello;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.GetPictureRequest;
-import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IsHeld;
-import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PrimaryMessage;
-import parley.proto.store.Profile;
-import parley.proto.store.ProfilesReply;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.ReadConfirmed;
-import parley.proto.store.RecordsReply;
 import parley.proto.store.Registered;
 import parley.proto.store.Released;
 import parley.proto.store.StatusReply;
@@ -109,6 +108,11 @@ public final class FakeStore implements AutoCloseable {
   /** In the year 9999, the last one that JSON can show. */
   private static final long TOKENS_END_MS = 253_400_000_000_000L;
 
+  private static final UnaryOperator<LookupRequest> AS_SENT = lookup -> lookup;
+
+  /** The fields that queries have got after release 1.1 have numbers from here on. */
+  private static final int FIRST_NEWER_FIELD = 800;
+
   private static final int RUN_BYTES = 16 << 10;
 
   /** The producer of {@link #commitDeed}, and its host, which no cluster has. */
@@ -135,17 +139,18 @@ public final class FakeStore implements AutoCloseable {
   private int submitsToVoid;
   private int refusing;
   private int historyCut = Integer.MAX_VALUE;
-  private boolean countsPosts = true;
+
   private final Set<String> untold = new HashSet<>();
   private boolean withholdsSettings;
   private boolean full;
-  private boolean ignoresPostReaders;
-  private boolean listsOnlyOwners;
-  private volatile UnaryOperator<LookupRequest> alterLookup = UnaryOperator.identity();
+
+  private volatile UnaryOperator<LookupRequest> alterLookup = AS_SENT;
   private Duration searchTime = Duration.ZERO;
   private Supplier<Duration> questionTime = () -> Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
-  private volatile boolean ignoresDetails;
+
+  private volatile boolean isRelease11;
+  private int roundTrips;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
   private int statusFormatMax = Integer.MAX_VALUE;
@@ -366,29 +371,20 @@ public final class FakeStore implements AutoCloseable {
     timeline.lookAtMost(entries);
   }
 
-  /** From now on profiles are those of an older release, which has no numbers of posts. */
-  public synchronized void countNoPosts() {
-    countsPosts = false;
+  /** Sets whether replicas ignore the requests and fields that release 1.1 lacks. */
+  public synchronized void useRelease11(boolean uses) {
+    isRelease11 = uses;
+    pump();
   }
 
-  /** Sets whether replicas ignore requests for a page's details, as those of release 0.3 do. */
-  public synchronized void ignoreDetails(boolean ignores) {
-    ignoresDetails = ignores;
-  }
-
-  /** From now on replicas cannot read a post for many users, like those of release 0.4. */
-  public synchronized void ignorePostReaders() {
-    ignoresPostReaders = true;
+  /** How many calls have carried queries, a batch counting once. */
+  public synchronized int roundTrips() {
+    return roundTrips;
   }
 
   /** From now on replicas get altered lookups, such as without fields that a release lacks. */
   public void alterLookups(UnaryOperator<LookupRequest> alter) {
     alterLookup = alter;
-  }
-
-  /** From now on replicas list owners without their records, like those of release 1.0. */
-  public synchronized void listOnlyOwners() {
-    listsOnlyOwners = true;
   }
 
   /** From now on each answer to a search for words takes this much simulated time. */
@@ -720,6 +716,7 @@ public final class FakeStore implements AutoCloseable {
       boolean isCutOff = cutOffAt != Long.MAX_VALUE;
       return StatusUpdate.newBuilder()
           .setHost(id)
+          .setBatches(!isRelease11)
           .setEpoch(misleads ? epoch + 1 : epoch)
           .setPrimaryHost(primary)
           .setServing(candidate == 0 && primary == id)
@@ -853,6 +850,28 @@ public final class FakeStore implements AutoCloseable {
     }
   }
 
+  private boolean hasFaultsOfSingleRequests() {
+    return !untold.isEmpty()
+        || historyCut < Integer.MAX_VALUE
+        || withholdsSettings
+        || !alterLookup.equals(AS_SENT);
+  }
+
+  private static Message asRelease11Reads(Object request) {
+    Message.Builder known = ((Message) request).toBuilder();
+    known
+        .getAllFields()
+        .forEach(
+            (field, value) -> {
+              if (field.getNumber() >= FIRST_NEWER_FIELD) {
+                known.clearField(field);
+              } else if (value instanceof Message inner) {
+                known.setField(field, asRelease11Reads(inner));
+              }
+            });
+    return known.build();
+  }
+
   private <Q, A> ServerMethodDefinition<Q, A> directed(ServerMethodDefinition<Q, A> real) {
     return real.withServerCallHandler(
         (call, headers) -> new Question<>(call).passTo(real.getServerCallHandler(), headers));
@@ -873,12 +892,10 @@ public final class FakeStore implements AutoCloseable {
         @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
           // Only replies without details are ever cut.
-          request =
-              (ignoresDetails || historyCut < Integer.MAX_VALUE)
-                      && message instanceof HistoryRequest history
-                  ? (Q) history.toBuilder().clearDetails().clearAuthorId().build()
-                  : message;
-          if (message instanceof LookupRequest lookup) {
+          request = (Q) (isRelease11 ? asRelease11Reads(message) : message);
+          if (historyCut < Integer.MAX_VALUE && request instanceof HistoryRequest history) {
+            request = (Q) history.toBuilder().clearDetails().clearOpenEnded().build();
+          } else if (request instanceof LookupRequest lookup) {
             request = (Q) alterLookup.apply(lookup);
           }
           super.onMessage(request);
@@ -888,8 +905,23 @@ public final class FakeStore implements AutoCloseable {
         public void onHalfClose() {
           synchronized (FakeStore.this) {
             String method = getMethodDescriptor().getBareMethodName();
-            calls.add(method);
-            Optional.ofNullable(beforeNext.remove(method)).ifPresent(Runnable::run);
+            boolean isBatch = request instanceof BatchRequest;
+            if (isBatch && hasFaultsOfSingleRequests()) {
+              // The frontend then sends the first request alone.
+              sendHeaders(new Metadata());
+              sendMessage(getMethodDescriptor().parseResponse(InputStream.nullInputStream()));
+              Question.this.close(Status.OK, new Metadata());
+              return;
+            }
+            roundTrips++;
+            for (String part :
+                isBatch
+                    ? Lists.transform(
+                        ((BatchRequest) request).getPartsList(), BatchRequest.Part::getMethod)
+                    : List.of(method)) {
+              calls.add(part);
+              Optional.ofNullable(beforeNext.remove(part)).ifPresent(Runnable::run);
+            }
             Duration delay =
                 request instanceof HistoryRequest search && !search.getWords().isEmpty()
                     ? searchTime
@@ -897,9 +929,7 @@ public final class FakeStore implements AutoCloseable {
             if (request instanceof HistoryRequest history && untold.contains(history.getReader())
                 || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
-            } else if (request instanceof HistoriesRequest
-                && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
-              // These faults apply to single requests, to which the frontend falls back.
+            } else if (isBatch && isRelease11) {
               Question.this.close(Status.UNIMPLEMENTED, new Metadata());
             } else if (!delay.isZero()) {
               var unused =
@@ -927,17 +957,6 @@ public final class FakeStore implements AutoCloseable {
           cut.removePosts(asked.getOldest() ? cut.getPostsCount() - 1 : 0).setCut(true);
         }
         return cut.build();
-      }
-      if (reply instanceof RecordsReply page && listsOnlyOwners && page.getOwnersCount() > 0) {
-        return page.toBuilder().clearRecords().build();
-      }
-      if (reply instanceof LookupReply found && ignoresPostReaders) {
-        return found.toBuilder().clearPostViews().build();
-      }
-      if (reply instanceof ProfilesReply counted && !countsPosts) {
-        ProfilesReply.Builder older = counted.toBuilder();
-        older.getProfilesBuilderList().forEach(Profile.Builder::clearPosts);
-        return older.build();
       }
       return reply;
     }

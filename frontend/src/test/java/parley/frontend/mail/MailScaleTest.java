@@ -55,16 +55,6 @@ class MailScaleTest {
     assertThat(store.calls("Records")).isEqualTo(3 + fans / 1_000);
   }
 
-  @Test
-  void addressesAlsoLoadFromAnOlderReplica() {
-    subscribe(150);
-    store.listOnlyOwners();
-
-    resetAtAStandby();
-
-    assertThat(store.calls("Records")).isGreaterThan(150);
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {2_100, 4_200})
   void newTermBeginsWithThoseWhomTheLogNamesAndPacesTheOthers(int fans) {

@@ -159,9 +159,9 @@ class CachedPagesTest extends MastodonTest {
   /** Reads a page with one call, and then in the steps that an older replica needs. */
   private String compare(String token, String path) throws Exception {
     String page = as(token, "GET " + path).body();
-    cluster.store().ignoreDetails(true);
+    cluster.store().useRelease11(true);
     assertThat(page).as(path).isEqualTo(as(token, "GET " + path).body());
-    cluster.store().ignoreDetails(false);
+    cluster.store().useRelease11(false);
     seen.append(page);
     return page;
   }

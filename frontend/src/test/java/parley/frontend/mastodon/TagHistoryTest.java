@@ -77,19 +77,6 @@ class TagHistoryTest extends MastodonTest {
   }
 
   @Test
-  void anOlderReplicasLimitIsReported() throws Exception {
-    cluster.store().alterLookups(lookup -> lookup.toBuilder().clearCountedTags().build());
-    postOften(20);
-    assertThat(days(json(bob, TAG), "uses", "accounts")).startsWith("20 1");
-    postOften(1_000);
-
-    JsonElement tag = json(bob, TAG);
-
-    assertThat(days(tag, "uses")).startsWith("1000");
-    assertThat(tag.getAsJsonObject().get("incomplete").getAsBoolean()).isTrue();
-  }
-
-  @Test
   void aBlockHidesPostsInBothDirections() throws Exception {
     postOften(3);
     post(bob, "#tea");

@@ -54,7 +54,7 @@ class PageBatchesTest {
   }
 
   private int calls() {
-    return store.calls("History") + store.calls("Histories");
+    return store.roundTrips();
   }
 
   @Test
@@ -66,7 +66,7 @@ class PageBatchesTest {
 
   @Test
   void anOlderReplicaIsAskedForEachPage() {
-    store.ignoreDetails(true);
+    store.useRelease11(true);
     beginAll().forEach(PageBatchesTest::assertOwn);
   }
 
@@ -76,10 +76,12 @@ class PageBatchesTest {
     Map<String, Future<ListPostsResponse>> pages = new HashMap<>(beginAll());
     Simulation.settle();
     store.stopTails(1, 2, 3);
-    store.beforeNext("Histories", () -> store.setStanding("user4", Standing.SUSPENDED));
+    store.beforeNext("History", () -> store.setStanding("user4", Standing.SUSPENDED));
     store.release();
     assertThat(Status.fromThrowable(catchThrowable(finished(pages.remove("user4"))::get)).getCode())
         .isEqualTo(Status.Code.UNAUTHENTICATED);
+    // The other answers are ahead of the frontend, and wait for it.
+    store.resumeTails();
     pages.forEach(PageBatchesTest::assertOwn);
   }
 }

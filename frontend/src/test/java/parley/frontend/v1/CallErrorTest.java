@@ -179,6 +179,8 @@ class CallErrorTest {
       ListFollowees      | page_token           | user: 'ann' page_token: 'x'
       ListFollowees      | page_token           | user: 'ann' page_token: 'e1.0.zzz'    | the page_token is beyond the end of the timeline
       ListFollowers      | user                 | page_size: 1
+      ListFollowers      | user_id              | user_id: -1
+      ListFollowees      | user_id              | user_id: -1
       ListFollowers      | page_size            | user: 'ann' page_size: -1
       ListFollowers      | page_token           | user: 'ann' page_token: 'x'
       ListFollowers      | page_token           | user: 'ann' page_token: 'r1.0.0.zzz'  | the page_token is beyond the end of the timeline
@@ -361,6 +363,8 @@ class CallErrorTest {
       SearchPosts        | range.after          | tag: 'tea' range { after: -1 }
       GetPost            | index                | index: 0                              | the index is 0; indexes start at 1
       GetPost            | viewer               | index: 1 viewer: 'x{65}'
+      BatchGetPosts      | indexes              | indexes: 0
+      BatchGetPosts      | viewer               | indexes: 1 viewer: 'x{65}'
       GetThread          | index                | index: 0
       GetThread          | viewer               | index: 1 viewer: 'x{65}'
       GetThread          | page_token           | index: 1 page_token: 'x'

@@ -41,9 +41,6 @@ class UpgradeTest {
     String thread = "index: %d viewer: 'ann'".formatted(alone);
     assertThat(client.call(ParleyGrpc.getGetThreadMethod(), thread).getPost().getText())
         .isEqualTo("alone");
-    assertThat(store.calls("Lookup") + store.calls("Account"))
-        .as("questions that some replicas may not know")
-        .isZero();
 
     Post post = client.post("ann", "Hi @bob", "1");
     assertThat(post.getText()).isEqualTo("Hi @bob");
@@ -177,7 +174,6 @@ class UpgradeTest {
     operator.call(ParleyGrpc.getDeleteUserMethod(), "name: 'ann'");
     assertThat(LongStream.rangeClosed(before + 1, store.index()).mapToObj(store::deed))
         .containsExactly(Deed.NONE, Deed.NONE, Deed.NONE);
-    assertThat(store.calls("Community")).as("a question that some replicas do not know").isZero();
   }
 
   /** Hosts of the release before would show too much. They only ignore the language. */

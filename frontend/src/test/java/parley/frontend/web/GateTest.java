@@ -179,6 +179,7 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts
       200 401 403 200 200 GET /v1/posts:search ?query=tea
       200 401 403 200 200 GET /v1/posts/{index}
+      200 401 403 200 200 GET /v1/posts:batchGet
       200 401 403 200 200 GET /v1/posts/{index}/thread
       404 401 403 404 404 GET /v1/posts/{index}/poll
       401 401 403 404 404 POST /v1/posts/{index}/poll/votes {"user":"NAME","choices":[0]}
@@ -489,7 +490,7 @@ class GateTest {
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
-          SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
+          SearchPosts BatchGetPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
           EditScheduledPost
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser

@@ -109,6 +109,7 @@ class SecrecyTest {
         "ListGroups",
         "ListPinnedPosts",
         "GetPost",
+        "BatchGetPosts",
         "GetThread",
         "DownloadDocument",
         "GET /v1/posts/{index}/documents/{position}",
@@ -127,6 +128,7 @@ class SecrecyTest {
         "GET /api/v2/search"),
     FOLLOWERS_POSTS(
         "GetPost",
+        "BatchGetPosts",
         "GetThread",
         "ListPosts",
         "DownloadDocument",
@@ -142,6 +144,7 @@ class SecrecyTest {
     VOTERS(
         "GetPoll",
         "GetPost",
+        "BatchGetPosts",
         "GetThread",
         "ListPosts",
         "GET /api/v1/polls/{id}",

@@ -130,7 +130,7 @@ final class HistoryQuery {
             request.getList() == 0 ? settings.tags() : Set.of(),
             sources());
     TimelineReads.Found found = reads.posts(wanted);
-    return page.flatMap(details -> details.answer(found))
+    return page.flatMap(details -> details.answer(found, request.getOldest()))
         .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX));
   }
 

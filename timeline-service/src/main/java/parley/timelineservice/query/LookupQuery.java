@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +24,7 @@ import parley.log.More;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
 import parley.log.ReadRule;
+import parley.proto.store.HistoryReply;
 import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
@@ -56,21 +59,33 @@ final class LookupQuery {
   /** Half of the longest message for frontends. */
   private static final int BYTES_MAX = 8 << 20;
 
+  /** More than the author, the times and the counts of a post on a page. */
+  private static final int POST_FRAME_BYTES = 512;
+
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Visibility visibility;
   private final ThreadQuery threads;
   private final VisibleLists visible;
+  private final Optional<PageQuery> page;
+
+  /**
+   * @param message empty for a post that only the page has
+   */
+  private record Added(
+      TimelineReads.IndexedEntry found, Optional<IndexedEntry> message, int bytes) {}
 
   /** The commands of the answer, by index. If not all fit, those with the lowest indexes stay. */
-  private final NavigableMap<Long, IndexedEntry> commands = new TreeMap<>();
+  private final NavigableMap<Long, Added> commands = new TreeMap<>();
 
   private int bytes;
 
   /** The lowest index of a command that did not fit. */
   private long cutAt = Long.MAX_VALUE;
 
-  LookupQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
+  LookupQuery(
+      LookupRequest request, TimelineReads reads, Visibility visibility, Optional<PageQuery> page) {
+    this.page = page;
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
@@ -113,7 +128,7 @@ final class LookupQuery {
     }
   }
 
-  LookupReply answer() {
+  LookupReply.Builder answer() {
     LookupReply.Builder reply = LookupReply.newBuilder();
     SortedSet<Long> listed = new TreeSet<>();
     List<List<Long>> lists = new ArrayList<>(lists());
@@ -172,11 +187,25 @@ final class LookupQuery {
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
     }
-    return reply
-        .addAllCommands(commands.values())
-        .putAllGaps(threads.gaps())
-        .setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1)
-        .build();
+    commands.values().forEach(added -> added.message.ifPresent(reply::addCommands));
+    page.ifPresent(details -> reply.setPage(page(details)));
+    return reply.putAllGaps(threads.gaps()).setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1);
+  }
+
+  private HistoryReply.Builder page(PageQuery details) {
+    List<TimelineReads.IndexedPost> posts = new ArrayList<>();
+    List<String> actors = new ArrayList<>();
+    Set<Long> named = Set.copyOf(request.getIndexesList());
+    for (Added added : commands.values()) {
+      Command command = added.found.entry().command();
+      PageQuery.post(added.found).ifPresent(posts::add);
+      // A client may name any index, and must not learn who has acted there.
+      if (isBoost(command)
+          || !(command instanceof Command.Post || named.contains(added.found.index()))) {
+        actors.add(command.user());
+      }
+    }
+    return details.answer(posts, actors);
   }
 
   private void addTalks(LookupReply.Builder reply) {
@@ -266,6 +295,15 @@ final class LookupQuery {
   private void addSingleCommands() {
     SortedSet<Long> wanted = new TreeSet<>(request.getIndexesList());
     SortedSet<Long> answered = add(wanted, true, LookupQuery::answered);
+    if (page.isPresent()) {
+      SortedSet<Long> boosted = new TreeSet<>();
+      for (Added added : commands.values()) {
+        if (isBoost(added.found.entry().command())) {
+          boosted.add(post(added.found.entry().command()));
+        }
+      }
+      add(boosted, true, command -> 0);
+    }
     int left = request.getWithThreads() ? ANSWERED_MAX : 0;
     while (!answered.isEmpty() && left > 0) {
       left -= answered.size();
@@ -277,8 +315,14 @@ final class LookupQuery {
   }
 
   private boolean isMuted(long index) {
-    IndexedEntry found = commands.get(index);
-    return found != null && !visibility.shows(index, EntryCodec.entry(found.getEntry()));
+    Added added = commands.get(index);
+    return added != null && !visibility.shows(index, added.found.entry());
+  }
+
+  private static boolean isBoost(Command command) {
+    return command instanceof Command.React react
+        && react.kind() == Command.React.Kind.BOOST
+        && !react.isEnd();
   }
 
   static long answered(Command command) {
@@ -371,18 +415,30 @@ final class LookupQuery {
   }
 
   private void add(TimelineReads.IndexedEntry found) {
-    IndexedEntry command =
+    Added added = encode(found);
+    if (commands.put(found.index(), added) == null) {
+      bytes += added.bytes;
+    }
+    while (bytes > BYTES_MAX && commands.size() > 1) {
+      Added last = commands.pollLastEntry().getValue();
+      bytes -= last.bytes;
+      cutAt = last.found.index();
+    }
+  }
+
+  private Added encode(TimelineReads.IndexedEntry found) {
+    int pageBytes =
+        page.isPresent() && found.entry().command() instanceof Command.Post post
+            ? POST_FRAME_BYTES + post.contentBytes()
+            : 0;
+    if (pageBytes > 0 && request.getWithThreads()) {
+      return new Added(found, Optional.empty(), pageBytes);
+    }
+    IndexedEntry message =
         IndexedEntry.newBuilder()
             .setIndex(found.index())
             .setEntry(EntryCodec.message(found.entry()))
             .build();
-    if (commands.put(found.index(), command) == null) {
-      bytes += command.getSerializedSize();
-    }
-    while (bytes > BYTES_MAX && commands.size() > 1) {
-      IndexedEntry last = commands.pollLastEntry().getValue();
-      bytes -= last.getSerializedSize();
-      cutAt = last.getIndex();
-    }
+    return new Added(found, Optional.of(message), pageBytes + message.getSerializedSize());
   }
 }

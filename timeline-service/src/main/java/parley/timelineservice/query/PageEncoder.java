@@ -5,8 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.store.Profile;
@@ -35,7 +33,7 @@ final class PageEncoder {
    * @param addressed the answered and mentioned users. They have no ids here, because a declined
    *     user's name may pass to another one
    */
-  record EncodedPost(int[] authors, List<String> addressed, boolean hasPoll, ByteString bytes) {}
+  record EncodedPost(int[] authors, List<String> addressed, More more, ByteString bytes) {}
 
   private record EncodedProfile(
       Account account,
@@ -81,7 +79,7 @@ final class PageEncoder {
             .setViewerReactions(counts.viewerReactions)
             .build()
             .toByteString();
-    return new EncodedPost(authors, addressed, more.poll().isPresent(), bytes);
+    return new EncodedPost(authors, addressed, more, bytes);
   }
 
   /**
@@ -115,10 +113,8 @@ final class PageEncoder {
             .setStanding(standing.message())
             .setStaff(staff)
             .setLocked(locked);
-    reads
-        .commands(new TreeSet<>(Set.of(shownPost)))
-        .forEach(last -> profile.setLastPostMs(last.entry().command().timeMs()));
-    ByteString bytes = profile.build().toByteString();
+    ByteString bytes =
+        profile.setLastPostMs(ProfilesQuery.timeMs(reads, shownPost)).build().toByteString();
     profiles.put(
         id,
         new EncodedProfile(

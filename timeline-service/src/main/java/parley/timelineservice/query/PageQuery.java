@@ -8,18 +8,25 @@ import static parley.log.PostingKind.LIKES_ENDED;
 import static parley.log.PostingKind.MY_BOOKMARKS;
 import static parley.log.PostingKind.MY_BOOSTS;
 import static parley.log.PostingKind.MY_LIKES;
-import static parley.log.PostingKind.POSTS;
 import static parley.log.PostingKind.REPLIES;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
@@ -27,45 +34,174 @@ import parley.log.Command.React;
 import parley.log.PostingKind;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
+import parley.proto.store.Profile;
+import parley.timelineservice.query.PageEncoder.EncodedPost;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.Visibility;
 
 /**
- * Adds counts, the viewer's reactions, poll results and profiles to the posts of a {@link
- * HistoryQuery}, so that a page needs only one call. For one thread and one request.
- *
- * <p>The frontend's {@code PostDetails} must compute the same counts, and says why both exist.
+ * Adds counts, the viewer's reactions, poll results, related posts and profiles to the posts of an
+ * answer, so that a page needs only one question. For one thread and one request.
  */
 final class PageQuery {
-  private static final int PROFILES_MAX = 200;
+  private static final int PROFILES_MAX = 1_000;
+
+  /** A frontend of release 1.1 takes a page with any profile for one with all. */
+  private static final int OLDER_PROFILES_MAX = 200;
+
+  /** For the posts of a timeline, and again for the related posts. */
   private static final int BYTES_MAX = 2 << 20;
+
+  /** This many posts of any length fit into memory. */
+  private static final int RELATED_MAX = 100;
 
   private final HistoryRequest.Details request;
   private final TimelineReads reads;
   private final SocialGraph graph;
   private final PageEncoder encoder;
   private final Visibility visibility;
+  private final Supplier<Visibility> ofViewer;
+  private final HistoryReply.Builder reply = HistoryReply.newBuilder();
+
+  /** The posts whose users get a profile. */
+  private final List<EncodedPost> named = new ArrayList<>();
+
+  private final Set<Long> related = new HashSet<>();
+  private int relatedBytes;
 
   /**
    * @param visibility of the caller, without mutes: they choose posts, and hide nothing in them
+   * @param ofViewer adds the viewer's blocks and mutes, which apply to related posts
    */
   PageQuery(
       HistoryRequest.Details request,
       TimelineReads reads,
       PageEncoder encoder,
-      Visibility visibility) {
+      Visibility visibility,
+      Supplier<Visibility> ofViewer) {
     this.encoder = encoder;
     this.request = request;
     this.reads = reads;
     this.graph = reads.graph();
     this.visibility = visibility;
+    this.ofViewer = ofViewer;
   }
 
-  /** Returns the reply; empty if the posts are so long that it might have to be cut. */
-  Optional<HistoryReply.Builder> answer(TimelineReads.Found found) {
-    List<IndexedPost> posts = found.posts();
+  /**
+   * Returns a page of a timeline with as many posts as fit.
+   *
+   * @param oldest whether to leave out the newer posts, not the older ones
+   * @return empty if not all fit, and the frontend expects no details then
+   */
+  Optional<HistoryReply.Builder> answer(TimelineReads.Found found, boolean oldest) {
+    List<IndexedPost> all = found.posts();
+    int count = 0;
+    for (int bytes = 0; count < all.size() && bytes <= BYTES_MAX; count++) {
+      bytes += all.get(oldest ? count : all.size() - 1 - count).post().contentBytes();
+    }
+    if (count < all.size() && !request.getWithRelated()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        answer(
+                oldest ? all.subList(0, count) : all.subList(all.size() - count, all.size()),
+                List.of())
+            .setCut(count < all.size())
+            .setGoOnAt(found.goOnAt()));
+  }
+
+  /**
+   * @param actors further users who need a profile, such as those who like a post
+   */
+  HistoryReply.Builder answer(List<IndexedPost> posts, Collection<String> actors) {
+    List<EncodedPost> encoded = encode(posts);
+    encoded.forEach(post -> reply.addDetailedPosts(post.bytes()));
+    named.addAll(encoded);
+    if (request.getWithRelated()) {
+      List<EncodedPost> parents =
+          request.getWithParents() ? addRelated(parents(posts, encoded)) : List.of();
+      named.addAll(addRelated(quoted(encoded)));
+      addRelated(quoted(parents));
+    }
+    if (request.getWithProfiles()) {
+      addProfiles(actors);
+    }
+    if (request.getIsOwn()) {
+      reply.setReadIndex(graph.account(graph.id(request.getViewer())).read().timeline());
+    }
+    return reply.setHasDetails(true).setHasRelated(request.getWithRelated());
+  }
+
+  /** Returns the answered posts, those of the newest replies first. */
+  private static List<Long> parents(List<IndexedPost> posts, List<EncodedPost> encoded) {
+    List<Long> parents = new ArrayList<>();
+    for (int i = posts.size() - 1; i >= 0; i--) {
+      if (posts.get(i).boost().isEmpty() && encoded.get(i).more().isReply()) {
+        parents.add(encoded.get(i).more().replyTo());
+      }
+    }
+    return parents;
+  }
+
+  private static List<Long> quoted(List<EncodedPost> posts) {
+    List<Long> quoted = new ArrayList<>();
+    for (EncodedPost post : Lists.reverse(posts)) {
+      if (post.more().quoteOf() != 0) {
+        quoted.add(post.more().quoteOf());
+      }
+    }
+    return quoted;
+  }
+
+  /** Adds the first of these posts to the reply's related ones, and returns those that are new. */
+  private List<EncodedPost> addRelated(List<Long> indexes) {
+    SortedSet<Long> wanted = new TreeSet<>();
+    for (long index : indexes) {
+      if (wanted.size() < RELATED_MAX && relatedBytes <= BYTES_MAX && related.add(index)) {
+        wanted.add(index);
+      }
+    }
+    if (wanted.isEmpty()) {
+      return List.of();
+    }
+    Visibility viewer = ofViewer.get();
+    List<IndexedPost> readable = new ArrayList<>();
+    for (TimelineReads.IndexedEntry found : Lists.reverse(reads.commands(wanted))) {
+      long index = found.index();
+      Optional<IndexedPost> post = post(found);
+      if (post.isPresent() && viewer.mayRead(index, found.entry())) {
+        wanted.remove(index);
+        if (relatedBytes <= BYTES_MAX) {
+          relatedBytes += post.get().post().contentBytes();
+          readable.add(post.get());
+          if (!viewer.shows(index, found.entry())) {
+            reply.addMutedPosts(index);
+          }
+        }
+      }
+    }
+    reply.addAllHiddenPosts(wanted);
+    List<EncodedPost> encoded = encode(readable);
+    encoded.forEach(post -> reply.addRelatedPosts(post.bytes()));
+    return encoded;
+  }
+
+  /** Returns the post in an entry, as readers see it. */
+  static Optional<IndexedPost> post(TimelineReads.IndexedEntry found) {
+    return found.entry().shownCommand() instanceof Command.Post post
+        ? Optional.of(
+            new IndexedPost(
+                found.index(), post, Optional.empty(), found.entry().group().at(found.index())))
+        : Optional.empty();
+  }
+
+  /** Encodes posts with their counts, and adds the results of their polls to the reply. */
+  private List<EncodedPost> encode(List<IndexedPost> posts) {
+    if (posts.isEmpty()) {
+      return List.of();
+    }
     long[] indexes = new long[posts.size()];
     for (int i = 0; i < indexes.length; i++) {
       IndexedPost post = posts.get(i);
@@ -78,39 +214,23 @@ final class PageQuery {
     int[] quotes = new QuoteQuery(reads, visibility, request.getAppliedIndex()).counts(indexes);
     Map<Long, Integer> reactions =
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
-    HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
-    List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
+    List<EncodedPost> encoded = new ArrayList<>(indexes.length);
     List<Long> polls = new ArrayList<>();
-    for (int i = 0, bytes = 0; i < indexes.length; i++) {
-      PageEncoder.EncodedPost post =
+    for (int i = 0; i < indexes.length; i++) {
+      int own = reactions.getOrDefault(indexes[i], 0);
+      EncodedPost post =
           encoder.post(
               posts.get(i),
-              new PageEncoder.Counts(
-                  replies[i],
-                  likes[i],
-                  boosts[i],
-                  quotes[i],
-                  reactions.getOrDefault(indexes[i], 0)));
-      bytes += post.bytes().size();
-      if (bytes > BYTES_MAX) {
-        return Optional.empty();
-      }
+              new PageEncoder.Counts(replies[i], likes[i], boosts[i], quotes[i], own));
       encoded.add(post);
-      reply.addDetailedPosts(post.bytes());
-      if (post.hasPoll()) {
+      if (post.more().poll().isPresent()) {
         polls.add(indexes[i]);
       }
     }
     if (!polls.isEmpty()) {
       reply.putAllPolls(new PollQuery(reads, visibility, request.getAppliedIndex()).results(polls));
     }
-    if (request.getWithProfiles()) {
-      addProfiles(encoded, reply);
-    }
-    if (request.getIsOwn()) {
-      reply.setReadIndex(graph.account(viewer).read().timeline());
-    }
-    return Optional.of(reply.setHasDetails(true));
+    return encoded;
   }
 
   private int[] lengths(PostingKind kind, long[] posts) {
@@ -165,33 +285,46 @@ final class PageQuery {
     return reactions;
   }
 
-  private void addProfiles(List<PageEncoder.EncodedPost> posts, HistoryReply.Builder reply) {
-    IntArrayList users = new IntArrayList();
-    for (PageEncoder.EncodedPost post : posts) {
+  private void addProfiles(Collection<String> actors) {
+    Set<Integer> users = new LinkedHashSet<>();
+    actors.forEach(name -> users.add(graph.id(name)));
+    for (EncodedPost post : named) {
       for (int author : post.authors()) {
-        addIfKnown(author, users);
+        users.add(author);
       }
     }
-    long[] keys = new long[users.size()];
-    Arrays.setAll(keys, i -> POSTS.key(users.getInt(i)));
-    for (PageEncoder.EncodedPost post : posts) {
-      post.addressed().forEach(name -> addIfKnown(graph.id(name), users));
+    int[] acting = known(users);
+    for (EncodedPost post : named) {
+      post.addressed().forEach(name -> users.add(graph.id(name)));
     }
-    if (users.size() > PROFILES_MAX) {
+    if (users.size() > (request.getWithRelated() ? PROFILES_MAX : OLDER_PROFILES_MAX)) {
       return;
     }
-    List<List<Long>> lastPosts =
-        reads.lists(new TimelineReads.Lists(keys, 0, request.getAppliedIndex(), 1, false));
-    for (int i = 0; i < users.size(); i++) {
-      long lastPost = i < keys.length && !lastPosts.get(i).isEmpty() ? lastPosts.get(i).get(0) : 0;
-      reply.addProfiles(encoder.profile(users.getInt(i), lastPost, visibility));
+    long[] lastPosts = ProfilesQuery.lastPosts(reads, acting, request.getAppliedIndex());
+    for (int i = 0; i < acting.length; i++) {
+      ByteString profile = encoder.profile(acting[i], lastPosts[i], visibility);
+      reply.addProfiles(actors.isEmpty() ? profile : withJoinReason(acting[i], profile));
+      users.remove(acting[i]);
+    }
+    for (int addressed : known(users)) {
+      reply.addProfiles(encoder.profile(addressed, 0, visibility));
     }
   }
 
-  private void addIfKnown(int user, IntArrayList users) {
-    if (users.size() <= PROFILES_MAX && !users.containsInt(user) && visibility.knows(user)) {
-      users.addInt(user);
+  private int[] known(Set<Integer> users) {
+    IntArrayList known = new IntArrayList();
+    for (int user : users) {
+      if (visibility.knows(user)) {
+        known.addInt(user);
+      }
     }
+    return known.toIntArray();
+  }
+
+  /** Only administrators get a reason to join, so it is appended to the cached profile. */
+  private ByteString withJoinReason(int user, ByteString profile) {
+    return profile.concat(
+        Profile.newBuilder().setJoinReason(visibility.joinReason(user)).build().toByteString());
   }
 
   /** Returns the newest index of each list that has one after this index. */

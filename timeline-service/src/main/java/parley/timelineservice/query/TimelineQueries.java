@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,7 +36,6 @@ import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
-import parley.proto.store.Profile;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
@@ -63,6 +63,7 @@ public final class TimelineQueries {
   static final int MAX_PROFILES = 1_000;
   private static final int MAX_HISTORIES = 16;
   private static final int HISTORIES_BYTES = 4 << 20;
+  private static final int ATTEMPTS_MAX = 3;
   private static final int MAX_REPORTS = 10_000;
 
   private final int host;
@@ -90,48 +91,104 @@ public final class TimelineQueries {
   }
 
   public HistoryReply history(HistoryRequest request) {
-    HistoryRequest.Details details = request.getDetails();
-    if (details.getAppliedIndex() < 0) {
-      throw QueryException.invalid("no command has an index as high as details.applied_index");
-    }
-    requireApplied(details.getAppliedIndex());
-
+    requireApplied(request.getDetails());
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
       throw QueryException.invalid("no post has an index as high as behind_index");
     }
+    return request.getOpenEnded()
+        ? atOneIndex(request, index -> readHistory(upTo(index, request)).setIndex(index).build())
+        : readHistory(request).build();
+  }
+
+  private static HistoryRequest upTo(long index, HistoryRequest request) {
+    HistoryRequest.Builder extended = request.toBuilder().setUpToIndex(index);
+    if (request.getFollowedByIndex() != 0) {
+      extended.setFollowedByIndex(index);
+    }
+    if (request.hasDetails()) {
+      extended.getDetailsBuilder().setAppliedIndex(index);
+    }
+    return extended.build();
+  }
+
+  private HistoryReply.Builder readHistory(HistoryRequest request) {
     Optional<PageQuery> page =
         request.hasDetails()
             ? Optional.of(
-                new PageQuery(
-                    details,
-                    reads,
-                    encoder,
-                    admit(request.getCaller(), "", request.getNowMs(), request.getWithGroups())))
+                page(
+                    request.getDetails(),
+                    request.getCaller(),
+                    request.getNowMs(),
+                    request.getWithGroups()))
             : Optional.empty();
-    HistoryQuery query =
-        new HistoryQuery(
-            request,
-            reads,
-            page,
-            admit(
-                request.getCaller(),
-                request.getViewer(),
-                request.getNowMs(),
-                request.getWithGroups()));
-    return query.answer().build();
+    Visibility visibility =
+        admit(
+            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
+    return new HistoryQuery(request, reads, page, visibility).answer();
   }
 
   public LookupReply lookup(LookupRequest request) {
     LookupQuery.requireBounds(request);
+    requireApplied(request.getDetails());
     requireApplied(Math.max(request.getAppliedIndex(), request.getUpToIndex()));
+    return request.getOpenEnded()
+        ? atOneIndex(request, index -> readLookup(upTo(index, request)).setIndex(index).build())
+        : readLookup(request).build();
+  }
+
+  private static LookupRequest upTo(long index, LookupRequest request) {
+    LookupRequest.Builder extended = request.toBuilder().setUpToIndex(index).setAppliedIndex(index);
+    if (request.hasDetails()) {
+      extended.getDetailsBuilder().setAppliedIndex(index);
+    }
+    return extended.build();
+  }
+
+  private LookupReply.Builder readLookup(LookupRequest request) {
     Visibility visibility =
         admit(
             request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
-    return request.getCountedTagsCount() > 0
-        ? new TagWeeksQuery(request, reads, visibility).answer()
-        : new LookupQuery(request, reads, visibility).answer();
+    if (request.getCountedTagsCount() > 0) {
+      return new TagWeeksQuery(request, reads, visibility).answer().toBuilder();
+    }
+    Optional<PageQuery> page =
+        request.hasDetails()
+            ? Optional.of(
+                page(
+                    request.getDetails(),
+                    request.getCaller(),
+                    request.getNowMs(),
+                    request.getWithGroups()))
+            : Optional.empty();
+    return new LookupQuery(request, reads, visibility, page).answer();
+  }
+
+  /**
+   * Reads up to the applied index, and again if something was removed meanwhile. An index bounds
+   * what was added, but a removal shows at once: it erases the text.
+   */
+  private <A> A atOneIndex(Message request, LongFunction<A> query) {
+    int attemptsLeft = isExpensive(request) ? 1 : ATTEMPTS_MAX;
+    while (true) {
+      long removals = reads.removals();
+      A answer = query.apply(reads.appliedIndex());
+      if (--attemptsLeft == 0 || reads.removals() == removals) {
+        return answer;
+      }
+    }
+  }
+
+  private PageQuery page(
+      HistoryRequest.Details details, String caller, long nowMs, boolean withGroups) {
+    String muting = details.getIsOwn() ? details.getViewer() : "";
+    return new PageQuery(
+        details,
+        reads,
+        encoder,
+        admit(caller, "", nowMs, withGroups),
+        () -> Visibility.of(reads.graph(), caller, muting, nowMs, withGroups));
   }
 
   public UsersReply users(UsersRequest request) {
@@ -139,7 +196,10 @@ public final class TimelineQueries {
     requireApplied(request.getAppliedIndex());
     Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
     return new UsersQuery(request, reads, visibility)
-        .answer(ids -> profiles(ids, request.getViewer(), visibility));
+        .answer(
+            ids ->
+                new ProfilesQuery(reads, visibility, request.getViewer())
+                    .profiles(ids, request.getWithLastPosts()));
   }
 
   public ProfilesReply profiles(ProfilesRequest request) {
@@ -162,35 +222,10 @@ public final class TimelineQueries {
             .boxed()
             .toList();
     return ProfilesReply.newBuilder()
-        .addAllProfiles(profiles(found, request.getViewer(), visibility))
+        .addAllProfiles(
+            new ProfilesQuery(reads, visibility, request.getViewer())
+                .profiles(found, request.getWithLastPosts()))
         .build();
-  }
-
-  private List<Profile> profiles(List<Integer> ids, String viewerName, Visibility visibility) {
-    SocialGraph graph = reads.graph();
-    int viewer =
-        visibility.knows(graph.id(viewerName)) ? graph.id(viewerName) : SocialGraph.UNKNOWN;
-    return ids.stream()
-        .map(
-            id ->
-                ReplyCodec.toProto(id, graph.user(id), graph.account(id))
-                    .setPosts(graph.posts(id))
-                    .setStaff(graph.community().isStaff(graph.name(id)))
-                    .setFollowedByViewer(graph.follows(viewer, id))
-                    .setFollowsViewer(graph.follows(id, viewer))
-                    .setLocked(graph.community().locks().isLocked(graph.name(id)))
-                    .setRequestedByViewer(visibility.isRequested(id))
-                    .setRequestsViewer(visibility.isRequesting(id))
-                    .setFollowRequests(visibility.followRequests(id))
-                    .setMembershipEnded(visibility.membershipEnded(id))
-                    .setMutedByViewer(visibility.isMuted(id))
-                    .setMutedUntilMs(visibility.mutedUntilMs(id))
-                    .setBlockedByViewer(visibility.isBlocked(id))
-                    .setStanding(visibility.standing(id).message())
-                    .setHasSecondFactor(visibility.hasSecondFactor(id))
-                    .setJoinReason(visibility.joinReason(id))
-                    .build())
-        .toList();
   }
 
   public AccountReply account(AccountRequest request) {
@@ -234,11 +269,15 @@ public final class TimelineQueries {
   }
 
   public FolloweesReply followees(FolloweesRequest request) {
-    requireLimit(request.getLimit(), request.getWithNames() ? MAX_NAMES : MAX_FOLLOWEES);
+    requireLimit(
+        request.getLimit(),
+        request.getWithProfiles()
+            ? MAX_PROFILES
+            : request.getWithNames() ? MAX_NAMES : MAX_FOLLOWEES);
     requireApplied(request.getAppliedIndex());
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
     SocialGraph graph = reads.graph();
-    int user = graph.id(request.getUser());
+    int user = request.hasUserId() ? request.getUserId() : graph.id(request.getUser());
     Visibility visibility = admit(request.getCaller(), "", 0, request.getWithGroups());
     if (!visibility.knows(user)) {
       return reply.setUnknownUser(true).build();
@@ -253,7 +292,11 @@ public final class TimelineQueries {
         reply.addNames(graph.name(found.ids()[i]));
       }
     }
-    if (request.getBehindIndex() == 0) {
+    if (request.getWithProfiles()) {
+      reply.addAllProfiles(
+          new ProfilesQuery(reads, visibility, "")
+              .profiles(reply.getIdsList(), request.getWithLastPosts()));
+    } else if (request.getBehindIndex() == 0) {
       visibility.audiencesOf(user).stream()
           .filter(
               audience ->
@@ -426,7 +469,7 @@ public final class TimelineQueries {
     String caller = request.getCaller();
     Visibility visibility = admit(caller, "", 0, true);
     return new GroupsQuery(reads, caller, visibility)
-        .answer(request, ids -> profiles(ids, caller, visibility));
+        .answer(request, ids -> new ProfilesQuery(reads, visibility, caller).profiles(ids, false));
   }
 
   public RecordsReply records(RecordsRequest request) {
@@ -446,6 +489,13 @@ public final class TimelineQueries {
       throw QueryException.notMember();
     }
     return visibility;
+  }
+
+  private void requireApplied(HistoryRequest.Details details) {
+    if (details.getAppliedIndex() < 0) {
+      throw QueryException.invalid("no command has an index as high as details.applied_index");
+    }
+    requireApplied(details.getAppliedIndex());
   }
 
   private void requireApplied(long index) {

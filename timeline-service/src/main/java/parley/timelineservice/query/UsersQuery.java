@@ -65,8 +65,9 @@ final class UsersQuery {
     if (request.getFrom() < 0) {
       throw QueryException.invalid("no user has an id as high as from");
     }
-    if (Stream.of(request.getFollowee(), request.getMutedBy(), request.getBlockedBy())
-        .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
+    if ((hasFollowee() && !visibility.knows(followee()))
+        || Stream.of(request.getMutedBy(), request.getBlockedBy())
+            .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
       return UsersReply.newBuilder().setUnknownUser(true).build();
     }
     Page page =
@@ -86,6 +87,14 @@ final class UsersQuery {
           .forEach(user -> groupsOf(user.getId()).limit(GROUPS_SHOWN_MAX).forEach(user::addGroups));
     }
     return reply.build();
+  }
+
+  private boolean hasFollowee() {
+    return request.hasFolloweeId() || !request.getFollowee().isEmpty();
+  }
+
+  private int followee() {
+    return request.hasFolloweeId() ? request.getFolloweeId() : graph.id(request.getFollowee());
   }
 
   private Page page() {
@@ -114,8 +123,8 @@ final class UsersQuery {
   }
 
   private void filterByRelations() {
-    if (!request.getFollowee().isEmpty()) {
-      within(graph.followers(graph.idEver(request.getFollowee())));
+    if (hasFollowee()) {
+      within(graph.followers(followee()));
     }
     if (request.getRequestingViewer()) {
       List<AccountLocks.Request> requests =

@@ -1,138 +1,154 @@
 package parley.timelineservice.rpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.common.QueryLane;
 import parley.concurrent.Cancellation;
-import parley.proto.store.AccountReply;
-import parley.proto.store.AccountRequest;
-import parley.proto.store.CommunityReply;
-import parley.proto.store.CommunityRequest;
-import parley.proto.store.ExpiredReply;
-import parley.proto.store.ExpiredRequest;
-import parley.proto.store.FolloweesReply;
-import parley.proto.store.FolloweesRequest;
-import parley.proto.store.GroupMembersReply;
-import parley.proto.store.GroupMembersRequest;
-import parley.proto.store.GroupsReply;
-import parley.proto.store.GroupsRequest;
-import parley.proto.store.HistoriesReply;
-import parley.proto.store.HistoriesRequest;
-import parley.proto.store.HistoryReply;
-import parley.proto.store.HistoryRequest;
-import parley.proto.store.LookupReply;
-import parley.proto.store.LookupRequest;
-import parley.proto.store.ProfilesReply;
-import parley.proto.store.ProfilesRequest;
-import parley.proto.store.ReachReply;
-import parley.proto.store.ReachRequest;
-import parley.proto.store.RecordsReply;
-import parley.proto.store.RecordsRequest;
-import parley.proto.store.RetentionReply;
-import parley.proto.store.RetentionRequest;
+import parley.proto.store.BatchReply;
+import parley.proto.store.BatchRequest;
 import parley.proto.store.StoreGrpc;
-import parley.proto.store.UsersReply;
-import parley.proto.store.UsersRequest;
+import parley.timelineservice.query.QueryException;
 import parley.timelineservice.query.ReachQuery;
 import parley.timelineservice.query.RetentionQuery;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.TimelineReads;
 
 /** Answers the calls of the store that only read the timeline, and so need no role and no timer. */
-class QueryService extends StoreGrpc.StoreImplBase {
+class QueryService implements StoreGrpc.AsyncService, BindableService {
   /** The limit for expensive queries that wait. An older frontend sends up to 33 at once. */
   static final int EXPENSIVE_MAX = 128;
+
+  private static final int BATCH_BYTES = 4 << 20;
 
   /** Expensive queries share one reader, so that pages and replication keep the others. */
   private final TurnQueue expensive = new TurnQueue(1);
 
-  private final int host;
-  private final TimelineReads reads;
   private final TimelineQueries queries;
-  private final ReachQuery reach;
+  private final Map<String, Handler<?, ?>> handlers = new HashMap<>();
   private final Executor readers;
 
+  private record Handler<Q extends Message, A extends Message>(
+      MethodDescriptor<Q, A> method, Function<Q, A> query) {
+    Part parse(ByteString bytes) {
+      Q request = method.parseRequest(bytes.newInput());
+      return new Part(request, () -> query.apply(request));
+    }
+  }
+
+  /** One request of a batch. */
+  private record Part(Message request, Supplier<Message> answer) {}
+
   QueryService(int host, TimelineReads reads, Executor readers) {
-    this.host = host;
-    this.reads = reads;
     this.queries = new TimelineQueries(host, reads);
-    this.reach = new ReachQuery(host, reads);
     this.readers = readers;
+    add(StoreGrpc.getHistoryMethod(), queries::history);
+    add(StoreGrpc.getHistoriesMethod(), queries::histories);
+    add(StoreGrpc.getLookupMethod(), queries::lookup);
+    add(StoreGrpc.getUsersMethod(), queries::users);
+    add(StoreGrpc.getProfilesMethod(), queries::profiles);
+    add(StoreGrpc.getAccountMethod(), queries::account);
+    add(StoreGrpc.getFolloweesMethod(), queries::followees);
+    add(StoreGrpc.getCommunityMethod(), queries::community);
+    add(StoreGrpc.getRecordsMethod(), queries::records);
+    add(StoreGrpc.getGroupsMethod(), queries::groups);
+    add(StoreGrpc.getGroupMembersMethod(), queries::groupMembers);
+    add(StoreGrpc.getReachMethod(), new ReachQuery(host, reads)::answer);
+    add(StoreGrpc.getRetentionMethod(), request -> RetentionQuery.answer(host, reads, request));
+    add(StoreGrpc.getExpiredMethod(), request -> RetentionQuery.answer(host, reads, request));
+  }
+
+  private <Q extends Message, A extends Message> void add(
+      MethodDescriptor<Q, A> method, Function<Q, A> query) {
+    handlers.put(method.getBareMethodName(), new Handler<>(method, query));
   }
 
   @Override
-  public void history(HistoryRequest request, StreamObserver<HistoryReply> responses) {
-    answer(request, responses, queries::history);
+  public final ServerServiceDefinition bindService() {
+    var service = ServerServiceDefinition.builder(StoreGrpc.getServiceDescriptor());
+    for (ServerMethodDefinition<?, ?> method : StoreGrpc.bindService(this).getMethods()) {
+      Handler<?, ?> handler = handlers.get(method.getMethodDescriptor().getBareMethodName());
+      ServerMethodDefinition<?, ?> bound = handler == null ? method : bind(handler);
+      service.addMethod(bound);
+    }
+    return service.build();
   }
 
-  @Override
-  public void histories(HistoriesRequest request, StreamObserver<HistoriesReply> responses) {
-    answer(request, responses, queries::histories);
+  private <Q extends Message, A extends Message> ServerMethodDefinition<Q, A> bind(
+      Handler<Q, A> handler) {
+    return ServerMethodDefinition.create(
+        handler.method,
+        ServerCalls.asyncUnaryCall(
+            (request, responses) -> answer(request, responses, handler.query)));
   }
 
+  /** The first request decides the lane of a batch, so that no other can make it wait. */
   @Override
-  public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
-    answer(request, responses, queries::lookup);
+  public void batch(BatchRequest batch, StreamObserver<BatchReply> responses) {
+    List<Part> parts;
+    try {
+      parts = parse(batch);
+    } catch (StatusRuntimeException invalid) {
+      responses.onError(invalid);
+      return;
+    }
+    answer(parts.get(0).request, responses, first -> answerInOrder(parts));
   }
 
-  @Override
-  public void reach(ReachRequest request, StreamObserver<ReachReply> responses) {
-    answer(request, responses, reach::answer);
+  private List<Part> parse(BatchRequest batch) {
+    if (batch.getPartsCount() < 1 || batch.getPartsCount() > QueryLane.BATCH_MAX) {
+      throw invalid(
+          "a batch has %d requests; it must have from 1 to %d"
+              .formatted(batch.getPartsCount(), QueryLane.BATCH_MAX));
+    }
+    List<Part> parts = new ArrayList<>();
+    for (BatchRequest.Part part : batch.getPartsList()) {
+      Handler<?, ?> handler = handlers.get(part.getMethod());
+      if (handler == null) {
+        throw invalid("request %d of a batch names no query".formatted(parts.size() + 1));
+      }
+      parts.add(handler.parse(part.getRequest()));
+    }
+    return parts;
   }
 
-  @Override
-  public void retention(RetentionRequest request, StreamObserver<RetentionReply> responses) {
-    answer(request, responses, asked -> RetentionQuery.answer(host, reads, asked));
+  private static StatusRuntimeException invalid(String why) {
+    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 
-  @Override
-  public void expired(ExpiredRequest request, StreamObserver<ExpiredReply> responses) {
-    answer(request, responses, asked -> RetentionQuery.answer(host, reads, asked));
-  }
-
-  @Override
-  public void users(UsersRequest request, StreamObserver<UsersReply> responses) {
-    answer(request, responses, queries::users);
-  }
-
-  @Override
-  public void profiles(ProfilesRequest request, StreamObserver<ProfilesReply> responses) {
-    answer(request, responses, queries::profiles);
-  }
-
-  @Override
-  public void account(AccountRequest request, StreamObserver<AccountReply> responses) {
-    answer(request, responses, queries::account);
-  }
-
-  @Override
-  public void followees(FolloweesRequest request, StreamObserver<FolloweesReply> responses) {
-    answer(request, responses, queries::followees);
-  }
-
-  @Override
-  public void community(CommunityRequest request, StreamObserver<CommunityReply> responses) {
-    answer(request, responses, queries::community);
-  }
-
-  @Override
-  public void records(RecordsRequest request, StreamObserver<RecordsReply> responses) {
-    answer(request, responses, queries::records);
-  }
-
-  @Override
-  public void groups(GroupsRequest request, StreamObserver<GroupsReply> responses) {
-    answer(request, responses, queries::groups);
-  }
-
-  @Override
-  public void groupMembers(
-      GroupMembersRequest request, StreamObserver<GroupMembersReply> responses) {
-    answer(request, responses, queries::groupMembers);
+  private BatchReply answerInOrder(List<Part> parts) {
+    boolean hasTurn = queries.isExpensive(parts.get(0).request);
+    BatchReply.Builder reply = BatchReply.newBuilder();
+    int bytes = 0;
+    for (Part part : parts) {
+      if (bytes >= BATCH_BYTES || (!hasTurn && queries.isExpensive(part.request))) {
+        break;
+      }
+      try {
+        ByteString answer = part.answer.get().toByteString();
+        reply.addReplies(answer);
+        bytes += answer.size();
+      } catch (QueryException | TimelineReads.Incomplete refused) {
+        break; // The frontend repeats this request alone, and then gets the error.
+      }
+    }
+    return reply.build();
   }
 
   /** Computes one answer on a reader thread. An expensive query first waits for its turn. */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import parley.log.Command;
@@ -88,7 +89,10 @@ final class TalksCosts {
             .setUpToIndex(replica.reads.appliedIndex())
             .build();
     Visibility visibility = Visibility.of(replica.reads.graph(), user, user, 0);
-    int talks = new LookupQuery(request, replica.reads, visibility).answer().getTalksCount();
+    int talks =
+        new LookupQuery(request, replica.reads, visibility, Optional.empty())
+            .answer()
+            .getTalksCount();
     if (talks != 20) {
       throw new IllegalStateException(talks + " talks are listed");
     }

@@ -2,10 +2,9 @@ package parley.frontend.mastodon.endpoints;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import io.grpc.Status;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +13,9 @@ import parley.common.UserHandle;
 import parley.frontend.error.AppErrors;
 import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.AccountEntities;
 import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
@@ -62,8 +63,11 @@ final class AccountEndpoints {
     if (user.getStanding() == Standing.WAITING) {
       throw new ErrorTexts.Translatable(Status.PERMISSION_DENIED, WAITING);
     }
-    return Response.json(
-        request.entities().accounts().ownAccount(user, PreferenceEndpoints.read(request)));
+    return request
+        .entities()
+        .accounts()
+        .ownAccount(user, PreferenceEndpoints.read(request))
+        .response();
   }
 
   /** Returns the token that the app has sent, without its secret. */
@@ -167,18 +171,18 @@ final class AccountEndpoints {
   }
 
   static Response one(AppRequest request) {
-    return Response.json(request.entities().accounts().account(request.accountInPath()));
+    return request.entities().accounts().account(request.accountInPath()).response();
   }
 
   static Response named(AppRequest request) {
     User found = named(request, request.value("acct"));
     Entities entities = request.entities();
-    return Response.json(
-        request
-            .groups()
-            .withId(found.getId())
-            .map(entities.accounts()::groupAccount)
-            .orElseGet(() -> entities.accounts().account(found)));
+    return request
+        .groups()
+        .withId(found.getId())
+        .map(entities.accounts()::groupAccount)
+        .orElseGet(() -> entities.accounts().account(found))
+        .response();
   }
 
   /** Reads the user or group with a name, which may have a host behind it. */
@@ -196,25 +200,39 @@ final class AccountEndpoints {
   }
 
   static Response list(
-      AppRequest request, Function<User, JsonObject> entity, ForwardPage.Source<User> source) {
+      AppRequest request, Function<User, JsonText> entity, ForwardPage.Source<User> source) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     ForwardPage<User> page = ForwardPage.read(pageLinks, User::getId, source);
-    return pageLinks.answer(page, User::getId, accounts(request, page.items(), entity));
+    return pageLinks.answer(page, User::getId, Lists.transform(page.items(), entity::apply));
   }
 
-  /** Converts users and groups from a list, which lacks some of what apps show. */
-  static JsonArray accounts(
-      AppRequest request, List<User> listed, Function<User, JsonObject> entity) {
-    List<User> users =
-        request.users(
+  /** Completes the users of a list that has no times of last posts. */
+  static ForwardPage.Source<User> withLastPosts(
+      AppRequest request, ForwardPage.Source<User> source) {
+    return (size, token) -> {
+      ForwardPage<User> page = source.read(size, token);
+      return new ForwardPage<>(reread(request, page.items()), page.next());
+    };
+  }
+
+  private static List<User> reread(AppRequest request, List<User> listed) {
+    return listed.isEmpty()
+        ? listed
+        : request.users(
             BatchGetUsersRequest.newBuilder()
                 .addAllIds(Lists.transform(listed, User::getId))
                 .setViewer(request.viewer()));
+  }
+
+  /**
+   * Converts users or {@linkplain AccountEntities#asUser groups} of which only the ids are known.
+   */
+  static List<JsonText> accounts(AppRequest request, List<User> listed) {
+    AccountEntities accounts = request.entities().accounts();
+    Map<Long, JsonText> ofUsers = new HashMap<>();
+    reread(request, listed).forEach(user -> ofUsers.put(user.getId(), accounts.account(user)));
     return request
         .groups()
-        .fillIn(
-            Lists.transform(listed, User::getId),
-            users.stream().map(entity).toList(),
-            request.entities().accounts()::groupAccount);
+        .fillIn(Lists.transform(listed, User::getId), ofUsers, accounts::groupAccount);
   }
 }

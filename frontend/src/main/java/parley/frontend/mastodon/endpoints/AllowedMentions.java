@@ -85,8 +85,7 @@ final class AllowedMentions {
                 "code",
                 "INVALID_ARGUMENT",
                 "unexpected_accounts",
-                AccountEndpoints.accounts(
-                    request, unexpected, request.entities().accounts()::account)))
+                AccountEndpoints.accounts(request, unexpected)))
         .withStatus(422);
   }
 }

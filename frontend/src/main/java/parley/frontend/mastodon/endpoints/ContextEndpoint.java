@@ -1,8 +1,8 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +14,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.web.Response;
@@ -66,6 +67,7 @@ final class ContextEndpoint {
             .setIndex(post)
             .setViewer(request.viewer())
             .setWholeThread(true)
+            .setWithUsers(true)
             .setPageSize(Math.min(room, REPLIES_PER_PART))
             .setPageToken(pageToken)
             .build());
@@ -99,10 +101,11 @@ final class ContextEndpoint {
                 .thenCompose(following -> threadPart(request, post, following, left, parts - 1));
     return request
         .namingAsync(
-            Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names))
+            Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names),
+            page.getUsersList())
         .thenApply(
             entities -> {
-              JsonArray replies = entities.statuses(repliesAcrossGaps(page));
+              List<JsonText> replies = new ArrayList<>(entities.statuses(repliesAcrossGaps(page)));
               if (isLast && !token.isEmpty()) {
                 replies.add(new MoreReplies(post.getIndex(), token).status(request, post));
               }
@@ -116,7 +119,7 @@ final class ContextEndpoint {
   /** Reads the replies after a cut. Those whose parent is missing answer the opened status. */
   private static ContextPart continuation(AppRequest request, MoreReplies opened) {
     Post post = request.post(opened.post());
-    JsonArray replies =
+    List<JsonText> replies =
         request
             .await(
                 () ->
@@ -124,14 +127,16 @@ final class ContextEndpoint {
                         .thenCompose(page -> threadPart(request, post, page, REPLIES_PER_PART, 1)))
             .descendants();
     Set<JsonElement> ids = new HashSet<>();
-    for (JsonElement each : replies) {
-      JsonObject reply = each.getAsJsonObject();
+    List<JsonText> attached = new ArrayList<>();
+    for (JsonText each : replies) {
+      JsonObject reply = each.tree().getAsJsonObject();
       if (!ids.contains(reply.get("in_reply_to_id"))) {
         reply.addProperty("in_reply_to_id", opened.id());
       }
       ids.add(reply.get("id"));
+      attached.add(JsonText.of(reply));
     }
-    return new ContextPart(request.statuses(List.of(post)), replies, Optional.empty());
+    return new ContextPart(request.statuses(List.of(post), List.of()), attached, Optional.empty());
   }
 
   /**
@@ -148,16 +153,19 @@ final class ContextEndpoint {
     return page.getRepliesList().stream()
         .map(
             reply ->
-                reply.toBuilder().setReplyTo(remaining.applyAsLong(reply.getReplyTo())).build())
+                remainingAbove.containsKey(reply.getReplyTo())
+                    ? reply.toBuilder().setReplyTo(remainingAbove.get(reply.getReplyTo())).build()
+                    : reply)
         .toList();
   }
 
   /** Reads the first part of a talk. The post that the message refers to comes first. */
   private static ContextPart talk(AppRequest request, TalkMessage asked) {
-    JsonArray ancestors =
-        asked.getReplyTo() == 0
-            ? new JsonArray()
-            : request.statuses(request.findPosts(List.of(asked.getReplyTo())));
+    List<JsonText> ancestors =
+        new ArrayList<>(
+            asked.getReplyTo() == 0
+                ? List.of()
+                : request.findStatuses(List.of(asked.getReplyTo())));
     long start = findStart(request, asked);
     ContextPart part = request.await(() -> messages(request, asked, start, LATER_MESSAGES_MAX));
     ancestors.addAll(part.ancestors());

@@ -1,13 +1,12 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.web.Response;
 
 /**
@@ -18,15 +17,17 @@ import parley.frontend.web.Response;
  * @param next reads the next part; empty for the last one
  */
 record ContextPart(
-    JsonArray ancestors,
-    JsonArray descendants,
+    List<JsonText> ancestors,
+    List<JsonText> descendants,
     Optional<Supplier<CompletionStage<ContextPart>>> next) {
   private static final Logger LOG = LoggerFactory.getLogger(ContextPart.class);
 
   /** Answers with this part and all that follow. */
   Response response() {
     return next.isEmpty()
-        ? Response.json(Json.object("ancestors", ancestors, "descendants", descendants))
+        ? JsonText.of("ancestors", JsonText.array(ancestors))
+            .with("descendants", JsonText.array(descendants))
+            .response()
         : Response.live("application/json", client -> new Writer(client).write(this));
   }
 
@@ -59,8 +60,8 @@ record ContextPart(
       return () -> next.get().thenAccept(this::write).exceptionally(this::abort);
     }
 
-    private void append(StringBuilder text, JsonArray statuses) {
-      for (JsonElement status : statuses) {
+    private void append(StringBuilder text, List<JsonText> statuses) {
+      for (JsonText status : statuses) {
         text.append(separator).append(status);
         separator = ",";
       }

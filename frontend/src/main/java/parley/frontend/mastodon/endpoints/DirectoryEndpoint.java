@@ -2,9 +2,8 @@ package parley.frontend.mastodon.endpoints;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
-import com.google.gson.JsonArray;
 import java.util.List;
-import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
@@ -25,31 +24,29 @@ final class DirectoryEndpoint {
    */
   static Response list(AppRequest request) {
     Order order = request.value("order").equals("new") ? Order.NEWEST : Order.ACTIVE;
-    return Response.json(accounts(request, users(request, order)));
+    return JsonText.array(accounts(request, users(request, order))).response();
   }
 
   static Response suggestedAccounts(AppRequest request) {
-    return Response.json(suggested(request));
+    return JsonText.array(suggested(request)).response();
   }
 
   static Response suggestions(AppRequest request) {
-    return Response.json(
-        Json.array(
-            Lists.transform(
-                suggested(request).asList(),
-                account ->
-                    Json.object("source", "global", "sources", List.of(), "account", account))));
+    JsonText source = JsonText.object("source", "global", "sources", List.of());
+    return JsonText.array(
+            Lists.transform(suggested(request), account -> source.with("account", account)))
+        .response();
   }
 
   /** The list is empty for a caller who may not see the members. */
-  private static JsonArray suggested(AppRequest request) {
-    List<User> users = TagEndpoints.emptyIfRefused(() -> users(request, Order.SUGGESTED));
-    return users.isEmpty() ? new JsonArray() : accounts(request, users);
+  private static List<JsonText> suggested(AppRequest request) {
+    return accounts(request, TagEndpoints.emptyIfRefused(() -> users(request, Order.SUGGESTED)));
   }
 
   private static List<User> users(AppRequest request, Order order) {
     ListUsersRequest page =
         ListUsersRequest.newBuilder()
+            .setWithLastPosts(true)
             .setOrder(order)
             .setSkip(Ints.saturatedCast(request.number("offset", 0)))
             .setPageSize(PageLinks.of(request, PAGE_MAX).limit())
@@ -57,7 +54,7 @@ final class DirectoryEndpoint {
     return request.call(ParleyGrpc.getListUsersMethod(), page).getUsersList();
   }
 
-  private static JsonArray accounts(AppRequest request, List<User> users) {
-    return AccountEndpoints.accounts(request, users, request.entities().accounts()::account);
+  private static List<JsonText> accounts(AppRequest request, List<User> users) {
+    return Lists.transform(users, request.entities().accounts()::account);
   }
 }

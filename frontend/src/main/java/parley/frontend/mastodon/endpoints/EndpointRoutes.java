@@ -187,7 +187,9 @@ public final class EndpointRoutes {
     add("GET /api/v1/announcements", AnnouncementEndpoints::list);
     add("POST /api/v1/announcements/{id}/dismiss", AnnouncementEndpoints::dismiss);
 
-    add("GET /api/v1/notifications", NotificationEndpoints::list);
+    add(
+        "GET /api/v1/notifications",
+        request -> request.await(() -> NotificationEndpoints.list(request)));
     add("GET /api/v1/notifications/unread_count", NotificationEndpoints::countUnread);
     add("POST /api/v1/notifications/clear", NotificationEndpoints::clear);
     add("GET /api/v1/notifications/{id}", NotificationEndpoints::one);

@@ -40,7 +40,10 @@ final class FollowRequestEndpoints {
         ForwardPage.source(
             request,
             ParleyGrpc.getListFollowRequestsMethod(),
-            ListFollowRequestsRequest.newBuilder().setUser(request.self()).build(),
+            ListFollowRequestsRequest.newBuilder()
+                .setUser(request.self())
+                .setWithLastPosts(true)
+                .build(),
             ListFollowRequestsResponse::getUsersList));
   }
 

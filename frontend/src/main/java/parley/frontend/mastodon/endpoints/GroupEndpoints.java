@@ -62,7 +62,7 @@ final class GroupEndpoints {
   }
 
   static Response account(AppRequest request, Group group) {
-    return Response.json(request.entities().accounts().groupAccount(group));
+    return request.entities().accounts().groupAccount(group).response();
   }
 
   static Response relationship(AppRequest request, Group group) {
@@ -134,7 +134,8 @@ final class GroupEndpoints {
 
   static Response followers(AppRequest request, Group group) {
     return AccountEntities.isMember(group)
-        ? AccountEndpoints.list(request, members(request, group))
+        ? AccountEndpoints.list(
+            request, AccountEndpoints.withLastPosts(request, members(request, group)))
         : empty(request, group);
   }
 
@@ -145,10 +146,7 @@ final class GroupEndpoints {
     }
     PageLinks links = new PageLinks(request, ForwardPage.WIDEST);
     ForwardPage<User> page = ForwardPage.read(links, User::getId, members(request, group));
-    return links.answer(
-        page,
-        User::getId,
-        AccountEndpoints.accounts(request, page.items(), request.entities().accounts()::account));
+    return links.answer(page, User::getId, AccountEndpoints.accounts(request, page.items()));
   }
 
   private static ForwardPage.Source<User> members(AppRequest request, Group group) {

@@ -19,6 +19,7 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Html;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.pictures.PictureFile;
@@ -71,7 +72,7 @@ final class InstanceEndpoints {
   }
 
   private static JsonObject first(AppRequest request, Community community, Cluster cluster) {
-    Optional<JsonObject> contact = administrator(request, community);
+    Optional<JsonText> contact = administrator(request, community);
     JsonObject stats =
         object(
             "user_count",
@@ -105,7 +106,7 @@ final class InstanceEndpoints {
   }
 
   private static JsonObject second(AppRequest request, Community community) {
-    Optional<JsonObject> contact = administrator(request, community);
+    Optional<JsonText> contact = administrator(request, community);
     JsonObject registrations =
         object(
             "enabled",
@@ -227,7 +228,7 @@ final class InstanceEndpoints {
   }
 
   /** Reads the first administrator whom the caller may know. Apps have room for one. */
-  private static Optional<JsonObject> administrator(AppRequest request, Community community) {
+  private static Optional<JsonText> administrator(AppRequest request, Community community) {
     List<String> names = community.getAdministratorsList();
     Entities entities = request.naming(names.stream());
     return names.stream()

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
@@ -85,13 +86,13 @@ final class ListEndpoints {
         Lists.reverse(
             request.call(ParleyGrpc.getGetUserListMethod(), inPath(request)).getMemberIdsList());
     return request.number("limit", PAGE_MAX) == 0
-        ? Response.json(accounts(request, ids))
+        ? JsonText.array(accounts(request, ids)).response()
         : PageLinks.of(request, PAGE_MAX).slice(ids, id -> id, page -> accounts(request, page));
   }
 
-  private static JsonArray accounts(AppRequest request, List<Long> ids) {
+  private static List<JsonText> accounts(AppRequest request, List<Long> ids) {
     List<User> users = request.users(BatchGetUsersRequest.newBuilder().addAllIds(ids));
-    return Json.array(users.stream().map(request.entities().accounts()::account).toList());
+    return Lists.transform(users, request.entities().accounts()::account);
   }
 
   static Response addMembers(AppRequest request) {

@@ -1,6 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.gson.JsonObject;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
@@ -13,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
-import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
@@ -125,10 +124,14 @@ final class MessageEndpoints {
   }
 
   /** Converts one message. */
-  static JsonObject status(AppRequest request, TalkMessage message) {
-    Entities entities = request.naming(MessageEntities.names(message));
-    return StatusEndpoints.only(
-        entities.messages().statuses(List.of(message)), message.getAuthor());
+  static JsonText status(AppRequest request, TalkMessage message) {
+    return request
+        .naming(MessageEntities.names(message))
+        .messages()
+        .statuses(List.of(message))
+        .stream()
+        .findFirst()
+        .orElseThrow(() -> StatusEndpoints.authorDeleted(message.getAuthor()));
   }
 
   /**
@@ -161,7 +164,7 @@ final class MessageEndpoints {
       boolean isMissing = AppErrors.hasCode(e, Status.Code.NOT_FOUND) && !request.isFromNobody(e);
       throw isMissing ? AppErrors.impossible(e.getStatus().getDescription()) : e;
     }
-    return Response.json(status(request, sent));
+    return status(request, sent).response();
   }
 
   /**
@@ -169,13 +172,13 @@ final class MessageEndpoints {
    * remove them with the message, so the app cannot send them again.
    */
   static Response remove(AppRequest request, TalkMessage message) {
-    JsonObject status = status(request, message.toBuilder().clearPictures().build());
+    JsonText status = status(request, message.toBuilder().clearPictures().build());
     request.call(
         ParleyGrpc.getDeleteMessageMethod(),
         DeleteMessageRequest.newBuilder()
             .setAuthor(request.self())
             .setIndex(message.getIndex())
             .build());
-    return Response.json(status);
+    return status.response();
   }
 }

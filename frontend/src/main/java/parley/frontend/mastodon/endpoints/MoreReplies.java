@@ -1,11 +1,11 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
@@ -35,7 +35,7 @@ record MoreReplies(long post, String pageToken) {
   }
 
   /** Renders it as a reply to its post. Its address leads to that post in the web UI. */
-  JsonObject status(AppRequest request, Post answered) {
+  JsonText status(AppRequest request, Post answered) {
     Post reply =
         Post.newBuilder()
             .setAuthor(AUTHOR.getName())
@@ -45,12 +45,9 @@ record MoreReplies(long post, String pageToken) {
             .setReplyCount(1)
             .setUnlisted(true)
             .build();
-    JsonObject status =
-        request.entities(List.of(AUTHOR)).statuses(List.of(reply)).get(0).getAsJsonObject();
     String url = request.http().origin() + "/@" + answered.getAuthor() + "/" + post;
-    status.addProperty("id", id());
-    status.addProperty("url", url);
-    status.addProperty("uri", url + "#" + id());
-    return status;
+    return request
+        .entities(List.of(AUTHOR))
+        .status(reply, "id", id(), "url", url, "uri", url + "#" + id());
   }
 }

@@ -3,11 +3,10 @@ package parley.frontend.mastodon.endpoints;
 import static parley.frontend.mastodon.entities.Json.object;
 
 import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.NotificationEntities;
 import parley.frontend.mastodon.request.AppRequest;
@@ -19,6 +18,7 @@ import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Range;
+import parley.proto.v1.User;
 
 /**
  * Lists and dismisses a user's notifications. An announcement is listed as a mention: some apps
@@ -31,26 +31,31 @@ final class NotificationEndpoints {
 
   private NotificationEndpoints() {}
 
-  static Response list(AppRequest request) {
-
-    PageLinks pageLinks = PageLinks.of(request, NotificationLookup.PAGE_MAX);
-    ListNotificationsResponse page =
-        read(request, pageLinks.range(), pageLinks.limit(), kinds(request));
-    return pageLinks.answer(
-        Lists.transform(page.getNotificationsList(), Notification::getIndex),
-        entities(request, page.getNotificationsList()),
-        !page.getNextPageToken().isEmpty());
+  static CompletionStage<Response> list(AppRequest request) {
+    PageLinks links = PageLinks.of(request, NotificationLookup.PAGE_MAX);
+    return NotificationLookup.readAsync(request, links.range(), links.limit(), kinds(request))
+        .thenCompose(
+            page ->
+                NotificationLookup.entitiesAsync(
+                        request, page.getNotificationsList(), page.getUsersList())
+                    .thenApply(
+                        found ->
+                            links.answer(
+                                Lists.transform(
+                                    page.getNotificationsList(), Notification::getIndex),
+                                found.list(),
+                                !page.getNextPageToken().isEmpty())));
   }
 
   static Response one(AppRequest request) {
-    return Response.json(find(request, request.id()));
+    return find(request, request.id()).list().get(0).response();
   }
 
   /**
    * Reads one notification. An app asks for it when its phone rings. So this also finds messages
    * that no list has, because they are no longer the newest of their talks.
    */
-  static JsonObject find(AppRequest request, long id) {
+  static NotificationEntities find(AppRequest request, long id) {
     String self = request.self();
     return MessageEndpoints.orMessage(
         request,
@@ -59,12 +64,13 @@ final class NotificationEndpoints {
         found -> entity(request, id, NotificationEntities.ofMessage(found.message(), self)));
   }
 
-  private static JsonObject entity(AppRequest request, long id, List<Notification> found) {
-    JsonArray one = entities(request, found);
-    if (one.isEmpty()) {
+  private static NotificationEntities entity(
+      AppRequest request, long id, List<Notification> found) {
+    NotificationEntities one = entities(request, found, List.of());
+    if (one.known().isEmpty()) {
       throw unknown(id);
     }
-    return one.get(0).getAsJsonObject();
+    return one;
   }
 
   private static RuntimeException unknown(long id) {
@@ -114,8 +120,9 @@ final class NotificationEndpoints {
   }
 
   /** Converts notifications for apps. */
-  static JsonArray entities(AppRequest request, List<Notification> all) {
-    return request.await(() -> NotificationLookup.entitiesAsync(request, all));
+  static NotificationEntities entities(
+      AppRequest request, List<Notification> all, List<User> known) {
+    return request.await(() -> NotificationLookup.entitiesAsync(request, all, known));
   }
 
   /**

@@ -1,6 +1,7 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
+import java.util.List;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.QuoteEntities;
@@ -46,7 +47,7 @@ final class QuoteEndpoints {
             "");
     return pageLinks.answer(
         page.items().stream().map(Post::getIndex).toList(),
-        Response.json(request.statuses(page.items())),
+        request.statuses(page.items(), List.of()),
         !page.next().isEmpty());
   }
 

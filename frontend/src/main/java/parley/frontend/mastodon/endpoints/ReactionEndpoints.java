@@ -51,7 +51,7 @@ final class ReactionEndpoints {
         request,
         request.id(),
         () -> removeFromPost(request, reaction),
-        found -> Response.json(MessageEndpoints.status(request, found.message())));
+        found -> MessageEndpoints.status(request, found.message()).response());
   }
 
   private static Response removeFromPost(AppRequest request, Reaction reaction) {
@@ -107,7 +107,7 @@ final class ReactionEndpoints {
                 .build(),
             ListReactedPostsResponse::getPostsList);
     ForwardPage<Post> page = ForwardPage.read(pageLinks, Post::getIndex, reacted);
-    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items()));
+    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items(), List.of()));
   }
 
   /** Lists the users who have reacted to a post. A message has none. */
@@ -123,10 +123,12 @@ final class ReactionEndpoints {
     long index = request.post(request.id()).getIndex();
     return AccountEndpoints.list(
         request,
-        ForwardPage.source(
+        AccountEndpoints.withLastPosts(
             request,
-            ParleyGrpc.getListReactorsMethod(),
-            ListReactorsRequest.newBuilder().setIndex(index).setReaction(reaction).build(),
-            ListReactorsResponse::getUsersList));
+            ForwardPage.source(
+                request,
+                ParleyGrpc.getListReactorsMethod(),
+                ListReactorsRequest.newBuilder().setIndex(index).setReaction(reaction).build(),
+                ListReactorsResponse::getUsersList)));
   }
 }

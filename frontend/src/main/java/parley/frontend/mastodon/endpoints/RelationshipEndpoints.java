@@ -6,12 +6,15 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
@@ -48,10 +51,10 @@ final class RelationshipEndpoints {
             BatchGetUsersRequest.newBuilder()
                 .setViewer(request.self())
                 .addAllIds(request.ids("id")));
+    Map<Long, JsonObject> byId = new HashMap<>();
+    entities(request, users).forEach(each -> byId.put(each.get("id").getAsLong(), each));
     return Response.json(
-        request
-            .groups()
-            .fillIn(request.ids("id"), entities(request, users), AccountEntities::membership));
+        Json.array(request.groups().fillIn(request.ids("id"), byId, AccountEntities::membership)));
   }
 
   private static List<JsonObject> entities(AppRequest request, List<User> users) {
@@ -188,25 +191,37 @@ final class RelationshipEndpoints {
   }
 
   static Response followees(AppRequest request) {
-    return AccountEndpoints.list(request, followeesOf(request, request.accountInPath().getName()));
+    return AccountEndpoints.list(
+        request, followeesOf(request, ListFolloweesRequest.newBuilder().setUserId(request.id())));
   }
 
-  static ForwardPage.Source<User> followeesOf(AppRequest request, String user) {
+  static ForwardPage.Source<User> followeesOf(
+      AppRequest request, ListFolloweesRequest.Builder whose) {
     return ForwardPage.source(
         request,
         ParleyGrpc.getListFolloweesMethod(),
-        ListFolloweesRequest.newBuilder().setUser(user).build(),
+        whose.setWithLastPosts(true).build(),
         ListFolloweesResponse::getUsersList);
   }
 
   static Response followers(AppRequest request) {
-    return AccountEndpoints.list(
-        request,
-        ForwardPage.source(
-            request,
-            ParleyGrpc.getListFollowersMethod(),
-            ListFollowersRequest.newBuilder().setUser(request.accountInPath().getName()).build(),
-            ListFollowersResponse::getUsersList));
+    ListFollowersRequest question =
+        ListFollowersRequest.newBuilder().setUserId(request.id()).setWithLastPosts(true).build();
+    try {
+      return AccountEndpoints.list(
+          request,
+          ForwardPage.source(
+              request,
+              ParleyGrpc.getListFollowersMethod(),
+              question,
+              ListFollowersResponse::getUsersList));
+    } catch (StatusRuntimeException e) {
+      if (AppErrors.hasCode(e, Status.Code.INVALID_ARGUMENT)) {
+        // The page token may be that of a group's members. Then no user has this id.
+        request.accountInPath();
+      }
+      throw e;
+    }
   }
 
   static Response muted(AppRequest request) {
@@ -216,7 +231,7 @@ final class RelationshipEndpoints {
         ForwardPage.source(
             request,
             ParleyGrpc.getListMutedMethod(),
-            ListMutedRequest.newBuilder().setUser(request.self()).build(),
+            ListMutedRequest.newBuilder().setUser(request.self()).setWithLastPosts(true).build(),
             ListMutedResponse::getUsersList));
   }
 
@@ -226,7 +241,7 @@ final class RelationshipEndpoints {
         ForwardPage.source(
             request,
             ParleyGrpc.getListBlockedMethod(),
-            ListBlockedRequest.newBuilder().setUser(request.self()).build(),
+            ListBlockedRequest.newBuilder().setUser(request.self()).setWithLastPosts(true).build(),
             ListBlockedResponse::getUsersList));
   }
 }

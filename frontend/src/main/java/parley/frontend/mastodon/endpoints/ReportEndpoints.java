@@ -38,8 +38,8 @@ final class ReportEndpoints {
     return answer(
         request,
         rules,
-        new NotificationEntities(request.entities())
-            .report(added, request.accountOrPlaceholder(about, "")));
+        NotificationEntities.report(
+            request.entities(), added, request.accountOrPlaceholder(about, "")));
   }
 
   /** Returns the rules that the app names. Apps cache them, so it skips those that are gone. */

@@ -16,6 +16,7 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
@@ -65,7 +66,7 @@ final class ScheduleEndpoints {
         .slice(
             newestFirst,
             ScheduledPost::getId,
-            page -> Json.array(page.stream().map(one -> entity(request, one)).toList()));
+            page -> page.stream().map(one -> JsonText.of(entity(request, one))).toList());
   }
 
   static Response one(AppRequest request) {

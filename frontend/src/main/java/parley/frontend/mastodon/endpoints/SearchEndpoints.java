@@ -1,27 +1,21 @@
 package parley.frontend.mastodon.endpoints;
 
-import static parley.frontend.mastodon.entities.Json.object;
-
-import com.google.gson.JsonObject;
+import com.google.common.collect.Lists;
+import com.google.gson.JsonArray;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import parley.common.UserHandle;
 import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
-import parley.log.SearchQuery;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListPostsResponse;
-import parley.proto.v1.ListUsersRequest;
-import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
@@ -44,40 +38,43 @@ final class SearchEndpoints {
     SearchBudget budget = new SearchBudget(request);
     boolean isLink = request.flag("resolve") && LINK.matcher(request.value("q")).find();
     Optional<PageAddress> address = PageAddress.of(request.value("q").strip());
-    JsonObject found = object("accounts", List.of(), "statuses", List.of(), "hashtags", List.of());
+    List<JsonText> accounts = List.of();
     if (wants(request, "accounts")) {
-      List<User> users =
+      accounts =
           isLink
-              ? address.map(at -> at.users(request)).orElse(List.of())
-              : users(request, pageLinks);
-      found.add(
-          "accounts",
-          AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
+              ? AccountEndpoints.accounts(
+                  request, address.map(at -> at.users(request)).orElse(List.of()))
+              : new PeopleSearch(pageLinks).results();
     }
+    List<JsonText> statuses = List.of();
     if (wants(request, "statuses")) {
       List<Post> posts =
           isLink
               ? address.map(at -> at.posts(request)).orElse(List.of())
               : posts(request, pageLinks, budget);
-      found.add("statuses", request.statuses(posts));
+      statuses = request.statuses(posts, List.of());
     }
     boolean lacksPosts = budget.hasTimedOut();
-    if (wants(request, "hashtags") && !isLink) {
-      found.add("hashtags", TagEndpoints.search(request, pageLinks, budget));
-    }
+    JsonArray tags =
+        wants(request, "hashtags") && !isLink
+            ? TagEndpoints.search(request, pageLinks, budget)
+            : new JsonArray();
     // Apps would report an empty result as "nothing found", but they show an error.
-    if (lacksPosts
-        && found.asMap().values().stream().allMatch(list -> list.getAsJsonArray().isEmpty())) {
+    if (lacksPosts && accounts.isEmpty() && statuses.isEmpty() && tags.isEmpty()) {
       throw Status.UNAVAILABLE
           .withDescription(
               "The search is incomplete: it found nothing before its time ran out. Try again later,"
                   + " or search on the website.")
           .asRuntimeException();
     }
-    if (budget.isIncomplete()) {
-      found.addProperty("incomplete", true);
-    }
-    return Response.json(found);
+    JsonText found =
+        JsonText.of("accounts", JsonText.array(accounts))
+            .with("statuses", JsonText.array(statuses))
+            .with(
+                "hashtags",
+                JsonText.array(
+                    Lists.transform(tags.asList(), tag -> JsonText.of(tag.getAsJsonObject()))));
+    return (budget.isIncomplete() ? found.with("incomplete", JsonText.TRUE) : found).response();
   }
 
   private static boolean wants(AppRequest request, String type) {
@@ -85,72 +82,9 @@ final class SearchEndpoints {
   }
 
   static Response accounts(AppRequest request) {
-    List<User> users = users(request, PageLinks.of(request, AccountEndpoints.PAGE_MAX));
-    return Response.json(
-        AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
-  }
-
-  /**
-   * Finds users. The one with exactly this name comes first, because apps look up mentioned users
-   * this way.
-   */
-  private static List<User> users(AppRequest request, PageLinks pageLinks) {
-    String name = UserHandle.name(request.value("q"));
-    if (name.isEmpty()) {
-      return List.of();
-    }
-    if (request.flag("following")) {
-      return pageLinks.results(followed(request, SearchQuery.forNames(name)));
-    }
-    int count =
-        pageLinks.limit() + (int) Math.min(request.number("offset", 0), PageLinks.RESULTS_MAX);
-    return PageAddress.ofHandle(request.value("q"))
-        .map(handle -> handle.users(request))
-        .orElseGet(
-            () -> pageLinks.results(similar(request, name, request.findAccount(name), count)));
-  }
-
-  /**
-   * Returns the exact match, and then staff, the user's groups, the users and the other groups with
-   * similar names.
-   *
-   * @param count how many results the caller will read
-   */
-  private static ForwardPage.Source<User> similar(
-      AppRequest request, String name, List<User> exact, int count) {
-    List<User> first = new ArrayList<>(exact);
-    Predicate<User> isFurther =
-        user -> first.stream().noneMatch(each -> each.getId() == user.getId());
-    ListUsersRequest staff =
-        ListUsersRequest.newBuilder().setQuery(name).setStaff(true).setPageSize(PAGE_MAX).build();
-    first.addAll(
-        request.call(ParleyGrpc.getListUsersMethod(), staff).getUsersList().stream()
-            .filter(isFurther)
-            .toList());
-    int wanted = first.size() + count;
-    List<Group> groups = request.groups().matching(name, wanted);
-    // Unless these are all matches, the user's groups may be among the others.
-    List<Group> joined =
-        groups.size() < wanted
-            ? groups.stream().filter(AccountEntities::isMember).toList()
-            : request.groups().joinedMatching(name);
-    first.addAll(joined.stream().map(AccountEntities::asUser).filter(isFurther).toList());
-    List<User> last = groups.stream().map(AccountEntities::asUser).filter(isFurther).toList();
-    return ForwardPage.source(
-            request,
-            ParleyGrpc.getListUsersMethod(),
-            ListUsersRequest.newBuilder().setQuery(name).build(),
-            ListUsersResponse::getUsersList)
-        .filter(isFurther)
-        .between(first, last);
-  }
-
-  /** Returns the users whom the app's user follows, and whose names match. */
-  private static ForwardPage.Source<User> followed(AppRequest request, Predicate<String> words) {
-    ForwardPage.Source<User> matching =
-        RelationshipEndpoints.followeesOf(request, request.self())
-            .filter(user -> words.test(user.getName()) || words.test(user.getDisplayName()));
-    return (size, token) -> matching.read(ForwardPage.WIDEST, token);
+    return JsonText.array(
+            new PeopleSearch(PageLinks.of(request, AccountEndpoints.PAGE_MAX)).results())
+        .response();
   }
 
   /** Finds the newest posts with the words in the query, of everybody or of one account. */

@@ -1,6 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import parley.frontend.error.AppErrors;
@@ -8,6 +7,7 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.web.Response;
@@ -30,10 +30,10 @@ final class StatusEndpoints {
   private StatusEndpoints() {}
 
   static Response one(AppRequest request) {
-    return Response.json(
-        MoreReplies.inPath(request)
-            .map(more -> more.status(request, request.post(more.post())))
-            .orElseGet(() -> inPath(request)));
+    return MoreReplies.inPath(request)
+        .map(more -> more.status(request, request.post(more.post())))
+        .orElseGet(() -> inPath(request))
+        .response();
   }
 
   static Response mute(AppRequest request) {
@@ -67,7 +67,7 @@ final class StatusEndpoints {
 
   /** An open community shows the status also for a token that has ended, but with no flag set. */
   private static boolean isSet(AppRequest request, String flag) {
-    boolean isSet = inPath(request).get(flag).getAsBoolean();
+    boolean isSet = inPath(request).tree().getAsJsonObject().get(flag).getAsBoolean();
     if (!isSet && !request.user().isEmpty()) {
       AccountEndpoints.token(request);
     }
@@ -83,12 +83,17 @@ final class StatusEndpoints {
   }
 
   /** Reads the post or the message whose id is in the path. */
-  private static JsonObject inPath(AppRequest request) {
-    return MessageEndpoints.orMessage(
-        request,
-        request.id(),
-        () -> status(request, request.post(request.id())),
-        found -> MessageEndpoints.status(request, found.message()));
+  private static JsonText inPath(AppRequest request) {
+    // If there is no post, GetPost says why.
+    return request.findStatuses(List.of(request.id())).stream()
+        .findFirst()
+        .orElseGet(
+            () ->
+                MessageEndpoints.orMessage(
+                    request,
+                    request.id(),
+                    () -> status(request, request.post(request.id())),
+                    found -> MessageEndpoints.status(request, found.message())));
   }
 
   /** Reads some posts by their ids, and leaves out those that do not exist. */
@@ -97,28 +102,29 @@ final class StatusEndpoints {
     if (ids.size() > PAGE_MAX) {
       throw AppErrors.impossible("ask for %d posts at most".formatted(PAGE_MAX));
     }
-    return Response.json(request.statuses(request.findPosts(ids)));
+    return JsonText.array(request.findStatuses(ids)).response();
   }
 
   /** Answers with one post. A new quote is read again, because it lacks the quoted post. */
   static Response answer(AppRequest request, Post post) {
-    List<Post> whole =
+    List<JsonText> whole =
         post.getQuoteOf() == 0 || post.hasQuote()
             ? List.of()
-            : request.findPosts(List.of(post.getIndex()));
-    return Response.json(status(request, whole.isEmpty() ? post : whole.get(0)));
+            : request.findStatuses(List.of(post.getIndex()));
+    return (whole.isEmpty() ? status(request, post) : whole.get(0)).response();
   }
 
-  private static JsonObject status(AppRequest request, Post post) {
-    return only(request.statuses(List.of(post)), post.getAuthor());
-  }
-
-  /** Returns the status in a list of one. The list is empty if its author was removed meanwhile. */
-  static JsonObject only(JsonArray statuses, String author) {
-    if (statuses.isEmpty()) {
-      throw AppErrors.notFound("the account %s was deleted".formatted(author));
+  private static JsonText status(AppRequest request, Post post, Object... changes) {
+    Entities entities = request.naming(Entities.names(List.of(post)));
+    if (!entities.isKnown(post)) {
+      throw authorDeleted(post.getAuthor());
     }
-    return statuses.get(0).getAsJsonObject();
+    return entities.status(post, changes);
+  }
+
+  /** Returns the error for a status whose author was removed while it was read. */
+  static RuntimeException authorDeleted(String author) {
+    return AppErrors.notFound("the account %s was deleted".formatted(author));
   }
 
   /** Answers with the text as its author has written it. */
@@ -286,17 +292,17 @@ final class StatusEndpoints {
     String self = request.self();
     Post post = request.groups().ownPost(request.id()).orElseGet(() -> request.post(request.id()));
     boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
-    JsonObject status =
-        status(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
-    if (!post.hasBoost() && post.getAuthor().equals(self)) {
-      status.addProperty("text", RedraftText.of(post));
-    }
+    Post shown = losesFiles ? post.toBuilder().clearPictures().build() : post;
+    JsonText status =
+        !post.hasBoost() && post.getAuthor().equals(self)
+            ? status(request, shown, "text", RedraftText.of(post))
+            : status(request, shown);
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {
       ReactionEndpoints.remove(request, Reaction.BOOST, post);
     } else {
       delete(request, post);
     }
-    return Response.json(status);
+    return status.response();
   }
 
   /**

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon.endpoints;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
@@ -62,7 +64,11 @@ final class TagEndpoints {
         .slice(
             readFollowed(request),
             Tag::getSinceIndex,
-            page -> entities(request, page.stream().map(Tag::getName).toList(), name -> true));
+            page ->
+                Lists.transform(
+                    entities(request, page.stream().map(Tag::getName).toList(), name -> true)
+                        .asList(),
+                    tag -> JsonText.of(tag.getAsJsonObject())));
   }
 
   /** The list is empty for a caller who may not read posts. */

@@ -1,11 +1,11 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.stream.Stream;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -43,12 +43,12 @@ final class TalkEndpoints {
     return pageLinks.answer(indexes, conversations(request, page.items()), !page.next().isEmpty());
   }
 
-  private static JsonArray conversations(AppRequest request, List<Talk> talks) {
+  private static List<JsonText> conversations(AppRequest request, List<Talk> talks) {
     String self = request.self();
     Entities entities =
         request.naming(
             Stream.concat(Stream.of(self), talks.stream().flatMap(MessageEntities::names)));
-    return Json.array(Lists.transform(talks, talk -> entities.messages().conversation(talk, self)));
+    return Lists.transform(talks, talk -> entities.messages().conversation(talk, self));
   }
 
   /** Marks a talk as read up to its last message. */
@@ -60,8 +60,9 @@ final class TalkEndpoints {
           request,
           mark -> mark.setTalk(talk.getId()).setTalkIndex(talk.getLastMessage().getIndex()));
     }
-    return Response.json(
-        conversations(request, List.of(talk.toBuilder().setUnread(false).build())).get(0));
+    return conversations(request, List.of(talk.toBuilder().setUnread(false).build()))
+        .get(0)
+        .response();
   }
 
   static Response hide(AppRequest request) {

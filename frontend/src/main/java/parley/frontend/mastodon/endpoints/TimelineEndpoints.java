@@ -337,23 +337,16 @@ final class TimelineEndpoints {
   }
 
   /**
-   * Renders a page.
-   *
-   * @param users the users whom the posts name, without those in quoted posts; empty if they must
-   *     still be read
+   * @param users those of the posts' users who came with them
    */
   private static CompletionStage<Response> render(
       PageLinks pageLinks, List<Post> posts, List<User> users, boolean more) {
-    AppRequest request = pageLinks.request();
-    CompletionStage<Entities> named =
-        users.isEmpty() || posts.stream().anyMatch(post -> post.getQuote().hasPost())
-            ? request.namingAsync(Entities.names(posts))
-            : CompletableFuture.completedStage(request.entities(users));
-    return named.thenApply(
-        entities ->
-            pageLinks.answer(
-                Lists.transform(posts, Entities::index),
-                Response.json(request.renderer().render(entities, posts)),
-                more));
+    return pageLinks
+        .request()
+        .namingAsync(Entities.names(posts), users)
+        .thenApply(
+            entities ->
+                pageLinks.answer(
+                    Lists.transform(posts, Entities::index), entities.statuses(posts), more));
   }
 }

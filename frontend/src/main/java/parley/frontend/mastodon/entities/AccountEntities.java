@@ -20,15 +20,15 @@ import parley.proto.v1.User;
 /**
  * Converts users and groups into Mastodon's objects, with addresses at the {@link Entities#origin}.
  */
-public record AccountEntities(String origin) {
+public record AccountEntities(String origin, StatusRenderer renderer) {
   /** With these two permissions of Mastodon, apps offer the notifications for administrators. */
   private static final int MANAGE_REPORTS = 0x10;
 
   private static final int MANAGE_USERS = 0x400;
 
   /** Converts a user into an Account. */
-  public JsonObject account(User user) {
-    return object(accountFields(user));
+  public JsonText account(User user) {
+    return renderer.account(this, user);
   }
 
   /** Returns the names and values of an Account. They depend only on the user and the origin. */
@@ -151,20 +151,19 @@ public record AccountEntities(String origin) {
   }
 
   /** Converts a user whom the app's user has muted. */
-  public JsonObject mutedAccount(User user) {
-    JsonObject account = account(user);
-    String end = user.hasMuteEndTime() ? time(user.getMuteEndTime()) : null;
-    account.addProperty("mute_expires_at", end);
-    return account;
+  public JsonText mutedAccount(User user) {
+    return renderer.account(
+        this, user, "mute_expires_at", user.hasMuteEndTime() ? time(user.getMuteEndTime()) : null);
   }
 
   /**
    * Does the same for the app's own user. The source has no {@code indexable}: with it, the
    * official Android app offers a switch, which has no effect here.
    */
-  public JsonObject ownAccount(User user, Preferences defaults) {
-    JsonObject account = account(user);
-    account.add(
+  public JsonText ownAccount(User user, Preferences defaults) {
+    return renderer.account(
+        this,
+        user,
         "source",
         object(
             "privacy",
@@ -184,9 +183,9 @@ public record AccountEntities(String origin) {
             "hide_collections",
             false,
             "discoverable",
-            true));
-    account.add("role", role(user));
-    return account;
+            true),
+        "role",
+        role(user));
   }
 
   /** Returns the visibility of a new status that names none. */
@@ -232,11 +231,8 @@ public record AccountEntities(String origin) {
   }
 
   /** Converts a group into an Account. */
-  public JsonObject groupAccount(Group group) {
-    JsonObject account = account(asUser(group));
-    account.addProperty("group", true);
-    account.addProperty("locked", group.getClosed());
-    return account;
+  public JsonText groupAccount(Group group) {
+    return renderer.account(this, asUser(group), "group", true, "locked", group.getClosed());
   }
 
   /** Converts the user's role in a group into a Relationship. */

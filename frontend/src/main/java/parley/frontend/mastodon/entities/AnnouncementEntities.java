@@ -24,7 +24,7 @@ public final class AnnouncementEntities {
 
   /** An Announcement has no warning and no attachments. So it leads to a post that has them. */
   private static JsonObject announcement(Entities entities, Post post, boolean isRead) {
-    JsonObject status = entities.status(post);
+    JsonObject status = Entities.unboosted(entities.status(post));
     String link = "\n" + status.get("url").getAsString();
     String text =
         !post.getWarning().isEmpty()

@@ -5,10 +5,11 @@ import static parley.frontend.mastodon.entities.Json.object;
 import static parley.frontend.mastodon.entities.Json.time;
 
 import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,14 @@ import parley.proto.v1.User;
  * @param users the users in the posts, by name
  * @param knowsBlur whether the app accepts the filter action "blur". If not, it gets "warn"
  */
-public record Entities(String origin, Map<String, User> users, boolean knowsBlur) {
+public record Entities(
+    String origin, Map<String, User> users, boolean knowsBlur, StatusRenderer renderer) {
 
   /** The visibility of group posts. Apps then offer no boost, and keep replies private. */
   public static final String PRIVATE = "private";
 
   public AccountEntities accounts() {
-    return new AccountEntities(origin);
+    return new AccountEntities(origin, renderer);
   }
 
   public MediaEntities media() {
@@ -54,14 +56,19 @@ public record Entities(String origin, Map<String, User> users, boolean knowsBlur
 
   /** Returns the names of all users in some posts, and in those that they quote. */
   public static Stream<String> names(List<Post> posts) {
-    return posts.stream()
-        .flatMap(post -> Stream.of(post, post.getQuote().getPost()))
-        .flatMap(
-            post ->
-                Stream.concat(
-                    Stream.of(post.getAuthor(), post.getBoost().getUser(), post.getReplyToAuthor()),
-                    post.getMentionsList().stream()))
-        .filter(name -> !name.isEmpty());
+    List<String> names = new ArrayList<>();
+    for (Post post : posts) {
+      addNames(post, names);
+      if (post.hasQuote()) {
+        addNames(post.getQuote().getPost(), names);
+      }
+    }
+    return names.stream().filter(name -> !name.isEmpty());
+  }
+
+  private static void addNames(Post post, List<String> names) {
+    Collections.addAll(names, post.getAuthor(), post.getBoost().getUser(), post.getReplyToAuthor());
+    names.addAll(post.getMentionsList());
   }
 
   /** Returns the user whom a name means, whichever of its letters are capitals. */
@@ -82,23 +89,28 @@ public record Entities(String origin, Map<String, User> users, boolean knowsBlur
   }
 
   /** Converts posts, and leaves out those whose users are unknown. */
-  public JsonArray statuses(List<Post> posts) {
-    return Json.array(posts.stream().filter(this::isKnown).map(this::status).toList());
+  public List<JsonText> statuses(List<Post> posts) {
+    return posts.stream().filter(this::isKnown).map(this::status).toList();
   }
 
-  boolean isKnown(Post post) {
+  /** Returns whether the users who write and boost a post are known. */
+  public boolean isKnown(Post post) {
     return users.containsKey(post.getAuthor()) && users.containsKey(bringer(post));
   }
 
   /**
    * Converts a post into a Status. A boost is a Status without a text, with the boosted one in it.
+   *
+   * @param changes names and values that replace fields of the outer Status
    */
-  JsonObject status(Post post) {
-    return post.hasBoost() ? status(boost(post), status(post, null)) : status(post, null);
+  public JsonText status(Post post, Object... changes) {
+    return post.hasBoost()
+        ? renderer.status(this, boost(post), renderer.status(this, post, JsonText.NULL), changes)
+        : renderer.status(this, post, JsonText.NULL, changes);
   }
 
   /** Returns the empty post that stands for the boost of a post. */
-  static Post boost(Post post) {
+  private static Post boost(Post post) {
     return Post.newBuilder()
         .setIndex(index(post))
         .setAuthor(bringer(post))
@@ -111,13 +123,6 @@ public record Entities(String origin, Map<String, User> users, boolean knowsBlur
 
   String url(Post post) {
     return origin + "/@" + post.getAuthor() + "/" + post.getIndex();
-  }
-
-  private JsonObject status(Post post, JsonObject boosted) {
-    JsonObject status = object(statusFields(post));
-    status.add("account", accounts().account(users.get(post.getAuthor())));
-    status.add("reblog", boosted);
-    return status;
   }
 
   /**
@@ -264,14 +269,14 @@ public record Entities(String origin, Map<String, User> users, boolean knowsBlur
     return post.getUnlisted() ? "unlisted" : "public";
   }
 
-  /** Returns the boosted Status, or this one if it is no boost. */
-  public static JsonObject unboosted(JsonObject status) {
+  /** Returns the fields of the boosted Status, or of this one if it is no boost. */
+  public static JsonObject unboosted(JsonText found) {
+    JsonObject status = found.tree().getAsJsonObject();
     return status.get("reblog") instanceof JsonObject boosted ? boosted : status;
   }
 
-  /** Converts a Status into the StatusEdit for its present version. */
-  public static JsonObject version(JsonObject found) {
-    JsonObject status = unboosted(found);
+  /** Converts a Status that is no boost into the StatusEdit for its present version. */
+  public static JsonObject version(JsonObject status) {
     JsonObject version =
         Json.part(
             status,

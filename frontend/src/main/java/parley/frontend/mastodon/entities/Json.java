@@ -49,6 +49,8 @@ public final class Json {
       return JsonNull.INSTANCE;
     } else if (value instanceof JsonElement element) {
       return element;
+    } else if (value instanceof JsonText rendered) {
+      return rendered.tree();
     } else if (value instanceof List<?> list) {
       return array(list);
     } else if (value instanceof Boolean flag) {
@@ -81,8 +83,8 @@ public final class Json {
         write(each, json);
       }
       json.writeEndArray();
-    } else if (value instanceof JsonElement tree) {
-      json.writeRawValue(tree.toString());
+    } else if (value instanceof JsonElement || value instanceof JsonText) {
+      json.writeRawValue(value.toString());
     } else {
       json.writeObject(value);
     }

@@ -1,9 +1,7 @@
 package parley.frontend.mastodon.entities;
 
 import static parley.frontend.mastodon.entities.Json.id;
-import static parley.frontend.mastodon.entities.Json.object;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +29,8 @@ public record MessageEntities(Entities entities) {
   }
 
   /** Converts messages, and leaves out those whose authors are unknown. */
-  public JsonArray statuses(List<TalkMessage> messages) {
-    return Json.array(messages.stream().filter(this::isKnown).map(this::status).toList());
+  public List<JsonText> statuses(List<TalkMessage> messages) {
+    return messages.stream().filter(this::isKnown).map(this::status).toList();
   }
 
   private boolean isKnown(TalkMessage message) {
@@ -44,7 +42,7 @@ public record MessageEntities(Entities entities) {
    * apps begin an answer with these. It answers the post that it refers to, or else the first
    * message of its talk.
    */
-  JsonObject status(TalkMessage message) {
+  JsonText status(TalkMessage message) {
     List<String> people =
         message.getPeopleList().stream().filter(entities.users()::containsKey).toList();
     long first = message.getTalk() == message.getIndex() ? 0 : message.getTalk();
@@ -65,28 +63,32 @@ public record MessageEntities(Entities entities) {
             .setReplyTo(message.getReplyTo() == 0 ? first : message.getReplyTo())
             .setReplyToAuthor(message.getReplyToAuthor())
             .build();
-    JsonObject status = entities.status(post);
     String url = entities.origin() + "/messages/" + message.getIndex();
-    status.addProperty("url", url);
-    status.addProperty("uri", url);
-    status.addProperty("visibility", DIRECT);
-    status.add("quote_approval", QuoteEntities.approval(false));
     // The author of a post that it refers to may be none of its people.
-    status.add(
+    List<JsonObject> mentions =
+        people.stream().map(entities.users()::get).map(entities.accounts()::mention).toList();
+    return entities.status(
+        post,
+        "url",
+        url,
+        "uri",
+        url,
+        "visibility",
+        DIRECT,
+        "quote_approval",
+        QuoteEntities.approval(false),
         "mentions",
-        Json.array(
-            people.stream().map(entities.users()::get).map(entities.accounts()::mention).toList()));
-    return status;
+        mentions);
   }
 
   /**
    * Converts a talk into a Conversation. If the user is left alone in it, it has the user's own
    * account, because apps need one.
    */
-  public JsonObject conversation(Talk talk, String self) {
+  public JsonText conversation(Talk talk, String self) {
     List<String> others =
         talk.getPeopleList().stream().filter(entities.users()::containsKey).toList();
-    return object(
+    return JsonText.object(
         "id",
         id(talk.getId()),
         "unread",

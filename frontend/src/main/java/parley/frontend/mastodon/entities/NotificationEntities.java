@@ -4,11 +4,15 @@ import static parley.frontend.mastodon.entities.Json.id;
 import static parley.frontend.mastodon.entities.Json.object;
 import static parley.frontend.mastodon.entities.Json.time;
 
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
@@ -17,13 +21,19 @@ import parley.proto.v1.Report;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
-/** Converts notifications, and the reports in them, into Mastodon's objects. */
-public record NotificationEntities(Entities entities) {
+/**
+ * Converts notifications, and the reports in them, into Mastodon's objects. It leaves out those
+ * whose users are unknown, but a report outlasts its users.
+ *
+ * @param reports by index. Any other report is shown without its text and its posts
+ */
+public record NotificationEntities(
+    Entities entities, List<Notification> all, Map<Long, Report> reports) {
   /** Begins the group key of a single notification, which ends with its id. */
   public static final String GROUP = "ungrouped-";
 
   /** Converts a report into Mastodon's. Its category and its rules are part of its text. */
-  public JsonObject report(Report report, User reported) {
+  public static JsonObject report(Entities entities, Report report, User reported) {
     return object(
         "id",
         id(report.getIndex()),
@@ -49,45 +59,112 @@ public record NotificationEntities(Entities entities) {
         entities.accounts().account(reported));
   }
 
-  /**
-   * Converts notifications, and leaves out those whose users are unknown. A report outlasts its
-   * users.
-   *
-   * @param reports by index. Any other report is shown without its text and its posts
-   */
-  public JsonArray notifications(List<Notification> notifications, Map<Long, Report> reports) {
-    return Json.array(
-        notifications.stream()
-            .filter(
-                each ->
-                    each.getKind() == Notification.Kind.REPORTED
-                        || entities.users().containsKey(each.getUser()))
-            .filter(each -> !each.hasPost() || entities.isKnown(each.getPost()))
-            .map(each -> notification(each, reports))
-            .toList());
+  /** Returns the notifications that have an entity. */
+  public List<Notification> known() {
+    return all.stream()
+        .filter(
+            each ->
+                each.getKind() == Notification.Kind.REPORTED
+                    || entities.users().containsKey(each.getUser()))
+        .filter(each -> !each.hasPost() || entities.isKnown(each.getPost()))
+        .toList();
   }
 
-  private JsonObject notification(Notification notification, Map<Long, Report> reports) {
-    JsonObject entity =
-        object(
-            "id", id(notification.getIndex()),
-            "group_key", groupKey(notification),
-            "type", type(notification.getKind()),
-            "created_at", time(notification.getTime()),
-            "account", entities.accounts().account(orDeleted(notification.getUser())));
-    if (notification.hasPost()) {
-      entity.add("status", entities.status(notification.getPost()));
-    } else if (notification.hasMessage()) {
-      entity.add("status", entities.messages().status(notification.getMessage()));
+  /** Returns the Notifications. */
+  public List<JsonText> list() {
+    return known().stream().map(this::notification).toList();
+  }
+
+  /** Returns the Account of the user who acts in a notification. */
+  public JsonText account(Notification notification) {
+    return entities.accounts().account(orDeleted(notification.getUser()));
+  }
+
+  private JsonText notification(Notification one) {
+    JsonText plain =
+        JsonText.object(
+                "id",
+                id(one.getIndex()),
+                "group_key",
+                groupKey(one),
+                "type",
+                type(one.getKind()),
+                "created_at",
+                time(one.getTime()))
+            .with("account", account(one));
+    JsonText entity = status(one).map(status -> plain.with("status", status)).orElse(plain);
+    return report(one).map(report -> entity.with("report", JsonText.of(report))).orElse(entity);
+  }
+
+  private Optional<JsonText> status(Notification one) {
+    if (one.hasPost()) {
+      return Optional.of(entities.status(one.getPost()));
     }
-    if (notification.getKind() == Notification.Kind.REPORTED) {
-      long index = notification.getIndex();
-      Report bare =
-          Report.newBuilder().setIndex(index).setCreateTime(notification.getTime()).build();
-      entity.add(
-          "report", report(reports.getOrDefault(index, bare), orDeleted(notification.getAbout())));
+    return one.hasMessage()
+        ? Optional.of(entities.messages().status(one.getMessage()))
+        : Optional.empty();
+  }
+
+  private Optional<JsonObject> report(Notification one) {
+    if (one.getKind() != Notification.Kind.REPORTED) {
+      return Optional.empty();
     }
-    return entity;
+    Report bare = Report.newBuilder().setIndex(one.getIndex()).setCreateTime(one.getTime()).build();
+    return Optional.of(
+        report(entities, reports.getOrDefault(one.getIndex(), bare), orDeleted(one.getAbout())));
+  }
+
+  /** Returns the GroupedNotificationsResults, which have each entity once. */
+  public JsonText grouped() {
+    Map<Long, JsonText> accounts = new LinkedHashMap<>();
+    Map<Long, JsonText> statuses = new LinkedHashMap<>();
+    List<JsonObject> groups = new ArrayList<>();
+    for (Notification one : known()) {
+      List<User> found =
+          one.getSummary().getUsersList().stream()
+              .map(entities.users()::get)
+              .filter(Objects::nonNull)
+              .toList();
+      List<User> sample = found.isEmpty() ? List.of(orDeleted(one.getUser())) : found;
+      sample.forEach(user -> accounts.put(user.getId(), entities.accounts().account(user)));
+      JsonObject group = group(one.hasSummary() ? one.getSummary() : alone(one));
+      group.addProperty("type", type(one.getKind()));
+      group.add(
+          "sample_account_ids", Json.array(Lists.transform(sample, user -> id(user.getId()))));
+      long statusId = one.hasPost() ? one.getPost().getIndex() : one.getMessage().getIndex();
+      status(one)
+          .ifPresent(
+              status -> {
+                statuses.put(statusId, status);
+                group.addProperty("status_id", id(statusId));
+              });
+      report(one).ifPresent(report -> group.add("report", report));
+      groups.add(group);
+    }
+    return JsonText.of("accounts", JsonText.array(List.copyOf(accounts.values())))
+        .with("statuses", JsonText.array(List.copyOf(statuses.values())))
+        .with("notification_groups", JsonText.array(Lists.transform(groups, JsonText::of)));
+  }
+
+  private static Notification.Summary alone(Notification one) {
+    return Notification.Summary.newBuilder()
+        .setKey(GROUP + one.getIndex())
+        .setCount(1)
+        .setNewestIndex(one.getIndex())
+        .setPageOldestIndex(one.getIndex())
+        .setPageNewestIndex(one.getIndex())
+        .setPageNewestTime(one.getTime())
+        .build();
+  }
+
+  private static JsonObject group(Notification.Summary summary) {
+    return object(
+        "group_key", summary.getKey(),
+        "notifications_count", summary.getCount(),
+        "most_recent_notification_id", summary.getNewestIndex(),
+        "page_min_id", id(summary.getPageOldestIndex()),
+        "page_max_id", id(summary.getPageNewestIndex()),
+        "latest_page_notification_at", time(summary.getPageNewestTime()));
   }
 
   /**

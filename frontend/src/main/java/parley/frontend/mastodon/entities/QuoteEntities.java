@@ -29,11 +29,11 @@ public record QuoteEntities(Entities entities, Post post) {
    * Returns a Quote; a ShallowQuote if the quoted post was not read; or null for no quote. A hidden
    * post counts as deleted, so that the state does not reveal a block.
    */
-  JsonObject quote() {
+  JsonText quote() {
     if (!post.hasQuote()) {
       return post.getQuoteOf() == 0
           ? null
-          : object("state", "accepted", "quoted_status_id", id(post.getQuoteOf()));
+          : JsonText.object("state", "accepted", "quoted_status_id", id(post.getQuoteOf()));
     }
     String state =
         switch (post.getQuote().getState()) {
@@ -41,7 +41,8 @@ public record QuoteEntities(Entities entities, Post post) {
           case MUTED -> quoted().isPresent() ? "muted_account" : "deleted";
           default -> quoted().isPresent() ? "accepted" : "deleted";
         };
-    return object("state", state, "quoted_status", quoted().map(entities::status).orElse(null));
+    return JsonText.object("state", state)
+        .with("quoted_status", quoted().map(entities::status).orElse(JsonText.NULL));
   }
 
   /** Returns a paragraph with a link, which apps hide if they show quotes; or an empty text. */

@@ -1,32 +1,21 @@
 package parley.frontend.mastodon.entities;
 
-import com.google.common.primitives.Bytes;
 import com.google.protobuf.MessageLite;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.stream.Stream;
 import parley.frontend.cache.Memo;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
 /**
- * Renders pages of posts from cached JSON fragments. A fragment's key is all the data that it is
- * rendered from, as a replica has just sent it for this reader. So a hit is never stale, and
+ * Renders every Status and Account, from cached fragments. A fragment's key is all the data that it
+ * is rendered from, as a replica has just sent it for this reader. So a hit is never stale, and
  * nothing needs invalidation. Any thread may call.
  */
 public final class StatusRenderer {
-
-  private static final byte[] ACCOUNT = ",\"account\":".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] REBLOG = "},\"reblog\":".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] END_OBJECT = {'}'};
-  private static final byte[] BEGIN_ARRAY = {'['};
-  private static final byte[] COMMA = {','};
-  private static final byte[] END_ARRAY = {']'};
-
   /**
    * @param named the ids of the users whom a post answers and mentions; 0 for a hidden one
    */
@@ -47,50 +36,48 @@ public final class StatusRenderer {
     }
   }
 
-  /** Objects without their closing brace. */
-  private final Memo<Key, byte[]> fragments =
-      new Memo<>((key, json) -> json.length + 2 * key.source.getSerializedSize());
+  private final Memo<Key, JsonText> fragments =
+      new Memo<>((key, json) -> json.size() + 2 * key.source.getSerializedSize());
 
-  /** Returns the same array as {@link Entities#statuses}, in UTF-8. */
-  public byte[] render(Entities entities, List<Post> posts) {
-    List<byte[]> parts = new ArrayList<>();
-    parts.add(BEGIN_ARRAY);
-    for (Post post : posts) {
-      if (!entities.isKnown(post)) {
-        continue;
-      }
-      if (parts.size() > 1) {
-        parts.add(COMMA);
-      }
-      if (post.hasBoost()) {
-        addUpToReblog(entities, Entities.boost(post), parts);
-      }
-      addUpToReblog(entities, post, parts);
-      Collections.addAll(parts, NULL, END_OBJECT);
-      if (post.hasBoost()) {
-        parts.add(END_OBJECT);
-      }
-    }
-    parts.add(END_ARRAY);
-    return Bytes.concat(parts.toArray(byte[][]::new));
-  }
-
-  private void addUpToReblog(Entities entities, Post post, List<byte[]> parts) {
-    User author = entities.users().get(post.getAuthor());
+  /**
+   * @param changes names and values that replace or add fields
+   */
+  JsonText status(Entities entities, Post post, JsonText boosted, Object... changes) {
     // A poll differs with each vote and each voter, so its fragments would only evict useful ones.
     // A quote depends on the quoted author's profile, which its key lacks.
-    parts.add(
-        post.hasPoll() || post.hasQuote()
-            ? unclosed(entities.statusFields(post))
-            : fragment(
+    JsonText fields =
+        changes.length > 0 || post.hasPoll() || post.hasQuote()
+            ? changed(entities.statusFields(post), changes)
+            : fragments.get(
                 new Key(entities.origin(), post, named(entities, post), !entities.knowsBlur()),
-                () -> entities.statusFields(post)));
-    parts.add(ACCOUNT);
-    parts.add(
-        fragment(
-            new Key(entities.origin(), author, List.of(), false),
-            () -> entities.accounts().accountFields(author)));
-    parts.add(REBLOG);
+                key -> JsonText.object(entities.statusFields(post)));
+    return fields
+        .with("account", account(entities.accounts(), entities.users().get(post.getAuthor())))
+        .with("reblog", boosted);
+  }
+
+  /**
+   * @param changes names and values that replace or add fields
+   */
+  JsonText account(AccountEntities accounts, User user, Object... changes) {
+    return changes.length > 0
+        ? changed(accounts.accountFields(user), changes)
+        : fragments.get(
+            new Key(accounts.origin(), user, List.of(), false),
+            key -> JsonText.object(accounts.accountFields(user)));
+  }
+
+  private static JsonText changed(Object[] fields, Object[] changes) {
+    Map<Object, Object> byName = new LinkedHashMap<>();
+    for (Object[] some : List.of(fields, changes)) {
+      for (int i = 0; i < some.length; i += 2) {
+        byName.put(some[i], some[i + 1]);
+      }
+    }
+    return JsonText.object(
+        byName.entrySet().stream()
+            .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+            .toArray());
   }
 
   private static List<Long> named(Entities entities, Post post) {
@@ -105,14 +92,5 @@ public final class StatusRenderer {
 
   private static long id(Entities entities, String name) {
     return entities.users().getOrDefault(name, User.getDefaultInstance()).getId();
-  }
-
-  private byte[] fragment(Key key, Supplier<Object[]> fields) {
-    return fragments.get(key, missing -> unclosed(fields.get()));
-  }
-
-  private static byte[] unclosed(Object[] fields) {
-    byte[] object = Json.bytes(fields);
-    return Arrays.copyOf(object, object.length - 1);
   }
 }

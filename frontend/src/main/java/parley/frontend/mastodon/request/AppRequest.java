@@ -2,10 +2,8 @@ package parley.frontend.mastodon.request;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
 import com.google.rpc.ResourceInfo;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -27,11 +25,14 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Language;
 import parley.frontend.mastodon.entities.AccountEntities;
 import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.StatusRenderer;
 import parley.frontend.oauth.App;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Request;
 import parley.frontend.web.WebSettings;
+import parley.proto.v1.BatchGetPostsRequest;
+import parley.proto.v1.BatchGetPostsResponse;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
@@ -159,13 +160,13 @@ public record AppRequest(
   }
 
   public Entities entities() {
-    return new Entities(http.origin(), Map.of(), knowsBlur());
+    return new Entities(http.origin(), Map.of(), knowsBlur(), renderer);
   }
 
   public Entities entities(List<User> users) {
     Map<String, User> byName = new HashMap<>();
     users.forEach(each -> byName.put(each.getName(), each));
-    return new Entities(http.origin(), byName, knowsBlur());
+    return new Entities(http.origin(), byName, knowsBlur(), renderer);
   }
 
   /**
@@ -373,7 +374,8 @@ public record AppRequest(
     return await(() -> usersAsync(which));
   }
 
-  private CompletionStage<List<User>> usersAsync(BatchGetUsersRequest.Builder which) {
+  /** Does the same without blocking. */
+  public CompletionStage<List<User>> usersAsync(BatchGetUsersRequest.Builder which) {
     return callAsync(ParleyGrpc.getBatchGetUsersMethod(), which.setWithLastPosts(true).build())
         .thenApply(reply -> reply.getUsersList());
   }
@@ -412,38 +414,44 @@ public record AppRequest(
 
   /** Reads a post as the app's user sees it. The index may be that of a boost. */
   public Post post(long index) {
-    return await(() -> postAsync(index));
-  }
-
-  private CompletionStage<Post> postAsync(long index) {
-    return callAsync(
+    return call(
         ParleyGrpc.getGetPostMethod(),
         GetPostRequest.newBuilder().setIndex(index).setViewer(viewer()).build());
   }
 
-  /** Reads posts in parallel, and leaves out those that do not exist. */
+  /** Reads up to 100 posts with their users, and leaves out those that do not exist. */
+  public CompletionStage<BatchGetPostsResponse> findPostsAsync(List<Long> indexes) {
+    return callAsync(
+        ParleyGrpc.getBatchGetPostsMethod(),
+        BatchGetPostsRequest.newBuilder()
+            .addAllIndexes(indexes)
+            .setViewer(viewer())
+            .setWithUsers(true)
+            .build());
+  }
+
+  /** Does the same, and blocks. */
   public List<Post> findPosts(List<Long> indexes) {
-    return await(() -> concat(indexes.stream().map(this::findPostAsync)));
+    return await(() -> findPostsAsync(indexes)).getPostsList();
   }
 
-  /** Reads a post; the list is empty if it does not exist. */
-  public CompletionStage<List<Post>> findPostAsync(long index) {
-    return postAsync(index)
-        .thenApply(List::of)
-        .exceptionallyCompose(
-            why ->
-                AppErrors.hasCode(why, Status.Code.NOT_FOUND)
-                    ? CompletableFuture.completedStage(List.of())
-                    : CompletableFuture.failedStage(why));
+  /** Does the same, and converts them for apps. */
+  public List<JsonText> findStatuses(List<Long> indexes) {
+    BatchGetPostsResponse found = await(() -> findPostsAsync(indexes));
+    return statuses(found.getPostsList(), found.getUsersList());
   }
 
-  /** Converts posts for apps. Leaves out posts whose authors were removed meanwhile. */
-  public JsonArray statuses(List<Post> posts) {
-    return naming(Entities.names(posts)).statuses(posts);
-  }
-
-  public CompletionStage<JsonArray> statusesAsync(List<Post> posts) {
-    return namingAsync(Entities.names(posts)).thenApply(entities -> entities.statuses(posts));
+  /**
+   * Converts posts for apps. Leaves out posts whose authors were removed meanwhile.
+   *
+   * @param known the users who came with the posts
+   */
+  public List<JsonText> statuses(List<Post> posts, List<User> known) {
+    Entities entities = entities(known);
+    if (!missing(Entities.names(posts), entities).isEmpty()) {
+      entities = await(() -> namingAsync(Entities.names(posts), known));
+    }
+    return entities.statuses(posts);
   }
 
   /** Reads users by name, to show posts and notifications that mention them. */
@@ -452,10 +460,24 @@ public record AppRequest(
   }
 
   public CompletionStage<Entities> namingAsync(Stream<String> names) {
+    return namingAsync(names, List.of());
+  }
+
+  /** Does the same, but reads only those who are not known yet. */
+  public CompletionStage<Entities> namingAsync(Stream<String> names, List<User> known) {
+    Entities entities = entities(known);
+    List<String> missing = missing(names, entities);
+    if (missing.isEmpty()) {
+      return CompletableFuture.completedStage(entities);
+    }
     return concat(
-            Lists.partition(names.distinct().toList(), USERS_MAX).stream()
+            Lists.partition(missing, USERS_MAX).stream()
                 .map(some -> usersAsync(BatchGetUsersRequest.newBuilder().addAllNames(some))))
-        .thenApply(this::entities);
+        .thenApply(read -> entities(Stream.concat(known.stream(), read.stream()).toList()));
+  }
+
+  private static List<String> missing(Stream<String> names, Entities entities) {
+    return names.filter(name -> !entities.users().containsKey(name)).distinct().toList();
   }
 
   private static <T> CompletionStage<List<T>> concat(Stream<CompletionStage<List<T>>> parts) {

@@ -1,7 +1,5 @@
 package parley.frontend.mastodon.request;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.HashMap;
@@ -15,11 +13,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.AccountEntities;
-import parley.frontend.mastodon.entities.Json;
 import parley.proto.v1.GetGroupRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListGroupsRequest;
+import parley.proto.v1.ListGroupsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -107,23 +105,34 @@ public record GroupLookup(AppRequest request) {
     return list(ListGroupsRequest.newBuilder().setQuery(query), count);
   }
 
+  /** Reads the first page of the same. */
+  public CompletionStage<ListGroupsResponse> matchingAsync(String query, int count) {
+    return find(
+            ParleyGrpc.getListGroupsMethod(),
+            ListGroupsRequest.newBuilder()
+                .setQuery(query)
+                .setPageSize(Math.min(count, ForwardPage.WIDEST))
+                .build())
+        .thenApply(found -> found.orElse(ListGroupsResponse.getDefaultInstance()));
+  }
+
   /**
    * Returns an entity for each account id, in order. Ids of neither a user nor a group are left
    * out.
    *
    * @param ofUsers the entities for the ids that belong to users
    */
-  public JsonArray fillIn(
-      List<Long> ids, List<JsonObject> ofUsers, Function<Group, JsonObject> entity) {
-    Map<Long, JsonObject> byId = new HashMap<>();
-    ofUsers.forEach(each -> byId.put(each.get("id").getAsLong(), each));
+  public <T> List<T> fillIn(List<Long> ids, Map<Long, T> ofUsers, Function<Group, T> entity) {
+    Map<Long, T> byId = new HashMap<>(ofUsers);
     List<Long> missing = ids.stream().filter(id -> !byId.containsKey(id)).toList();
-    if (missing.isEmpty()) {
-      return Json.array(ofUsers);
+    if (!missing.isEmpty()) {
+      list(ListGroupsRequest.newBuilder().addAllIds(missing))
+          .forEach(group -> byId.put(group.getId(), entity.apply(group)));
     }
-    list(ListGroupsRequest.newBuilder().addAllIds(missing))
-        .forEach(group -> byId.put(group.getId(), entity.apply(group)));
-    return Json.array(ids.stream().distinct().map(byId::get).filter(Objects::nonNull).toList());
+    return (missing.isEmpty() ? ids.stream() : ids.stream().distinct())
+        .map(byId::get)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private List<Group> list(ListGroupsRequest.Builder which) {

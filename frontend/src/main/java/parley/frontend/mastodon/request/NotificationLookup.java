@@ -2,8 +2,10 @@ package parley.frontend.mastodon.request;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.gson.JsonArray;
+import com.google.common.collect.Streams;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,7 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Report;
 import parley.proto.v1.TalkMessage;
+import parley.proto.v1.User;
 
 /** Reads notifications for endpoints and streams. Never blocks. */
 public final class NotificationLookup {
@@ -94,36 +97,54 @@ public final class NotificationLookup {
             kinds.contains(Notification.Kind.POLL_CLOSED)
                 || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
         .setWithQuotes(true)
+        .setWithUsers(true)
+        .setWithoutUnread(true)
         .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
         .setWithMessages(kinds.contains(Notification.Kind.MESSAGE))
         .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
         .addAllKinds(kinds);
   }
 
-  public static CompletionStage<JsonArray> entitiesAsync(
-      AppRequest request, List<Notification> all) {
-    Stream<String> users =
-        all.stream()
-            .flatMap(
-                each ->
-                    Stream.concat(
-                        Stream.of(each.getUser(), each.getAbout()),
-                        MessageEntities.names(each.getMessage())))
-            .filter(name -> !name.isEmpty());
+  /**
+   * Reads what is missing to convert notifications.
+   *
+   * @param known the users who came with them
+   */
+  public static CompletionStage<NotificationEntities> entitiesAsync(
+      AppRequest request, List<Notification> all, List<User> known) {
+    List<String> accounts = new ArrayList<>();
+    for (Notification each : all) {
+      Collections.addAll(accounts, each.getUser(), each.getAbout(), each.getMessage().getAuthor());
+      accounts.addAll(each.getSummary().getUsersList());
+    }
     List<Post> posts =
         all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
+    Stream<String> names =
+        Streams.concat(
+                accounts.stream(),
+                all.stream()
+                    .filter(Notification::hasMessage)
+                    .flatMap(each -> MessageEntities.names(each.getMessage())),
+                Entities.names(posts))
+            .filter(name -> !name.isEmpty());
     CompletionStage<Map<Long, Report>> reports =
         all.stream().anyMatch(each -> each.getKind() == Notification.Kind.REPORTED)
             ? newestReportsAsync(request, PAGE_MAX)
             : CompletableFuture.completedStage(Map.of());
+    // A user whom a post only mentions comes without the time of the last post.
+    boolean showsOnlyActors =
+        all.stream()
+            .allMatch(
+                each -> each.getAbout().isEmpty() && !each.hasMessage() && !each.hasSummary());
+    List<User> whole =
+        showsOnlyActors ? known : known.stream().filter(User::hasLastPostTime).toList();
     return request
-        .namingAsync(Stream.concat(users, Entities.names(posts)))
+        .namingAsync(names, whole)
         .thenCombine(
             reports,
             (entities, byIndex) ->
-                new NotificationEntities(entities)
-                    .notifications(
-                        Lists.transform(all, each -> explained(request, each)), byIndex));
+                new NotificationEntities(
+                    entities, Lists.transform(all, each -> explained(request, each)), byIndex));
   }
 
   /**

@@ -1,7 +1,5 @@
 package parley.frontend.mastodon.request;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import parley.frontend.error.AppErrors;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.web.Response;
 import parley.proto.v1.Range;
 
@@ -108,12 +107,8 @@ public record PageLinks(AppRequest request, int limit) {
    * @param indexes the indexes in the answer of {@code parley.v1}, newest first
    * @param more whether there are older ones
    */
-  public Response answer(List<Long> indexes, JsonElement elements, boolean more) {
-    return answer(indexes, Response.json(elements), more);
-  }
-
-  /** Does the same for a page that is rendered already. */
-  public Response answer(List<Long> indexes, Response page, boolean more) {
+  public Response answer(List<Long> indexes, JsonText rendered, boolean more) {
+    Response page = rendered.response();
     if (indexes.isEmpty()) {
       return page;
     }
@@ -123,25 +118,30 @@ public record PageLinks(AppRequest request, int limit) {
     return linked(page, more || has(NEWER) ? older + ", " + newer : newer);
   }
 
+  /** Does the same for a list of entities. */
+  public Response answer(List<Long> indexes, List<JsonText> elements, boolean more) {
+    return answer(indexes, JsonText.array(elements), more);
+  }
+
   /**
    * Answers with a page of a list that is read forward.
    *
    * @param id see {@link ForwardPage#read}
    */
-  public <T> Response answer(ForwardPage<T> page, ToLongFunction<T> id, JsonArray elements) {
+  public <T> Response answer(ForwardPage<T> page, ToLongFunction<T> id, List<JsonText> elements) {
     if (page.items().isEmpty()) {
-      return Response.json(elements);
+      return JsonText.array(elements).response();
     }
     // Some libraries fail if a page has no links.
     String newer = link(NEWER, Long.toString(id.applyAsLong(page.items().get(0))), "prev");
     return linked(
-        Response.json(elements),
+        JsonText.array(elements).response(),
         page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
   }
 
   /** Answers with the wanted page of a complete list, whose ids descend. */
   public <T> Response slice(
-      List<T> all, ToLongFunction<T> id, Function<List<T>, JsonArray> render) {
+      List<T> all, ToLongFunction<T> id, Function<List<T>, List<JsonText>> render) {
     long before = has(OLDER) ? id(OLDER) : Long.MAX_VALUE;
     long after = first();
     List<T> within =

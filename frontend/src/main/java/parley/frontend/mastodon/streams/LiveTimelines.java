@@ -1,7 +1,6 @@
 package parley.frontend.mastodon.streams;
 
 import com.google.common.primitives.Longs;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -28,8 +27,7 @@ import parley.frontend.mastodon.request.GroupLookup;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.streams.StreamRoutes.AllNotices;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
-import parley.proto.v1.BatchGetUsersResponse;
+import parley.proto.v1.BatchGetPostsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -373,7 +371,8 @@ final class LiveTimelines {
       return statuses.json(request, post);
     }
     return request
-        .findPostAsync(Entities.index(post))
+        .findPostsAsync(List.of(Entities.index(post)))
+        .thenApply(BatchGetPostsResponse::getPostsList)
         .thenCompose(
             one ->
                 one.isEmpty()
@@ -400,53 +399,25 @@ final class LiveTimelines {
             entities -> {
               tellEach(
                   "conversation", entities.messages().conversation(talk, self), List.of(TALKS));
-              new NotificationEntities(entities)
-                  .notifications(NotificationEntities.ofMessage(message, self), Map.of())
+              new NotificationEntities(
+                      entities, NotificationEntities.ofMessage(message, self), Map.of())
+                  .list()
                   .forEach(each -> tellEach("notification", each, NOTIFICATIONS));
             });
   }
 
   /** Sends an edited post to the streams that may have brought it. */
   private CompletionStage<?> tellEdit(WatchHomeTimelineResponse event) {
-    if (!streams.contains(HOME) && publicStreams.isEmpty() && lists.isEmpty()) {
+    if (!event.hasEditedPost()
+        || (!streams.contains(HOME) && publicStreams.isEmpty() && lists.isEmpty())) {
       return CompletableFuture.completedStage(null);
     }
-    if (event.hasEditedPost()) {
-      return tellEdit(List.of(event.getEditedPost()), event.getFollowsAuthor());
-    }
-    // The replica runs release 0.4 or older, so each stream reads for itself.
-    WatchHomeTimelineResponse.Removal edited =
-        event.hasEdited() ? event.getEdited() : event.getAmended();
-    return request
-        .callAsync(
-            ParleyGrpc.getBatchGetUsersMethod(),
-            BatchGetUsersRequest.newBuilder()
-                .addNames(edited.getAuthor())
-                .setViewer(request.self())
-                .build())
-        .thenApply(BatchGetUsersResponse::getUsersList)
-        .thenCompose(
-            authors ->
-                authors.isEmpty() || authors.get(0).getMutedByViewer()
-                    ? CompletableFuture.completedStage(null)
-                    : request
-                        .findPostAsync(edited.getIndex())
-                        .thenCompose(one -> tellEdit(one, authors.get(0).getFollowedByViewer())));
-  }
-
-  /**
-   * @param one the post; empty if it was deleted meanwhile
-   */
-  private CompletionStage<Void> tellEdit(List<Post> one, boolean followsAuthor) {
-    if (one.isEmpty()) {
-      return CompletableFuture.completedStage(null);
-    }
-    return render(one.get(0))
+    return render(event.getEditedPost())
         .thenAccept(
             found ->
                 found.ifPresent(
                     status ->
-                        streamsWith(one.get(0), followsAuthor)
+                        streamsWith(event.getEditedPost(), event.getFollowsAuthor())
                             .forEach(name -> client.add(text("status.update", status, name)))));
   }
 
@@ -509,7 +480,10 @@ final class LiveTimelines {
     Range range = Range.newBuilder().setAfter(knownNotification).setBefore(newest + 1).build();
     NotificationLookup.readWithoutMessagesAsync(request, range, NOTIFICATIONS_AT_ONCE)
         .thenCompose(
-            found -> NotificationLookup.entitiesAsync(request, found.getNotificationsList()))
+            found ->
+                NotificationLookup.entitiesAsync(
+                    request, found.getNotificationsList(), found.getUsersList()))
+        .thenApply(NotificationEntities::list)
         .thenAccept(
             found -> {
               knownNotification = newest;
@@ -527,11 +501,14 @@ final class LiveTimelines {
   }
 
   /** Sends an event to those of some streams to which the app has subscribed. */
-  private void tellEach(String event, JsonElement data, List<String> some) {
+  /**
+   * @param data a JSON value, as a tree or rendered
+   */
+  private void tellEach(String event, Object data, List<String> some) {
     some.stream().filter(streams::contains).forEach(stream -> tell(event, data, List.of(stream)));
   }
 
-  private void tell(String event, JsonElement data, List<String> name) {
+  private void tell(String event, Object data, List<String> name) {
     client.add(text(event, data.toString(), name));
   }
 

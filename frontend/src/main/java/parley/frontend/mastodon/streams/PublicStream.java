@@ -1,12 +1,13 @@
 package parley.frontend.mastodon.streams;
 
-import com.google.gson.JsonElement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import parley.frontend.error.AppErrors;
+import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.log.TextLinks;
 import parley.proto.v1.ListPublicTimelineRequest;
@@ -70,7 +71,7 @@ final class PublicStream {
    *
    * @param then takes the posts, the oldest first
    */
-  void read(Consumer<JsonElement> then) {
+  void read(Consumer<JsonText> then) {
     if (!reading.isDone()) {
       return;
     }
@@ -80,7 +81,8 @@ final class PublicStream {
             .thenCompose(
                 page ->
                     request
-                        .statusesAsync(begins ? List.of() : wanted(page))
+                        .namingAsync(Entities.names(begins ? List.of() : wanted(page)))
+                        .thenApply(entities -> entities.statuses(begins ? List.of() : wanted(page)))
                         .thenAccept(
                             statuses -> {
                               remember(page);

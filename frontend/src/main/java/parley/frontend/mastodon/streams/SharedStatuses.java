@@ -87,9 +87,7 @@ final class SharedStatuses {
         .thenApply(
             entities ->
                 new Rendered(
-                    entities.statuses(List.of(post)).asList().stream()
-                        .findFirst()
-                        .map(Object::toString),
+                    entities.statuses(List.of(post)).stream().findFirst().map(Object::toString),
                     entities.users().values()));
   }
 

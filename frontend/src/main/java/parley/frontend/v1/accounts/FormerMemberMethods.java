@@ -8,9 +8,8 @@ import java.util.stream.Stream;
 import parley.frontend.call.Audience;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -28,6 +27,7 @@ import parley.proto.archive.FindDocumentRequest;
 import parley.proto.archive.FormerMembersGrpc;
 import parley.proto.archive.Grant;
 import parley.proto.archive.ListRequest;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListMessagesResponse;
 import parley.proto.v1.ListPostsResponse;
@@ -84,7 +84,7 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
   }
 
   private static void requireEnded(Call call, PrivateAccount account) {
-    if (!account.membershipEnded()) {
+    if (!account.reply().getMembershipEnded()) {
       SignInMethods.refuseSuspended(call, account);
       throw new ApiError(
           ErrorReason.SIGN_IN_REQUIRED,
@@ -138,9 +138,9 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
             .flatMap(sent -> ((Command.InTalk) sent.command()).others().stream())
             .distinct()
             .toList();
-    return Lists.partition(names, ReplicaReader.PROFILES_MAX).stream()
-        .flatMap(batch -> call.profiles(Reader.HOST, batch, List.of(), author).stream())
-        .map(PublicProfile::name)
+    return Lists.partition(names, Queries.PROFILES_MAX).stream()
+        .flatMap(batch -> call.ask(Reader.HOST, Queries.profiles(batch, author)).stream())
+        .map(Profile::getName)
         .collect(Collectors.toSet());
   }
 
@@ -154,7 +154,7 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
             PageSize.of(request.getPageSize()),
             PageSize.BYTES_MAX);
     return pages.postings(
-        call, selection, pages.range(call, ResumeToken.POSTS, request.getPageToken()), List.of());
+        call, selection, pages.range(call, ResumeToken.POSTS, request.getPageToken()));
   }
 
   private DocumentFile findDocument(Call call, FindDocumentRequest request) {

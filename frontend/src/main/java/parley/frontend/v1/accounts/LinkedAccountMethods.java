@@ -11,9 +11,8 @@ import parley.frontend.call.Audience;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.factors.SecondFactorCheck;
@@ -34,6 +33,7 @@ import parley.proto.signon.IssuedToken;
 import parley.proto.signon.JoinRequest;
 import parley.proto.signon.LinkedAccount;
 import parley.proto.signon.LinkedAccountsGrpc;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SignInRequest;
 
@@ -65,18 +65,7 @@ public record LinkedAccountMethods(Passwords passwords) {
 
   private static Optional<LinkedAccount> linkedTo(Call call, Identity identity) {
     call.sync();
-    Optional<String> name =
-        call.await(
-            then ->
-                call.services()
-                    .replicas()
-                    .linkedUser(
-                        identity,
-                        call.asOf(),
-                        new ReplicaCallback<>(
-                            call::isPending,
-                            found -> then.accept(Optional.of(found)),
-                            () -> then.accept(Optional.empty()))));
+    Optional<String> name = call.ask(Queries.linkedUser(identity));
     name.flatMap(call::account).ifPresent(account -> SignInMethods.refuseSuspended(call, account));
     return name.map(found -> LinkedAccount.newBuilder().setUsername(found).build());
   }
@@ -121,10 +110,8 @@ public record LinkedAccountMethods(Passwords passwords) {
    * creates such a link, confirms that the password is unchanged, and then uses the link.
    */
   private void tryLink(Call call, NamedUser user, JoinRequest request, Identity identity) {
-    List<PublicProfile> inAnyCase =
-        call.ask(
-            Reader.HOST, (replica, then) -> replica.named(List.of(user.name()), call.asOf(), then));
-    String name = inAnyCase.isEmpty() ? user.name() : inAnyCase.get(0).name();
+    List<Profile> inAnyCase = call.ask(Reader.HOST, Queries.named(List.of(user.name())));
+    String name = inAnyCase.isEmpty() ? user.name() : inAnyCase.get(0).getName();
     SignInRequest credentials =
         SignInRequest.newBuilder()
             .setName(name)

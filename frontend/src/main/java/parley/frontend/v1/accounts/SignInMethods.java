@@ -137,7 +137,9 @@ public record SignInMethods(Passwords passwords) {
     if (account.standing() == Standing.SUSPENDED) {
       throw ApiError.of(
           Refusals.suspended(
-              call.services().settings(), account.rule(), account.membershipEnded()));
+              call.services().settings(),
+              account.reply().getRule(),
+              account.reply().getMembershipEnded()));
     }
   }
 
@@ -220,7 +222,7 @@ public record SignInMethods(Passwords passwords) {
       if (!CommunityReader.isLinkFor(user.name(), view)) {
         throw linkRefused(call, code);
       }
-      isHandover = !view.ofLink().orElseThrow().by().equals(Deed.MAIL_RESET);
+      isHandover = !view.ofLink().orElseThrow().getBy().equals(Deed.MAIL_RESET);
     } else if (call.caller() != Principal.OPERATOR) {
       checkedIndex = checkOldPassword(call, user, request);
     } else {

@@ -1,21 +1,13 @@
 package parley.frontend.v1.accounts;
 
-import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.error.ApiError;
-import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Standings;
@@ -28,13 +20,13 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
-import parley.log.PostingKind;
 import parley.log.Standing;
+import parley.proto.store.ProfilesRequest;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.DeleteUserResponse;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ListUsersResponse;
@@ -107,31 +99,15 @@ public record UserMethods(Pages pages) {
     }
     Viewer.check(call.rules(), request.getViewer());
     call.sync();
-    List<User> users = Profiles.read(call, request.getNamesList(), ids, request.getViewer());
-    if (request.getWithLastPosts() && !users.isEmpty() && call.services().hasConversations()) {
-      Lookup newest = new Lookup(call.asOf());
-      users.forEach(user -> newest.list(PostingKind.POSTS.key(user.getId() - 1)));
-      users = withLastPosts(users, call.lookUp(call.reader(), newest));
-    }
+    List<User> users =
+        Profiles.read(
+            call,
+            ProfilesRequest.newBuilder()
+                .addAllNames(request.getNamesList())
+                .addAllIds(ids)
+                .setWithLastPosts(request.getWithLastPosts()),
+            request.getViewer());
     return BatchGetUsersResponse.newBuilder().addAllUsers(users).build();
-  }
-
-  private static List<User> withLastPosts(List<User> users, Lookup.Found found) {
-    return Streams.zip(
-            users.stream(),
-            found.lists().stream(),
-            (user, posts) -> withLastPost(user, posts, found.commands()))
-        .toList();
-  }
-
-  private static User withLastPost(User user, List<Long> newest, Map<Long, Command> commands) {
-    long timeMs =
-        newest.stream()
-            .map(commands::get)
-            .filter(Objects::nonNull)
-            .mapToLong(Command::timeMs)
-            .sum();
-    return timeMs == 0 ? user : user.toBuilder().setLastPostTime(PostMapping.time(timeMs)).build();
   }
 
   private ListUsersResponse list(Call call, ListUsersRequest request) {
@@ -154,27 +130,18 @@ public record UserMethods(Pages pages) {
     if (request.getStaff() && standing.isPresent()) {
       throw new InvalidInput("staff", "staff can't be combined with a standing: leave one out");
     }
-    if (request.getStaff() && !call.knows(EntryCodec.STAFF_FORMAT)) {
-      return ListUsersResponse.getDefaultInstance();
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder().setContaining(request.getQuery()).setStaff(request.getStaff());
+    standing.map(Standing::message).ifPresent(which::setStanding);
+    if (byGroups) {
+      call.requireFormat(EntryCodec.STAFF_FORMAT);
+      String group =
+          request.getGroup().isEmpty()
+              ? ""
+              : GroupAccess.find(call, request.getGroup()).ref().name();
+      which.getByGroupsBuilder().setGroup(group).setNoOtherGroup(request.getNoOtherGroup());
     }
-    long asOf = call.asOf();
-    String viewer = request.getViewer();
-    String query = request.getQuery();
-    UserPage found =
-        byGroups
-            ? listByGroups(call, request, from, size)
-            : call.ask(
-                call.reader(),
-                (replica, then) -> {
-                  if (request.getStaff()) {
-                    replica.staff(query, viewer, asOf, from, size, then);
-                  } else if (standing.isPresent()) {
-                    replica.usersWith(standing.get(), query, viewer, asOf, from, size, then);
-                  } else {
-                    replica.usersWith(query, viewer, asOf, from, size, then);
-                  }
-                });
-    return response(call, request, found);
+    return response(call, request, from, which.setLimit(size));
   }
 
   private ListUsersResponse directory(Call call, ListUsersRequest request, int size) {
@@ -198,47 +165,22 @@ public record UserMethods(Pages pages) {
     long offset =
         Math.min(Integer.MAX_VALUE, pages.resume(call, ResumeToken.USERS, request.getPageToken()))
             + request.getSkip();
-    Optional<UserPage> found =
-        call.ask(
-            call.reader(),
-            (replica, then) ->
-                replica.directory(
-                    byActivity, suggested, request.getViewer(), call.asOf(), offset, size, then));
-    return response(
-        call,
-        request,
-        found.orElseThrow(
-            () ->
-                new ApiError(
-                    ErrorReason.UPGRADE_PENDING,
-                    "a host of an older release answered, which has no directory: try again")));
+    UsersRequest.Builder which = UsersRequest.newBuilder().setLimit(size);
+    which.getDirectoryBuilder().setByActivity(byActivity).setSuggested(suggested);
+    return response(call, request, offset, which);
   }
 
-  private ListUsersResponse response(Call call, ListUsersRequest request, UserPage found) {
+  private ListUsersResponse response(
+      Call call, ListUsersRequest request, long from, UsersRequest.Builder which) {
+    which.setViewer(request.getViewer()).setWithLastPosts(request.getWithLastPosts());
+    Pages.Users page = pages.users(call, ResumeToken.USERS, NamedUser.NOBODY, from, which);
     return ListUsersResponse.newBuilder()
-        .addAllUsers(Profiles.encodeFor(call, request.getViewer(), found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.USERS, found, call.asOf()))
+        .addAllUsers(page.users())
+        .setNextPageToken(page.nextPageToken())
         .build();
   }
 
   private static boolean isByGroups(ListUsersRequest request) {
     return request.getWithGroups() || request.getNoOtherGroup() || !request.getGroup().isEmpty();
-  }
-
-  private static UserPage listByGroups(Call call, ListUsersRequest request, long from, int size) {
-    call.requireFormat(EntryCodec.STAFF_FORMAT);
-    String group =
-        request.getGroup().isEmpty() ? "" : GroupAccess.find(call, request.getGroup()).ref().name();
-    var filter =
-        new ReaderQuestions.GroupFilter(
-            group,
-            request.getNoOtherGroup(),
-            request.getStaff(),
-            Standings.read(request.getStanding()),
-            request.getQuery());
-    return call.ask(
-        call.reader(),
-        (replica, then) ->
-            replica.usersByGroups(filter, request.getViewer(), call.asOf(), from, size, then));
   }
 }

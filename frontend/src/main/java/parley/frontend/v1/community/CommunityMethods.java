@@ -126,24 +126,24 @@ public record CommunityMethods(
             .setAbout(settings.about())
             .addAllRules(settings.rules())
             .setContact(settings.contact())
-            .addAllAdministrators(view.administrators())
-            .setMemberCount(view.members())
+            .addAllAdministrators(view.reply().getAdministratorsList())
+            .setMemberCount(view.reply().getMembers())
             .setPushKey(pushKeys.shown(view))
             .setSignOnProvider(
                 services.knows(EntryCodec.SIGN_ON_FORMAT)
                     ? services.thisHost().signOnProvider()
                     : "")
-            .setLocked(view.readerIsLocked())
+            .setLocked(view.reply().getCallerIsLocked())
             .setSendsEmail(services.sendsMail())
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
-            .setInvitationUsed(view.linkUsedUp())
+            .setInvitationUsed(view.reply().getLinkUsedUp())
             .setNeedsSecondFactor(caller.needsSecondFactor());
     if (services.knows(EntryCodec.STAFF_FORMAT)) {
       encoded
           .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())
           .setOnlyStaffStartPosts(settings.onlyStaffStartPosts())
-          .setStaff(view.readerIsStaff());
+          .setStaff(view.reply().getCallerIsStaff());
     }
     if (services.knows(EntryCodec.SECOND_FACTOR_FORMAT)) {
       encoded
@@ -154,8 +154,8 @@ public record CommunityMethods(
     if (caller.administers()) {
       encoded
           .setStanding(Standings.encode(Standing.ADMINISTRATOR))
-          .setWaiting(view.waiting())
-          .setOpenReports(view.openReports())
+          .setWaiting(view.reply().getWaiting())
+          .setOpenReports(view.reply().getOpenReports())
           .addAllWarnings(services.thisHost().warnings());
     } else if (caller instanceof Principal.SignedIn user) {
       encoded.setStanding(Standings.encode(user.standing()));

@@ -12,12 +12,14 @@ import parley.common.InvitationCode;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.proto.store.CommunityReply;
 import parley.proto.v1.Invitation;
 
 /** Reads the community from a replica, and finds the links that people send. */
@@ -64,13 +66,12 @@ public final class CommunityReader {
 
   /** Reads as much as the reader may know, and the link with this code, if any. */
   static CommunityView read(Call call, Reader reader, String code) {
-    return call.ask(
-        reader, (replica, then) -> replica.community(digest(call, code), call.asOf(), then));
+    return call.ask(reader, Queries.community(digest(call, code)));
   }
 
-  /** See {@link parley.frontend.replicas.ReaderQuestions#workingInvitations}. */
+  /** See {@link Queries#workingInvitations}. */
   static CommunityView withInvitations(Call call, Reader reader, String name) {
-    return call.ask(reader, (replica, then) -> replica.workingInvitations(name, call.asOf(), then));
+    return call.ask(reader, Queries.workingInvitations(name));
   }
 
   /** Does the same with a host's rights. The caller must not see the answer. */
@@ -82,7 +83,7 @@ public final class CommunityReader {
   static void requireInviter(Call call) {
     if (!call.caller().administers()) {
       call.sync();
-      if (!call.community().readerIsStaff() && !call.caller().administers()) {
+      if (!call.community().reply().getCallerIsStaff() && !call.caller().administers()) {
         throw CallError.notAdministrator(call.caller());
       }
     }
@@ -103,13 +104,13 @@ public final class CommunityReader {
     Invitation.Builder named = ofWorkingLink.toBuilder();
     if (!Deed.isHost(named.getBy())) {
       call.profile(Reader.HOST, named.getBy(), "")
-          .ifPresent(inviter -> named.setByDisplayName(inviter.own().displayName()));
+          .ifPresent(inviter -> named.setByDisplayName(inviter.getDisplayName()));
     }
     List<String> groups = ofWorkingLink.getGroupsList();
     if (!groups.isEmpty()) {
       Map<String, String> displayNames = new HashMap<>();
-      call.groups(Reader.HOST, groups, List.of())
-          .forEach(group -> displayNames.put(group.ref().name(), group.displayName()));
+      call.ask(Reader.HOST, Queries.groups(groups, List.of()))
+          .forEach(group -> displayNames.put(group.ref().name(), group.reply().getDisplayName()));
       groups.forEach(name -> named.addGroupDisplayNames(displayNames.getOrDefault(name, "")));
     }
     return named.build();
@@ -121,7 +122,7 @@ public final class CommunityReader {
    * @param user the user who wants a new password; empty for a new member
    */
   public static boolean isLinkFor(String user, CommunityView view) {
-    return view.ofLink().filter(link -> link.forUser().equals(user)).isPresent();
+    return view.ofLink().filter(link -> link.getFor().equals(user)).isPresent();
   }
 
   /**
@@ -130,7 +131,7 @@ public final class CommunityReader {
    * @param concerned a user who must not learn of the command; empty for none
    */
   public static List<String> toTell(CommunityView view, String concerned) {
-    return view.administrators().stream()
+    return view.reply().getAdministratorsList().stream()
         .filter(name -> !name.equals(concerned))
         .limit(Command.Report.TOLD_MAX)
         .toList();
@@ -145,15 +146,19 @@ public final class CommunityReader {
       return others;
     }
     List<String> names =
-        readAsHost(call, code).ofLink().map(CommunityView.Invitation::groups).orElse(List.of());
-    List<GroupView> groups = call.groups(Reader.HOST, names, List.of());
+        readAsHost(call, code)
+            .ofLink()
+            .<List<String>>map(CommunityReply.Invitation::getGroupsList)
+            .orElse(List.of());
+    List<GroupView> groups = call.ask(Reader.HOST, Queries.groups(names, List.of()));
     Stream<String> managers =
         IntStream.range(0, Command.Report.TOLD_MAX)
             .boxed()
             .flatMap(
                 turn ->
                     groups.stream()
-                        .flatMap(group -> group.managers().stream().skip(turn).limit(1)));
+                        .flatMap(
+                            group -> group.reply().getManagersList().stream().skip(turn).limit(1)));
     return Stream.concat(managers, others.stream())
         .distinct()
         .limit(Command.Report.TOLD_MAX)

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
 import parley.frontend.mail.MailJobs.Job;
-import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
@@ -20,6 +20,7 @@ import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailJob.EarlierLink;
+import parley.proto.store.CommunityReply;
 
 /**
  * The working links that were mailed to an address before a newer link. Using the newer link also
@@ -31,14 +32,14 @@ public final class EarlierLinks {
 
   private final List<Link> links = new ArrayList<>();
 
-  private record Link(CommunityView.Invitation invitation, int number) {}
+  private record Link(CommunityReply.Invitation invitation, int number) {}
 
   private EarlierLinks() {}
 
   /** Selects the newest of an address's working links that would add a group to a new link. */
-  static List<EarlierLink> select(Map<Job, CommunityView.Invitation> working, Set<String> groups) {
+  static List<EarlierLink> select(Map<Job, CommunityReply.Invitation> working, Set<String> groups) {
     return working.keySet().stream()
-        .filter(job -> !groups.containsAll(working.get(job).groups()))
+        .filter(job -> !groups.containsAll(working.get(job).getGroupsList()))
         .map(Job::value)
         .sorted(Comparator.comparingLong(MailJob::getInvitation).reversed())
         .limit(LINKS_MAX)
@@ -56,7 +57,7 @@ public final class EarlierLinks {
    *
    * @param read as for {@link InvitationJobs#working}
    */
-  static EarlierLinks of(MailJob job, Function<Long, List<CommunityView.Invitation>> read) {
+  static EarlierLinks of(MailJob job, Function<Long, List<CommunityReply.Invitation>> read) {
     EarlierLinks found = new EarlierLinks();
     for (EarlierLink earlier : job.getEarlierLinksList()) {
       read.apply(earlier.getInvitation()).stream()
@@ -76,7 +77,7 @@ public final class EarlierLinks {
   /** Returns the newer link's own groups, and then the further groups of these links. */
   List<String> groupsAfter(List<String> own) {
     List<String> all = new ArrayList<>(own);
-    links.forEach(link -> all.addAll(link.invitation().groups()));
+    links.forEach(link -> all.addAll(link.invitation().getGroupsList()));
     return all.stream().distinct().toList();
   }
 
@@ -86,7 +87,7 @@ public final class EarlierLinks {
    */
   public void use(Call call, Principal holder, String name) {
     for (Link link : links) {
-      long index = link.invitation().index();
+      long index = link.invitation().getIndex();
       if (call.commands(Reader.HOST, List.of(index)).get(index) instanceof Command.AddLinks add) {
         join(call, holder, name, add.groups(), add.digests().get(link.number() - 1));
       }
@@ -100,10 +101,11 @@ public final class EarlierLinks {
   private static void join(
       Call call, Principal holder, String name, List<String> groups, ByteString digest) {
     boolean isUsed = false;
-    for (GroupView group : call.groups(Reader.HOST, groups, List.of())) {
+    for (GroupView group : call.ask(Reader.HOST, Queries.groups(groups, List.of()))) {
       ByteString link = isUsed ? ByteString.EMPTY : digest;
       Command join =
-          new Command.SetMembership(name, name, GroupRole.MEMBER, true, link, group.managers(), 0);
+          new Command.SetMembership(
+              name, name, GroupRole.MEMBER, true, link, group.reply().getManagersList(), 0);
       if (isUsed) {
         call.submitAs(Principal.OPERATOR, new Destination(group.ref(), true), join);
       } else {

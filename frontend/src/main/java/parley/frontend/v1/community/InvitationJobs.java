@@ -10,12 +10,12 @@ import parley.frontend.call.Principal;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.MailJobs.Job;
-import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
+import parley.proto.store.CommunityReply;
 import parley.proto.v1.Preferences;
 
 /** Connects mailed links with their jobs. A job belongs to the inviter, and ends with its link. */
@@ -47,7 +47,7 @@ public final class InvitationJobs {
     long key = key(call, code);
     return CommunityReader.readAsHost(call, code)
         .ofLink()
-        .flatMap(link -> of(call, link.by()).stream().filter(job -> job.key() == key).findAny());
+        .flatMap(link -> of(call, link.getBy()).stream().filter(job -> job.key() == key).findAny());
   }
 
   /**
@@ -55,10 +55,10 @@ public final class InvitationJobs {
    *
    * @param read returns the invitation at an index with its single links, if it exists
    */
-  static Map<Job, CommunityView.Invitation> working(
-      List<Job> jobs, Function<Long, List<CommunityView.Invitation>> read) {
-    Map<Long, List<CommunityView.Invitation>> byIndex = new HashMap<>();
-    Map<Job, CommunityView.Invitation> working = new HashMap<>();
+  static Map<Job, CommunityReply.Invitation> working(
+      List<Job> jobs, Function<Long, List<CommunityReply.Invitation>> read) {
+    Map<Long, List<CommunityReply.Invitation>> byIndex = new HashMap<>();
+    Map<Job, CommunityReply.Invitation> working = new HashMap<>();
     for (Job job : jobs) {
       for (var invitation : byIndex.computeIfAbsent(job.value().getInvitation(), read)) {
         if (works(invitation, job.value().getLink())) {
@@ -70,9 +70,9 @@ public final class InvitationJobs {
   }
 
   /** Tests the link with a number, from 1. */
-  static boolean works(CommunityView.Invitation invitation, int number) {
-    CommunityView.Link link = invitation.singleLinks().get(number - 1);
-    return !invitation.finished() && !link.usedUp() && !link.withdrawn();
+  static boolean works(CommunityReply.Invitation invitation, int number) {
+    CommunityReply.Link link = invitation.getSingleLinksList().get(number - 1);
+    return !invitation.getFinished() && !link.getUsedUp() && !link.getWithdrawn();
   }
 
   /** Gives a new user the address and the language of the mail whose link they have used. */

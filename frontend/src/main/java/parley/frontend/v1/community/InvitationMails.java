@@ -15,8 +15,9 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.mail.JobComposer;
 import parley.frontend.mail.MailJobs.Job;
-import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Queries;
 import parley.proto.records.MailJob;
+import parley.proto.store.CommunityReply;
 
 /** Writes the mail of an invitation, unless its link has ended. Runs on the sender's thread. */
 public final class InvitationMails implements JobComposer {
@@ -32,17 +33,21 @@ public final class InvitationMails implements JobComposer {
     return jobs.stream().filter(job -> !working.contains(job)).toList();
   }
 
-  private static Content content(HostSteps host, MailJob job, CommunityView.Invitation invitation) {
+  private static Content content(
+      HostSteps host, MailJob job, CommunityReply.Invitation invitation) {
     Language language = Language.accepted(job.getLanguage());
-    String inviter = host.named(invitation.by()).map(user -> user.own().displayName()).orElse("");
+    String inviter = host.named(invitation.getBy()).map(user -> user.getDisplayName()).orElse("");
     String groups =
         host
-            .groups(EarlierLinks.of(job, host::invitation).groupsAfter(invitation.groups()))
+            .ask(
+                Queries.groups(
+                    EarlierLinks.of(job, host::invitation).groupsAfter(invitation.getGroupsList()),
+                    List.of()))
             .stream()
-            .map(group -> orElse(group.displayName(), group.ref().name()))
+            .map(group -> orElse(group.reply().getDisplayName(), group.ref().name()))
             .collect(Collectors.joining(", "));
     List<Text> paragraphs = new ArrayList<>();
-    paragraphs.add(Text.of("{user} invites you to join.", orElse(inviter, invitation.by())));
+    paragraphs.add(Text.of("{user} invites you to join.", orElse(inviter, invitation.getBy())));
     if (!groups.isEmpty()) {
       paragraphs.add(Text.of("Your groups: {groups}", groups));
     }

@@ -16,6 +16,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -32,6 +33,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.proto.records.MailJob;
+import parley.proto.store.CommunityReply;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.ErrorReason;
@@ -165,7 +167,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
           ErrorReason.INVITATION_WITHDRAWN, "the links were withdrawn at once: make new ones");
     }
     // Concurrent calls can all pass the first check. The order of the log decides between them.
-    long index = view.ofLink().get().index();
+    long index = view.ofLink().get().getIndex();
     if (usesReserve(call, index, 0)) {
       submit(call, asManager(call, index), new Command.RemoveLinks(index, 0, true));
       throw RESERVED_LINKS;
@@ -187,9 +189,9 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       return false;
     }
     int working =
-        CommunityReader.withInvitationsAsHost(call, "").invitations().stream()
-            .filter(one -> one.index() <= upToIndex && one.worksIn(call.cluster()))
-            .mapToInt(CommunityView.Invitation::linksLeft)
+        CommunityReader.withInvitationsAsHost(call, "").reply().getInvitationsList().stream()
+            .filter(one -> one.getIndex() <= upToIndex && CommunityView.works(one, call.cluster()))
+            .mapToInt(CommunityReply.Invitation::getLinksLeft)
             .sum();
     return working + newLinks > STAFF_LINKS_MAX;
   }
@@ -200,7 +202,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       call.requireFormat(EntryCodec.GROUP_FORMAT);
     }
     List<String> found =
-        call.groups(call.reader(), groups, List.of()).stream()
+        call.ask(Queries.groups(groups, List.of())).stream()
             .map(group -> GroupAccess.manage(call, "", group).group().name())
             .distinct()
             .toList();
@@ -283,18 +285,20 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
     boolean withFinished = request.getWithFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
-    List<CommunityView.Invitation> rest =
+    List<CommunityReply.Invitation> rest =
         (withFinished
                 ? stored(call, 0)
-                : CommunityReader.withInvitations(call, call.reader(), group).invitations())
+                : CommunityReader.withInvitations(call, call.reader(), group)
+                    .reply()
+                    .getInvitationsList())
             .stream()
                 .filter(one -> withFinished || !isFinished(one))
-                .filter(one -> one.index() <= stretch.upTo())
-                .filter(one -> group.isEmpty() || one.groups().contains(group))
+                .filter(one -> one.getIndex() <= stretch.upTo())
+                .filter(one -> group.isEmpty() || one.getGroupsList().contains(group))
                 .toList();
     return ListInvitationsResponse.newBuilder()
         .addAllInvitations(rest.stream().limit(size).map(this::encode).toList())
-        .setNextPageToken(stretch.token(rest.size() > size ? rest.get(size - 1).index() : 0))
+        .setNextPageToken(stretch.token(rest.size() > size ? rest.get(size - 1).getIndex() : 0))
         .build();
   }
 
@@ -341,34 +345,32 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     return CallError.nothingAt(ErrorReason.INVITATION_NOT_FOUND, "invitation", index);
   }
 
-  /** Includes finished invitations. A replica of an older release returns all that work instead. */
-  static List<CommunityView.Invitation> stored(Call call, long only) {
+  /** Includes finished invitations. */
+  static List<CommunityReply.Invitation> stored(Call call, long only) {
     return stored(call, call.reader(), only);
   }
 
-  static List<CommunityView.Invitation> stored(Call call, Reader reader, long only) {
-    CommunityView view =
-        call.ask(reader, (replica, then) -> replica.invitations(only, call.asOf(), then));
-    return view.invitations();
+  static List<CommunityReply.Invitation> stored(Call call, Reader reader, long only) {
+    return call.ask(reader, Queries.invitations(only));
   }
 
   private List<InvitationLink> links(Call call, long index) {
     call.sync();
-    CommunityView.Invitation invitation =
+    CommunityReply.Invitation invitation =
         stored(call, index).stream().findFirst().orElseThrow(() -> notFound(index));
     List<InvitationLink.Builder> links = new ArrayList<>();
-    for (CommunityView.Link link : invitation.singleLinks()) {
+    for (CommunityReply.Link link : invitation.getSingleLinksList()) {
       links.add(
           InvitationLink.newBuilder()
               .setNumber(links.size() + 1)
-              .setLabel(link.label())
-              .setUsed(link.used())
-              .addAllUsedBy(link.usedBy())
+              .setLabel(link.getLabel())
+              .setUsed(link.getUsed())
+              .addAllUsedBy(link.getUsedByList())
               .setState(state(link, invitation)));
     }
     boolean isInviter =
-        call.caller() instanceof Principal.SignedIn user && user.proves(invitation.by());
-    for (Job job : InvitationJobs.of(call, invitation.by())) {
+        call.caller() instanceof Principal.SignedIn user && user.proves(invitation.getBy());
+    for (Job job : InvitationJobs.of(call, invitation.getBy())) {
       MailJob mail = job.value();
       if (mail.getInvitation() == index) {
         links
@@ -380,17 +382,18 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     return links.stream().map(InvitationLink.Builder::build).toList();
   }
 
-  private InvitationLink.State state(CommunityView.Link link, CommunityView.Invitation invitation) {
-    if (link.usedUp()) {
+  private InvitationLink.State state(
+      CommunityReply.Link link, CommunityReply.Invitation invitation) {
+    if (link.getUsedUp()) {
       return InvitationLink.State.USED;
-    } else if (link.withdrawn()) {
+    } else if (link.getWithdrawn()) {
       return InvitationLink.State.WITHDRAWN;
     }
     return isFinished(invitation) ? InvitationLink.State.EXPIRED : InvitationLink.State.VALID;
   }
 
-  private boolean isFinished(CommunityView.Invitation invitation) {
-    return !invitation.worksIn(services.timeline().cluster());
+  private boolean isFinished(CommunityReply.Invitation invitation) {
+    return !CommunityView.works(invitation, services.timeline().cluster());
   }
 
   /** Fails unless the caller may manage the invitation. Returns where the caller's commands act. */
@@ -412,40 +415,40 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   private static Destination asManager(Call call, long index) {
     List<String> named =
         stored(call, index).stream()
-            .filter(one -> one.index() == index)
-            .flatMap(one -> one.groups().stream())
+            .filter(one -> one.getIndex() == index)
+            .flatMap(one -> one.getGroupsList().stream())
             .toList();
-    return call.groups(call.reader(), named, List.of()).stream()
+    return call.ask(Queries.groups(named, List.of())).stream()
         .filter(GroupView::isManager)
         .map(group -> new Destination(group.ref(), true))
         .findFirst()
         .orElseThrow(() -> CallError.notAdministrator(call.caller()));
   }
 
-  private Invitation encode(CommunityView.Invitation invitation) {
+  private Invitation encode(CommunityReply.Invitation invitation) {
     Invitation.Builder encoded =
         encodeForInvited(invitation).toBuilder()
-            .setIndex(invitation.index())
-            .setLinks(invitation.links())
-            .setPeople(invitation.people())
-            .setUsed(invitation.used())
+            .setIndex(invitation.getIndex())
+            .setLinks(invitation.getLinks())
+            .setPeople(invitation.getPeople())
+            .setUsed(invitation.getUsed())
             .setFinished(isFinished(invitation))
-            .setFirstLabel(invitation.firstLabel());
-    if (invitation.timeMs() != 0) {
-      encoded.setCreateTime(PostMapping.time(invitation.timeMs()));
+            .setFirstLabel(invitation.getFirstLabel());
+    if (invitation.getTimeMs() != 0) {
+      encoded.setCreateTime(PostMapping.time(invitation.getTimeMs()));
     }
     return encoded.build();
   }
 
   /** Encodes what anybody may learn who has one of the links. */
-  static Invitation encodeForInvited(CommunityView.Invitation invitation) {
+  static Invitation encodeForInvited(CommunityReply.Invitation invitation) {
     Invitation.Builder encoded =
         Invitation.newBuilder()
-            .setBy(invitation.by())
-            .setForUser(invitation.forUser())
-            .addAllGroups(invitation.groups());
-    if (invitation.untilMs() != 0) {
-      encoded.setEndTime(PostMapping.time(invitation.untilMs()));
+            .setBy(invitation.getBy())
+            .setForUser(invitation.getFor())
+            .addAllGroups(invitation.getGroupsList());
+    if (invitation.getUntilMs() != 0) {
+      encoded.setEndTime(PostMapping.time(invitation.getUntilMs()));
     }
     return encoded.build();
   }

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.frontend.i18n.Language;
 import parley.frontend.mail.smtp.MailAddress;
-import parley.frontend.replicas.PublicProfile;
 import parley.log.Command;
+import parley.proto.store.Profile;
 import parley.proto.v1.Invitee;
 import parley.proto.v1.InviteeResult;
 import parley.proto.v1.InviteeResult.Status;
@@ -25,7 +25,7 @@ final class InviteeList {
   private static final int FORMER_MEMBERS_MAX = 20;
 
   private final Map<String, String> exactGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-  private final Function<String, List<PublicProfile>> owners;
+  private final Function<String, List<Profile>> owners;
   private final Map<String, Set<String>> invitedGroups;
   private final Map<String, Recipient> recipients = new LinkedHashMap<>();
 
@@ -53,7 +53,7 @@ final class InviteeList {
    */
   InviteeList(
       List<String> groups,
-      Function<String, List<PublicProfile>> owners,
+      Function<String, List<Profile>> owners,
       Map<String, Set<String>> invitedGroups) {
     groups.forEach(name -> exactGroups.put(name, name));
     this.owners = owners;
@@ -76,7 +76,7 @@ final class InviteeList {
     if (result.getStatus() == Status.FORMER_MEMBER) {
       owners.apply(row.getAddress()).stream()
           .limit(FORMER_MEMBERS_MAX)
-          .forEach(owner -> result.addFormerMembers(owner.name()));
+          .forEach(owner -> result.addFormerMembers(owner.getName()));
     }
     return result.build();
   }
@@ -85,8 +85,8 @@ final class InviteeList {
     String key = MailAddress.key(row.getAddress());
     Set<String> groups =
         row.getGroupsList().stream().map(exactGroups::get).collect(Collectors.toSet());
-    List<PublicProfile> accounts = owners.apply(key);
-    if (!accounts.stream().allMatch(PublicProfile::membershipEnded)) {
+    List<Profile> accounts = owners.apply(key);
+    if (!accounts.stream().allMatch(Profile::getMembershipEnded)) {
       return Status.MEMBER;
     } else if (invitedGroups.containsKey(key) && invitedGroups.get(key).containsAll(groups)) {
       return Status.ALREADY_INVITED;

@@ -23,7 +23,7 @@ import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.community.InviteeList.Recipient;
 import parley.frontend.v1.steps.Call;
@@ -33,6 +33,8 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.Profile;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.ErrorReason;
@@ -94,7 +96,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
     if (!request.getValidateOnly()) {
       call.submitAll(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList(), 0)
           .forEach(result -> result.check(Outcome.NOT_FOLLOWING));
-      Table<String, Job, CommunityView.Invitation> byAddress = HashBasedTable.create();
+      Table<String, Job, CommunityReply.Invitation> byAddress = HashBasedTable.create();
       working.forEach(
           (job, invitation) ->
               byAddress.put(MailAddress.key(job.value().getAddress()), job, invitation));
@@ -109,15 +111,15 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
   /** A former administrator who is staff may still have mailed links that work. */
   private static Set<String> inviters(Call call) {
     CommunityView community = CommunityReader.withInvitations(call, call.reader(), "");
-    Set<String> names = new TreeSet<>(community.administrators());
-    community.invitations().stream()
-        .filter(invitation -> !invitation.groups().isEmpty())
-        .forEach(invitation -> names.add(invitation.by()));
+    Set<String> names = new TreeSet<>(community.reply().getAdministratorsList());
+    community.reply().getInvitationsList().stream()
+        .filter(invitation -> !invitation.getGroupsList().isEmpty())
+        .forEach(invitation -> names.add(invitation.getBy()));
     return names;
   }
 
   /** Reads the accounts that have the request's addresses. */
-  private Function<String, List<PublicProfile>> owners(Call call, MailInvitationsRequest request) {
+  private Function<String, List<Profile>> owners(Call call, MailInvitationsRequest request) {
     AddressBook book = call.await(addresses::whenCurrent);
     Map<String, List<String>> byAddress = new HashMap<>();
     request
@@ -125,9 +127,10 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
         .forEach(
             row -> byAddress.put(MailAddress.key(row.getAddress()), book.owners(row.getAddress())));
     List<String> names = byAddress.values().stream().flatMap(List::stream).toList();
-    Map<String, PublicProfile> profiles = new HashMap<>();
+    Map<String, Profile> profiles = new HashMap<>();
     for (List<String> part : Lists.partition(names, PROFILES_AT_ONCE)) {
-      call.profiles(Reader.HOST, part, List.of(), "").forEach(one -> profiles.put(one.name(), one));
+      call.ask(Reader.HOST, Queries.profiles(part, ""))
+          .forEach(one -> profiles.put(one.getName(), one));
     }
     return address ->
         byAddress.get(MailAddress.key(address)).stream()
@@ -157,21 +160,21 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
             .distinct()
             .toList();
     InputRules.checkCount("invitees", names.size(), GROUPS_MAX, "groups", "in one call");
-    return call.groups(call.reader(), names, List.of()).stream()
+    return call.ask(Queries.groups(names, List.of())).stream()
         .map(group -> group.ref().name())
         .toList();
   }
 
   /** Omits failed mails, so that another import retries them. */
   private static Map<String, Set<String>> invitedGroups(
-      Map<Job, CommunityView.Invitation> working) {
+      Map<Job, CommunityReply.Invitation> working) {
     Map<String, Set<String>> groups = new HashMap<>();
     working.forEach(
         (job, invitation) -> {
           if (job.value().getState() != MailJob.State.FAILED) {
             groups
                 .computeIfAbsent(MailAddress.key(job.value().getAddress()), key -> new HashSet<>())
-                .addAll(invitation.groups());
+                .addAll(invitation.getGroupsList());
           }
         });
     return groups;
@@ -191,7 +194,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
       Call call,
       AddInvitationsResponse links,
       List<Recipient> people,
-      Table<String, Job, CommunityView.Invitation> working) {
+      Table<String, Job, CommunityReply.Invitation> working) {
     Invitation invitation = links.getInvitation();
     Timestamp end = invitation.getEndTime();
     List<Command> commands = new ArrayList<>();

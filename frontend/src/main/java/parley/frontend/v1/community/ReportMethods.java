@@ -13,10 +13,10 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -30,12 +30,15 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
+import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.ReportText;
 import parley.log.Standing;
+import parley.proto.store.Profile;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CloseReportRequest;
 import parley.proto.v1.CloseReportResponse;
@@ -115,16 +118,16 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   private ReportEvidence findEvidence(
       Call call, AddReportRequest request, NamedUser user, List<Long> named) {
     PrivateAccount account = call.actAs(user);
-    PublicProfile reported = findReported(call, request);
+    Profile reported = findReported(call, request);
     Lookup lookup =
         request.getWithNewestMessages()
-            ? call.newest(PostingKind.SENT.key(reported.id()), SEARCHED_MESSAGES)
-            : new Lookup(call.asOf());
+            ? call.newest(PostingKind.SENT.key(reported.getId()), SEARCHED_MESSAGES)
+            : new Lookup();
     named.forEach(lookup::command);
     Map<Long, Command.TalkMessage> messages = talks.readForReport(call, user, account, lookup);
     Map<Long, Command> found = new HashMap<>(findPosts(call, user, named));
     found.putAll(messages);
-    ReportEvidence evidence = ReportEvidence.of(reported.name(), named, found);
+    ReportEvidence evidence = ReportEvidence.of(reported.getName(), named, found);
     boolean hasOnlyIndexes =
         !named.isEmpty()
             && request.getText().isEmpty()
@@ -133,7 +136,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     if (hasOnlyIndexes && evidence.indexes().isEmpty()) {
       throw request.getAbout().isEmpty()
           ? CallError.nothingAt(ErrorReason.POST_NOT_FOUND, "post by this user", named.get(0))
-          : CallError.noPost("posts", reported.name(), named.get(0));
+          : CallError.noPost("posts", reported.getName(), named.get(0));
     } else if (!evidence.fits()) {
       String text = "the posts are too long for one report: name fewer, or describe them";
       throw new InvalidInput("posts", ErrorReason.REQUEST_TOO_LARGE, text);
@@ -148,12 +151,18 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     if (!call.readerAs(user.name()).readsGroups()) {
       return call.commands(Reader.HOST, named);
     }
-    Lookup lookup = new Lookup(call.asOf());
+    Lookup lookup = new Lookup();
     named.forEach(lookup::command);
-    Lookup.Found found = call.lookUp(Reader.HOST.withGroups(), lookup);
-    List<Integer> ids = found.groups().values().stream().map(GroupRef::id).distinct().toList();
+    Lookup.Found found = call.ask(Reader.HOST.withGroups(), lookup);
+    List<Integer> ids =
+        found.entries().values().stream()
+            .map(Entry::group)
+            .filter(group -> !group.isNone())
+            .map(GroupRef::id)
+            .distinct()
+            .toList();
     List<GroupRef> own =
-        call.groups(call.reader(), List.of(), ids).stream()
+        call.ask(Queries.groups(List.of(), ids)).stream()
             .filter(GroupView::isMember)
             .map(GroupView::ref)
             .toList();
@@ -167,15 +176,18 @@ public record ReportMethods(Pages pages, TalkReader talks) {
                 || own.contains(found.group(index)));
   }
 
-  private static PublicProfile findReported(Call call, AddReportRequest request) {
+  private static Profile findReported(Call call, AddReportRequest request) {
     boolean isById = request.getAbout().isEmpty();
     // Ids begin with 1 in this interface, and with 0 inside.
     List<Integer> ids = isById ? List.of(Ints.saturatedCast(request.getAboutId()) - 1) : List.of();
     List<String> names = isById ? List.of() : List.of(request.getAbout());
-    List<PublicProfile> found = call.profiles(Reader.HOST, names, ids, "");
-    if (found.isEmpty() || found.get(0).standing() == Standing.WAITING) {
+    List<Profile> found =
+        call.ask(
+            Reader.HOST,
+            Queries.profiles(ProfilesRequest.newBuilder().addAllNames(names).addAllIds(ids)));
+    if (found.isEmpty() || Standing.of(found.get(0).getStandingValue()) == Standing.WAITING) {
       throw noUser(request);
-    } else if (found.get(0).name().equals(request.getUser())) {
+    } else if (found.get(0).getName().equals(request.getUser())) {
       throw new InvalidInput(
           "about_id", ErrorReason.SELF_NOT_ALLOWED, "users can't report themselves");
     }
@@ -234,11 +246,11 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   }
 
   private static Report encode(long index, Command.Report report) {
-    Stream<IndexedPost> copies =
+    Stream<LoggedPost> copies =
         Streams.zip(
             report.posts().stream(),
             report.copied().stream(),
-            (at, post) -> new IndexedPost(at, post, GroupRef.NONE));
+            (at, post) -> new LoggedPost(at, post, GroupRef.NONE));
     return withoutPosts(index, report)
         .addAllPosts(copies.map(PostMapping::encode).toList())
         .addAllMessages(report.copiedMessages())

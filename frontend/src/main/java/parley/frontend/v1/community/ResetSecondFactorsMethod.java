@@ -48,10 +48,11 @@ public record ResetSecondFactorsMethod() {
     // The log checks this too, but by then the mail is queued.
     if (call.caller() != Principal.OPERATOR
         && (account.standing() == Standing.ADMINISTRATOR
-            || account.secondFactors().operatorOnly())) {
+            || account.reply().getSecondFactors().getOperatorOnly())) {
       throw operatorsOnly(user);
     }
-    new EmailRecords(call, user.name()).noteSecondFactorReset(account.secondFactors().index());
+    new EmailRecords(call, user.name())
+        .noteSecondFactorReset(account.reply().getSecondFactorsIndex());
     CommandResult sent = call.submit(new Command.RemoveSecondFactors(user.name(), 0));
     call.sync();
     if (sent.outcome() == Outcome.NOT_PROVEN && call.caller().administers()) {

@@ -14,7 +14,7 @@ import parley.frontend.mail.JobComposer.Content;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.MailSender;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PreferenceMethods;
@@ -22,6 +22,7 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.records.MailJob;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 
 /** Writes the mails about an account, in its owner's language. Runs on the sender's thread. */
 public final class AccountMails {
@@ -92,12 +93,12 @@ public final class AccountMails {
       return Optional.empty();
     }
     Text subject = Text.of("Your password for {community}", community());
-    List<Text> refusal = refusal(user, host.account(user));
+    List<Text> refusal = refusal(user, host.accountOrBlank(user));
     if (!refusal.isEmpty()) {
       return content(subject, refusal);
     }
     if (!CommunityReader.isLinkFor(
-        user, host.community(CommunityReader.digest(host.cluster(), job.getCode())))) {
+        user, host.ask(Queries.community(CommunityReader.digest(host.cluster(), job.getCode()))))) {
       return Optional.empty();
     }
     return content(
@@ -139,7 +140,7 @@ public final class AccountMails {
         PersonalRules.language(
             PreferenceMethods.PREFERENCES.decode(
                 host.record(user, RecordKind.PREFERENCES, 0)
-                    .map(UserRecord::value)
+                    .map(RecordsReply.Record::getValue)
                     .orElse(ByteString.EMPTY)));
     String text =
         Stream.concat(Stream.of(Text.of("Your username: {name}", user)), paragraphs.stream())

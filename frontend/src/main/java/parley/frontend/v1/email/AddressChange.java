@@ -70,10 +70,12 @@ final class AddressChange {
     CommunityReader.withInvitationsAsHost(records.call(), records.user())
         .passwordLinksOf(records.user())
         .stream()
-        .filter(link -> link.by().equals(Deed.MAIL_RESET))
+        .filter(link -> link.getBy().equals(Deed.MAIL_RESET))
         .forEach(
             link ->
-                records.write(new Command.RemoveLinks(link.index())).check(Outcome.NO_SUCH_POST));
+                records
+                    .write(new Command.RemoveLinks(link.getIndex()))
+                    .check(Outcome.NO_SUCH_POST));
   }
 
   private static void notifyOwner(EmailRecords records, String oldAddress) {

@@ -18,8 +18,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.Verifications;
-import parley.frontend.replicas.PublicProfile;
-import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.log.Command;
@@ -28,6 +26,8 @@ import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
+import parley.proto.store.Profile;
+import parley.proto.store.RecordsReply;
 
 /**
  * Creates password links and queues their mails. It works in the background, so neither the answer
@@ -73,7 +73,7 @@ final class PasswordResets {
     List<String> owners =
         host.await(
             found -> addresses.whenCurrent(book -> found.complete(book.owners(nameOrAddress))));
-    Optional<String> named = host.named(UserHandle.name(nameOrAddress)).map(PublicProfile::name);
+    Optional<String> named = host.named(UserHandle.name(nameOrAddress)).map(Profile::getName);
     return Stream.concat(owners.stream(), named.stream()).distinct().toList();
   }
 
@@ -87,7 +87,7 @@ final class PasswordResets {
     long untilMs = host.nowMs() + MailLimits.CODE_MS;
     MailJob.Builder job =
         MailJob.newBuilder().setKind(MailJob.Kind.RESET).setAddress(address).setUntilMs(untilMs);
-    if (AccountMails.refusal(user, host.account(user)).isEmpty()) {
+    if (AccountMails.refusal(user, host.accountOrBlank(user)).isEmpty()) {
       if (!submit(user, new Command.AddLinks(List.of(digest), user, 1, untilMs, host.cluster()))) {
         return;
       }
@@ -99,7 +99,7 @@ final class PasswordResets {
   /** Returns false above the account's limit, and if the log refuses a suspended user's record. */
   private boolean count(String user) {
     while (true) {
-      Optional<UserRecord> stored =
+      Optional<RecordsReply.Record> stored =
           host.record(user, RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY);
       MailRequests old = EmailRecords.decode(stored);
       if (MailLimits.waitMs(old.getResetMsList(), host.nowMs()) > 0) {

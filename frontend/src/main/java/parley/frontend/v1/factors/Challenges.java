@@ -14,6 +14,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
@@ -40,15 +41,13 @@ record Challenges(ByteString key, long nowMs) {
   /** Reads the cluster's key, and creates one if there is none. Sync first. */
   static Challenges of(Call call) {
     while (true) {
-      CommunityView view =
-          call.ask(
-              Reader.HOST,
-              (replica, then) -> replica.community(ByteString.EMPTY, call.asOf(), then));
-      if (Secrets.isIntact(view.challengeKey())) {
-        return new Challenges(view.challengeKey(), call.services().time().nowMs());
+      CommunityView view = call.ask(Reader.HOST, Queries.community(ByteString.EMPTY));
+      if (Secrets.isIntact(view.reply().getChallengeKey())) {
+        return new Challenges(view.reply().getChallengeKey(), call.services().time().nowMs());
       }
       Command set =
-          new Command.SetChallengeKey(Secrets.random(KEY_BYTES), view.challengeKeyIndex());
+          new Command.SetChallengeKey(
+              Secrets.random(KEY_BYTES), view.reply().getChallengeKeyIndex());
       call.submitAsFrontend(GroupRef.NONE, set).check(Outcome.OUT_OF_SEQUENCE);
       call.sync();
     }

@@ -15,6 +15,7 @@ import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.proto.records.FactorUsage;
 import parley.proto.records.StoredFactors;
+import parley.proto.store.SetSecondFactors;
 import parley.proto.v1.SecondFactors;
 
 /**
@@ -29,13 +30,13 @@ record Factors(
     FactorUsage usage,
     ByteString codeSecret) {
   static Factors of(String user, PrivateAccount account) {
-    PrivateAccount.SecondFactors read = account.secondFactors();
+    SetSecondFactors read = account.reply().getSecondFactors();
     return new Factors(
         user,
         account,
-        decode(read.factors(), StoredFactors.getDefaultInstance(), StoredFactors.parser()),
-        decode(read.usage(), FactorUsage.getDefaultInstance(), FactorUsage.parser()),
-        read.codeSecret());
+        decode(read.getFactors(), StoredFactors.getDefaultInstance(), StoredFactors.parser()),
+        decode(read.getUsage(), FactorUsage.getDefaultInstance(), FactorUsage.parser()),
+        read.getCodeSecret());
   }
 
   /** Factors that were replaced while a backup ran are zeros in it. None of them works then. */
@@ -91,11 +92,14 @@ record Factors(
    * the account has changed since it was read.
    */
   OptionalLong save(Call call) {
-    PrivateAccount.SecondFactors read = account.secondFactors();
+    SetSecondFactors read = account.reply().getSecondFactors();
     if (isEmpty()) {
-      return saved(call, call.submit(new Command.RemoveSecondFactors(user, read.index())));
+      return saved(
+          call,
+          call.submit(
+              new Command.RemoveSecondFactors(user, account.reply().getSecondFactorsIndex())));
     }
-    Command set = command(read.operatorOnly());
+    Command set = command(read.getOperatorOnly());
     call.services().checkFits("passkey", call.caller(), set);
     return saved(call, call.submitAsFrontend(GroupRef.NONE, set));
   }
@@ -103,7 +107,8 @@ record Factors(
   /** Does the same for the usage alone. It needs no token, and works during a suspension. */
   OptionalLong saveUsage(Call call) {
     Command use =
-        new Command.UseSecondFactors(user, usage.toByteString(), account.secondFactors().index());
+        new Command.UseSecondFactors(
+            user, usage.toByteString(), account.reply().getSecondFactorsIndex());
     return saved(call, call.submitAsFrontend(GroupRef.NONE, use));
   }
 
@@ -118,7 +123,7 @@ record Factors(
         stored.toByteString(),
         codeSecret,
         operatorOnly,
-        account.secondFactors().index(),
+        account.reply().getSecondFactorsIndex(),
         usage.toByteString());
   }
 

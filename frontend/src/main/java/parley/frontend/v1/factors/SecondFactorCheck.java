@@ -7,10 +7,12 @@ import java.util.function.Function;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Standing;
+import parley.proto.store.Profile;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SecondFactors;
 import parley.proto.v1.SignInRequest;
@@ -95,8 +97,10 @@ public record SecondFactorCheck(Worker worker) {
 
   private static String ownerOf(Call call, WebAuthn.Assertion assertion) {
     List<Integer> ids = assertion.user().stream().filter(id -> id >= 0).boxed().toList();
-    return call.profiles(Reader.HOST, List.of(), ids, "").stream()
-        .map(PublicProfile::name)
+    return call
+        .ask(Reader.HOST, Queries.profiles(ProfilesRequest.newBuilder().addAllIds(ids)))
+        .stream()
+        .map(Profile::getName)
         .findFirst()
         .orElse("");
   }
@@ -119,7 +123,7 @@ public record SecondFactorCheck(Worker worker) {
       isDone =
           call.account(name)
               .filter(it -> it.standing() == Standing.ADMINISTRATOR && it.hasSecondFactor())
-              .filter(it -> !it.secondFactors().operatorOnly())
+              .filter(it -> !it.reply().getSecondFactors().getOperatorOnly())
               .map(it -> Factors.of(name, it).saveForOperatorOnly(call).isPresent())
               .orElse(true);
     }

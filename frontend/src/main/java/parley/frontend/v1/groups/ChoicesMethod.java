@@ -46,7 +46,7 @@ public record ChoicesMethod() {
     OwnRecords<BoolValue> hidden = HIDDEN.open(call, user);
     if (request.hasNotify()) {
       RelationshipMethods.setAlert(
-          call, user, key, request.getNotify() ? group.own().sinceIndex() : 0);
+          call, user, key, request.getNotify() ? group.reply().getSince() : 0);
     }
     if (request.getHideFromHome()) {
       hidden.makeRoom(key, all -> formerGroups(call, all.keySet()));
@@ -55,7 +55,7 @@ public record ChoicesMethod() {
       hidden.drop(key);
     }
     long read = Math.min(request.getReadIndex(), call.asOf());
-    if (read > group.own().readIndex()) {
+    if (read > group.reply().getReadIndex()) {
       OwnRecords<Int64Value> marks = hidden.of(READ_MARKS);
       marks.makeRoom(key, all -> formerGroups(call, all.keySet()));
       marks.update(

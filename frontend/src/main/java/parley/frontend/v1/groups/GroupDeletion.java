@@ -2,13 +2,10 @@ package parley.frontend.v1.groups;
 
 import java.util.List;
 import parley.frontend.call.Destination;
-import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.IndexedPost;
-import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.LoggedPost;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.GroupAccess;
@@ -17,6 +14,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.store.HistoryReply;
 import parley.proto.v1.DeleteGroupRequest;
 import parley.proto.v1.DeleteGroupResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -59,28 +57,25 @@ public record GroupDeletion() {
     // A change of the settings allows posts again, so they must stay the same from here on.
     GroupView current = GroupAccess.find(call, request.getGroup());
     boolean isDone =
-        (current.deleting() || format < EntryCodec.STRICT_FORMAT)
+        (current.reply().getDeleting() || format < EntryCodec.STRICT_FORMAT)
             && newestPosts(call, group).isEmpty()
             && GroupMethods.delete(call, request.getUser(), current);
     return DeleteGroupResponse.newBuilder().setDone(isDone).build();
   }
 
   /** Reads as the host, because no block may keep a post from being erased. */
-  private static List<IndexedPost> newestPosts(Call call, GroupRef group) {
+  private static List<LoggedPost> newestPosts(Call call, GroupRef group) {
     call.sync();
-    ReaderQuestions host = call.services().replicas().as(Reader.HOST.withGroups());
-    Runnable gone = () -> call.fail(GroupAccess.noGroup("group", group.name()));
     for (long upTo = call.asOf(); upTo > 0; ) {
-      PostQuery query = PostQuery.newest(new PostQuery.InGroup(group, ""), upTo);
-      FoundPosts found =
-          call.await(
-              then ->
-                  host.posts(
-                      query, POSTS_PER_CALL, new ReplicaCallback<>(call::isPending, then, gone)));
-      if (!found.posts().isEmpty()) {
-        return found.posts();
+      HistoryReply found =
+          call.ask(Reader.HOST.withGroups(), Queries.newestPosts("", group, upTo, POSTS_PER_CALL));
+      if (found.getUnknownUser()) {
+        throw GroupAccess.noGroup("group", group.name());
       }
-      upTo = found.goOnAt();
+      if (found.getPostsCount() > 0) {
+        return LoggedPost.all(found);
+      }
+      upTo = found.getGoOnAt();
     }
     return List.of();
   }

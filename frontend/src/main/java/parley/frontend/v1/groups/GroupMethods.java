@@ -7,9 +7,10 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
@@ -24,6 +25,9 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.store.GroupsReply;
+import parley.proto.store.GroupsRequest;
+import parley.proto.store.HistoryRequest;
 import parley.proto.v1.CreateGroupRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetGroupRequest;
@@ -33,7 +37,6 @@ import parley.proto.v1.ListGroupsRequest;
 import parley.proto.v1.ListGroupsResponse;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Post;
 import parley.proto.v1.UpdateGroupRequest;
 
 /** Creates, finds and changes groups, and lists their posts. */
@@ -93,11 +96,8 @@ public record GroupMethods(Pages pages) {
 
   private static void refuseNameOfDeletedGroup(Call call, String name) {
     call.sync();
-    GroupView.Page<GroupView> ever =
-        call.ask(
-            call.reader(),
-            (replica, then) -> replica.groups(call.asOf()).findEver(List.of(name), then));
-    if (!ever.items().isEmpty() && call.groups(call.reader(), List.of(name), List.of()).isEmpty()) {
+    List<GroupView> ever = call.ask(Queries.groupsEver(List.of(name)));
+    if (!ever.isEmpty() && call.ask(Queries.groups(List.of(name), List.of())).isEmpty()) {
       throw new ApiError(
               ErrorReason.NAME_TAKEN,
               "the name '{name}' is already taken by a deleted group, and can't be used again",
@@ -129,19 +129,22 @@ public record GroupMethods(Pages pages) {
       return page.addAllGroups(byIds(call, "ids", request.getIdsList())).build();
     }
     long from = pages.resume(call, ResumeToken.GROUPS, request.getPageToken());
-    GroupView.Page<GroupView> found =
+    GroupsReply found =
         call.ask(
-            call.reader(),
-            (replica, then) ->
-                replica
-                    .groups(call.asOf())
-                    .list(request.getMine(), request.getQuery(), from, size, then));
-    found.items().forEach(group -> page.addGroups(encode(group)));
-    return page.setNextPageToken(nextToken(call, ResumeToken.GROUPS, found)).build();
+            Queries.groups(
+                GroupsRequest.newBuilder()
+                    .setMine(request.getMine())
+                    .setContaining(request.getQuery())
+                    .setFrom(Ints.saturatedCast(from))
+                    .setLimit(size)));
+    GroupView.all(found).forEach(group -> page.addGroups(encode(group)));
+    return page.setNextPageToken(
+            nextToken(call, ResumeToken.GROUPS, found.getMore(), found.getNext()))
+        .build();
   }
 
-  static String nextToken(Call call, ResumeToken kind, GroupView.Page<?> page) {
-    return page.more() ? kind.of(call.cluster(), page.next(), call.asOf()) : "";
+  static String nextToken(Call call, ResumeToken kind, boolean more, int next) {
+    return more ? kind.of(call.cluster(), next, call.asOf()) : "";
   }
 
   private static List<Group> byIds(Call call, String field, List<Long> ids) {
@@ -153,9 +156,7 @@ public record GroupMethods(Pages pages) {
     call.sync();
     // Ids begin with 1 in this interface, and with 0 inside.
     List<Integer> inside = ids.stream().map(id -> Ints.saturatedCast(id - 1)).toList();
-    return call.groups(call.reader(), List.of(), inside).stream()
-        .map(GroupMethods::encode)
-        .toList();
+    return call.ask(Queries.groups(List.of(), inside)).stream().map(GroupMethods::encode).toList();
   }
 
   private Group update(Call call, UpdateGroupRequest request) {
@@ -173,7 +174,7 @@ public record GroupMethods(Pages pages) {
     while (true) {
       GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
       Destination to = GroupAccess.manage(call, request.getUser(), group);
-      if (group.closed() && request.hasClosed() && !request.getClosed()) {
+      if (group.reply().getClosed() && request.hasClosed() && !request.getClosed()) {
         String text =
             "'{group}' can't be opened, because its posts were written for a closed group: create"
                 + " another one";
@@ -185,7 +186,7 @@ public record GroupMethods(Pages pages) {
       Command wanted =
           settings(
               call, to, group, request, deleting && call.knows(EntryCodec.STRICT_FORMAT), false);
-      if (wanted.equals(settings(call, to, group, UNCHANGED, group.deleting(), false))
+      if (wanted.equals(settings(call, to, group, UNCHANGED, group.reply().getDeleting(), false))
           || submit(call, to, wanted)) {
         return group.ref();
       }
@@ -214,12 +215,12 @@ public record GroupMethods(Pages pages) {
       boolean deleted) {
     return new Command.SetGroup(
         to.isDeed() ? "" : call.reader().caller(),
-        change.hasDisplayName() ? change.getDisplayName() : group.displayName(),
-        change.hasAbout() ? change.getAbout() : group.about(),
-        change.getClosed() || group.closed(),
-        change.hasManagersOnly() ? change.getManagersOnly() : group.managersOnly(),
+        change.hasDisplayName() ? change.getDisplayName() : group.reply().getDisplayName(),
+        change.hasAbout() ? change.getAbout() : group.reply().getAbout(),
+        change.getClosed() || group.reply().getClosed(),
+        change.hasManagersOnly() ? change.getManagersOnly() : group.reply().getManagersOnly(),
         deleted,
-        group.settingsIndex(),
+        group.reply().getSettingsIndex(),
         deleting);
   }
 
@@ -239,34 +240,33 @@ public record GroupMethods(Pages pages) {
       throw GroupAccess.notMember(group.ref());
     }
     Viewer viewer = Viewer.find(call, request.getViewer());
-    PostQuery query =
-        stretch.query(
-            new PostQuery.InGroup(group.ref(), tag),
-            request.getQuery().isBlank()
-                ? PostQuery.Filter.POSTS
-                : PostQuery.Filter.search(
-                    request.getQuery(), true, Pages.isResumable(request.getRange())));
+    HistoryRequest.Builder which =
+        HistoryRequest.newBuilder().setGroup(group.ref().id()).setTag(tag);
+    if (!request.getQuery().isBlank()) {
+      which.setWords(request.getQuery()).setOperators(true).setListed(true);
+    }
+    PostDetails details =
+        pages
+            .details(call, viewer)
+            .withUsers(request.getWithUsers())
+            .withParents(request.getWithParents());
     TimelinePage page =
         call.await(
             then ->
-                pages.read(
+                pages.timeline(
                     call,
-                    NamedUser.NOBODY,
-                    viewer,
                     viewer.reader(call),
-                    query,
+                    which,
+                    stretch,
                     size,
-                    request.getWithUsers(),
+                    details,
+                    () -> GroupAccess.notMember(group.ref()),
                     then));
-    List<Post> parents =
-        request.getWithParents()
-            ? call.await(then -> pages.parents(call, viewer, page.posts(), then))
-            : List.of();
     return ListPostsResponse.newBuilder()
-        .addAllParents(parents)
+        .addAllParents(page.parents())
         .addAllPosts(page.posts())
         .addAllUsers(page.users())
-        .setNextPageToken(stretch.token(page.next()))
+        .setNextPageToken(page.nextPageToken())
         .setIncomplete(page.stoppedAt().isPresent())
         .setResumeAfter(page.stoppedAt().orElse(0))
         .build();
@@ -277,27 +277,26 @@ public record GroupMethods(Pages pages) {
   }
 
   private static Group encode(GroupView group) {
-    GroupView.Membership own = group.own();
     Group.Builder encoded =
         Group.newBuilder()
             .setName(group.ref().name())
             .setId(group.ref().id() + 1L)
-            .setDisplayName(group.displayName())
-            .setAbout(group.about())
-            .setClosed(group.closed())
-            .setManagersOnly(group.managersOnly())
-            .setNeedsManager(group.needsManager())
-            .setOnlyManager(own.isOnlyManager())
-            .setMemberCount(group.members())
-            .setRequestCount(group.requests())
-            .addAllManagers(group.visibleManagers())
-            .setRoleValue(own.role().ordinal())
-            .setNotify(own.notifies())
-            .setHideFromHome(own.hidesFromHome())
-            .setReadIndex(own.readIndex())
-            .setUnreadCount(own.unread());
-    if (group.createdMs() != 0) {
-      encoded.setCreateTime(PostMapping.time(group.createdMs()));
+            .setDisplayName(group.reply().getDisplayName())
+            .setAbout(group.reply().getAbout())
+            .setClosed(group.reply().getClosed())
+            .setManagersOnly(group.reply().getManagersOnly())
+            .setNeedsManager(group.reply().getNeedsManager())
+            .setOnlyManager(group.reply().getOnlyManager())
+            .setMemberCount(group.reply().getMembers())
+            .setRequestCount(group.reply().getRequests())
+            .addAllManagers(group.reply().getVisibleManagersList())
+            .setRoleValue(group.role().ordinal())
+            .setNotify(group.reply().getNotify())
+            .setHideFromHome(group.reply().getHideFromHome())
+            .setReadIndex(group.reply().getReadIndex())
+            .setUnreadCount(group.reply().getUnread());
+    if (group.reply().getCreatedMs() != 0) {
+      encoded.setCreateTime(PostMapping.time(group.reply().getCreatedMs()));
     }
     return encoded.build();
   }

@@ -1,5 +1,6 @@
 package parley.frontend.v1.groups;
 
+import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.community.EarlierLinks;
@@ -30,6 +31,9 @@ import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.GroupMembersRequest;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Group;
 import parley.proto.v1.JoinGroupRequest;
@@ -75,15 +79,16 @@ public record MemberMethods(Pages pages) {
       // First, because this group may use the link up. It may also be a group of an earlier link.
       EarlierLinks.of(call, InvitationJobs.ofLink(call, code)).use(call, call.caller(), user);
       // An open group does not use the link up.
-      ByteString link = CommunityReader.digest(call, group.closed() ? code : "");
-      GroupRole role = group.closed() && code.isEmpty() ? GroupRole.REQUESTED : GroupRole.MEMBER;
-      List<String> told = group.closed() ? group.managers() : List.of();
+      ByteString link = CommunityReader.digest(call, group.reply().getClosed() ? code : "");
+      GroupRole role =
+          group.reply().getClosed() && code.isEmpty() ? GroupRole.REQUESTED : GroupRole.MEMBER;
+      List<String> told = group.reply().getClosed() ? group.reply().getManagersList() : List.of();
       CommandResult sent =
           call.submitTo(
               Destination.of(group.ref()),
               "group",
               new Command.SetMembership(user, user, role, true, link, told, 0));
-      if (sent.outcome() == Outcome.NOT_INVITED && !group.closed()) {
+      if (sent.outcome() == Outcome.NOT_INVITED && !group.reply().getClosed()) {
         // The group was closed meanwhile, which happens only once.
         return join(call, request);
       }
@@ -133,33 +138,29 @@ public record MemberMethods(Pages pages) {
             && !call.caller().proves(member.name());
     return Stream.concat(
             tellsMember ? Stream.of(member.name()) : Stream.empty(),
-            to.isDeed() ? group.managers().stream() : Stream.empty())
+            to.isDeed() ? group.reply().getManagersList().stream() : Stream.empty())
         .limit(Command.Report.TOLD_MAX)
         .toList();
   }
 
   private static GroupRole roleOf(Call call, GroupView group, NamedUser user) {
     return find(call, call.reader(), group, user)
-        .map(GroupView.Member::role)
+        .map(each -> GroupRole.of(each.getRoleValue()))
         .orElse(GroupRole.NONE);
   }
 
-  private static Optional<GroupView.Member> find(
+  private static Optional<GroupMembersReply.Member> find(
       Call call, Reader reader, GroupView group, NamedUser user) {
-    GroupView.Page<GroupView.Member> found =
-        call.ask(
-            reader,
-            (replica, then) ->
-                replica.groups(call.asOf()).findMembers(group.ref(), List.of(user.name()), then));
-    return found.items().stream().findFirst();
+    return call.ask(reader, Queries.members(group.ref(), List.of(user.name()))).stream()
+        .findFirst();
   }
 
   private static void checkNewMember(Call call, NamedUser member) {
-    PublicProfile profile = requireVisible(call, member);
-    if (profile.blockedByViewer()) {
+    Profile profile = requireVisible(call, member);
+    if (profile.getBlockedByViewer()) {
       throw CallError.blocked(member);
     }
-    if (!profile.isProtected()) {
+    if (!profile.getHasPassword()) {
       throw CallError.unmet(
           ErrorReason.USER_HAS_NO_PASSWORD,
           "'{name}' has no password, so anybody could read the group in this name: ask an operator"
@@ -169,7 +170,7 @@ public record MemberMethods(Pages pages) {
     call.requireRoom("members to groups");
   }
 
-  private static PublicProfile requireVisible(Call call, NamedUser member) {
+  private static Profile requireVisible(Call call, NamedUser member) {
     String viewer = call.caller() instanceof Principal.SignedIn user ? user.name() : "";
     return call.profile(call.reader(), member.name(), viewer)
         .orElseThrow(() -> CallError.noUser(member));
@@ -212,7 +213,7 @@ public record MemberMethods(Pages pages) {
             .signOnGroups()
             .contains(group.ref().name().toLowerCase(Locale.ROOT))
         && find(call, Reader.HOST, group, member)
-            .filter(found -> found.addedBy().equals(Deed.SIGN_ON))
+            .filter(found -> found.getAddedBy().equals(Deed.SIGN_ON))
             .isPresent()
         && call.account(member.name())
             .filter(account -> account.isLinked() && !account.tokens().isEmpty())
@@ -254,20 +255,23 @@ public record MemberMethods(Pages pages) {
     } else if (!group.isMember() && !call.caller().administers()) {
       throw GroupAccess.notMember(group.ref());
     }
-    GroupView.Page<GroupView.Member> found =
+    GroupMembersReply found =
         call.ask(
-            call.reader(),
-            (replica, then) ->
-                replica
-                    .groups(call.asOf())
-                    .listMembers(group.ref(), request.getRequests(), from, size, then));
+            Queries.members(
+                GroupMembersRequest.newBuilder()
+                    .setGroup(group.ref().id())
+                    .setRequests(request.getRequests())
+                    .setFrom(Ints.saturatedCast(from))
+                    .setLimit(size)));
     ListGroupMembersResponse.Builder page = ListGroupMembersResponse.newBuilder();
-    for (GroupView.Member member : found.items()) {
+    for (GroupMembersReply.Member member : found.getMembersList()) {
       page.addMembersBuilder()
-          .setUser(Profiles.encode(member.profile()))
-          .setRoleValue(member.role().ordinal());
+          .setUser(Profiles.encode(member.getProfile()))
+          .setRoleValue(member.getRoleValue());
     }
-    return page.setNextPageToken(GroupMethods.nextToken(call, ResumeToken.GROUP_MEMBERS, found))
+    return page.setNextPageToken(
+            GroupMethods.nextToken(
+                call, ResumeToken.GROUP_MEMBERS, found.getMore(), found.getNext()))
         .build();
   }
 }

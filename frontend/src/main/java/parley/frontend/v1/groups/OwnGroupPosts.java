@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -49,7 +50,7 @@ record OwnGroupPosts(Pages pages) {
                 posting.post().isPresent() && (group.isNone() || posting.group().equals(group)),
             size,
             PageSize.BYTES_MAX);
-    Pages.Postings page = pages.postings(call, selection, stretch, List.of());
+    Pages.Postings page = pages.postings(call, selection, stretch);
     return ListPostsResponse.newBuilder()
         .addAllPosts(withDetails(call, Viewer.find(call, request.getViewer()), page.entries()))
         .setNextPageToken(page.nextPageToken())
@@ -60,7 +61,7 @@ record OwnGroupPosts(Pages pages) {
   private List<Post> withDetails(Call call, Viewer viewer, List<PostingPage.Posting> entries) {
     List<Integer> ids = entries.stream().map(entry -> entry.group().id()).distinct().toList();
     Set<String> joined =
-        call.groups(call.reader(), List.of(), ids).stream()
+        call.ask(Queries.groups(List.of(), ids)).stream()
             .filter(GroupView::isMember)
             .map(group -> group.ref().name())
             .collect(Collectors.toSet());

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
@@ -18,6 +19,7 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Standing;
+import parley.proto.store.Profile;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -40,7 +42,7 @@ public record AnnouncementsMethod(Pages pages) {
     Pages.Postings page =
         request.getWithPast()
             ? readPast(call, range, size)
-            : new Pages.Postings(read(call, call.reader(), range), "");
+            : new Pages.Postings(begin(call, call.reader(), range).get(), "");
     Viewer viewer = Viewer.find(call, request.getViewer());
     Set<Long> dismissed = dismissed(call, viewer, page.entries());
     List<Posting> listed = new ArrayList<>(page.entries());
@@ -60,9 +62,9 @@ public record AnnouncementsMethod(Pages pages) {
         .build();
   }
 
-  /** Reads the current announcements in a range, newest first. */
-  List<Posting> read(Call call, Reader reader, Stretch range) {
-    return call.await(
+  /** Begins to read the current announcements in a range, newest first. */
+  Supplier<List<Posting>> begin(Call call, Reader reader, Stretch range) {
+    return call.begin(
         then -> reader(call, reader, LISTED_MAX).readCurrent(range.behind(), range.upTo(), then));
   }
 
@@ -84,9 +86,12 @@ public record AnnouncementsMethod(Pages pages) {
   private static List<Long> official(Call call, List<Posting> listed) {
     List<String> authors = listed.stream().map(Posting::user).distinct().toList();
     Set<String> official =
-        call.profiles(call.reader(), authors, List.of(), "").stream()
-            .filter(author -> author.staff() || author.standing() == Standing.ADMINISTRATOR)
-            .map(PublicProfile::name)
+        call.ask(Queries.profiles(authors, "")).stream()
+            .filter(
+                author ->
+                    author.getStaff()
+                        || Standing.of(author.getStandingValue()) == Standing.ADMINISTRATOR)
+            .map(Profile::getName)
             .collect(Collectors.toSet());
     return listed.stream()
         .filter(one -> official.contains(one.user()))

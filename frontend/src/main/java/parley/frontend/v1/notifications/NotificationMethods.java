@@ -1,29 +1,36 @@
 package parley.frontend.v1.notifications;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
-import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.NotificationPages;
 import parley.frontend.v1.steps.Call;
@@ -34,6 +41,7 @@ import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.NoticeGroup;
 import parley.log.ScheduledPosts;
+import parley.proto.store.Profile;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
@@ -41,6 +49,7 @@ import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Report;
+import parley.proto.v1.User;
 
 /** Answers ListNotifications, and reads the same for phones. */
 public record NotificationMethods(
@@ -62,65 +71,142 @@ public record NotificationMethods(
   private ListNotificationsResponse list(Call call, ListNotificationsRequest request) {
     NamedUser user = call.user("user", request.getUser());
     int size = PageSize.of(request.getPageSize());
-    NotificationFilter filter = NotificationFilter.of(user.name(), request);
+    NotificationFilter.of(user.name(), request); // Refuses bad input before any read.
+    // The page merges three lists, which must end at the same index.
     Stretch range =
-        pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
-    PrivateAccount account = call.actAs(user);
-    Reader reader = call.readerAs(user.name());
-    Stretch uncleared = range.after(account.clearedIndex());
-    TalkNews.Page news =
-        request.getWithMessages()
-            ? call.await(then -> talkNews.read(call, user, account, uncleared, size, then))
-            : TalkNews.Page.empty(size);
-    List<Posting> others = new ArrayList<>(postings(news));
-    if (request.getWithAnnouncements()) {
-      // They are read apart from the user's own list, because other rules hide them.
-      announcements
-          .read(call, reader, uncleared)
-          .forEach(
-              one ->
-                  others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
+        pages
+            .range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange())
+            .closedAt(0);
+    Supplier<PrivateAccount> account = call.beginActingAs(user);
+    OptionalInt knownId = services.access().provenId(call.caller(), user.name());
+    if (knownId.isPresent()) {
+      // Few pages reach cleared notifications, so the page is asked for together with the account.
+      Draft draft = read(call, request, knownId.getAsInt(), account, range, size);
+      long cleared = account.get().reply().getClearedIndex();
+      if (cleared <= range.behind() || draft.page.staysAfter(cleared)) {
+        return complete(call, request, account.get(), draft, range.after(cleared));
+      }
     }
-    PersonalRules own = call.await(then -> personal.read(user.name(), call::isPending, then));
+    Stretch uncleared = range.after(account.get().reply().getClearedIndex());
+    Draft draft = read(call, request, account.get().id(), account, uncleared, size);
+    return complete(call, request, account.get(), draft, uncleared);
+  }
+
+  /** A page as the replica has sent it, with all that was needed to select it. */
+  private record Draft(
+      NotificationPage page,
+      NotificationRules rules,
+      PostDetails details,
+      TalkNews.Page news,
+      Reader reader) {}
+
+  /** Asks for the messages, the announcements and the user's own list in one call. */
+  private Draft read(
+      Call call,
+      ListNotificationsRequest request,
+      int userId,
+      Supplier<PrivateAccount> account,
+      Stretch range,
+      int size) {
+    String user = request.getUser();
+    Reader own = call.readerAs(user);
+    Supplier<TalkNews.Page> news =
+        request.getWithMessages()
+            ? talkNews.begin(call, new NamedUser("user", user), account, range, size)
+            : () -> TalkNews.Page.empty(size);
+    // They are read apart from the user's own list, because other rules hide them.
+    Supplier<List<Posting>> announced =
+        request.getWithAnnouncements() ? announcements.begin(call, own, range) : List::of;
     NotificationRules rules =
         new NotificationRules(
-            user.name(),
-            own,
+            user,
+            call.await(then -> personal.read(user, call::isPending, then)),
             request.getWithPostAlerts(),
             request.getWithTimedEvents(),
             request.getWithReportResults());
-    UnreadCount.Unread unread =
-        call.await(then -> unreadCount.read(reader, account, rules, call::isPending, then));
-    Viewer viewer = new Viewer(user.name(), account.id(), true);
+    NotificationFilter filter = NotificationFilter.of(user, request);
     PostingPage.Selection selection =
         rules.select(
-            account.id(),
-            reader.readsGroups() ? reader : call.reader().withoutGroups(),
+            userId,
+            own.readsGroups() ? own : call.reader().withoutGroups(),
             filter,
-            filter.isGrouping() ? Math.min(news.size(), NoticeGroup.PAGE_MAX) : news.size(),
+            filter.isGrouping() ? Math.min(size, NoticeGroup.PAGE_MAX) : size,
             PageSize.BYTES_MAX);
-    NotificationPage page = NotificationPage.read(call, selection, filter, uncleared, others);
-    Optional<Map<Long, Notification.Summary>> summaries =
-        page.summaries(call, selection.reader(), filter, account.clearedIndex());
-    if (summaries.isEmpty()) {
-      return list(call, request.toBuilder().clearGroupedKinds().build());
-    }
-    UnaryOperator<Post> detailed = pages.details(call, viewer, PostingPage.posts(page.entries()));
+    PostDetails details =
+        pages.details(call, new Viewer(user, userId, true)).withUsers(request.getWithUsers());
+    PostingPage page = new PostingPage(services, call::isPending, selection).with(details);
+    Lookup.Found first = call.ask(selection.reader(), page.firstQuestion(range));
+    List<Posting> others = new ArrayList<>(postings(news.get()));
+    announced
+        .get()
+        .forEach(
+            one -> others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
+    page.with(others, news.get().size());
+    NotificationPage found =
+        call.await(
+            then ->
+                page.resume(
+                    first,
+                    (entries, next) ->
+                        then.accept(NotificationPage.of(entries, next, filter, range))));
+    return new Draft(found, rules, details, news.get(), selection.reader());
+  }
+
+  private ListNotificationsResponse complete(
+      Call call,
+      ListNotificationsRequest request,
+      PrivateAccount account,
+      Draft draft,
+      Stretch uncleared) {
+    Reader own = call.readerAs(request.getUser());
+    Supplier<UnreadCount.Unread> unread =
+        request.getWithoutUnread()
+            ? () ->
+                new UnreadCount.Unread(List.of(), account.reply().getNotificationsIndex(), false)
+            : call.begin(
+                then -> unreadCount.read(own, account, draft.rules, call::isPending, then));
+    NotificationPage page = draft.page;
+    Map<Long, Notification.Summary> summaries =
+        page.summaries(call, draft.reader, account.reply().getClearedIndex());
+    Map<Long, Post> posts = new HashMap<>();
+    draft
+        .details
+        .complete(call, PostingPage.posts(page.entries()))
+        .forEach(post -> posts.put(post.getIndex(), post));
+    List<Notification> notifications =
+        withoutHiddenNames(
+            call,
+            own,
+            page.entries().stream()
+                .map(
+                    one ->
+                        encode(one, page.filter(), post -> posts.get(post.getIndex()), draft.news))
+                .filter(draft.rules::keeps)
+                .map(one -> withSummary(one, summaries))
+                .toList());
     return ListNotificationsResponse.newBuilder()
-        .addAllNotifications(
-            withoutHiddenNames(
-                call,
-                reader,
-                page.entries().stream()
-                    .map(one -> encode(one, filter, detailed, news))
-                    .filter(rules::keeps)
-                    .map(one -> withSummary(one, summaries.get()))
-                    .toList()))
+        .addAllNotifications(notifications)
+        .addAllUsers(named(notifications, draft.details.users()))
         .setNextPageToken(uncleared.token(page.next()))
-        .setUnread(unread.count())
-        .setUnreadPartial(unread.isPartial())
-        .setReadIndex(unread.readIndex())
+        .setUnread(unread.get().count())
+        .setUnreadPartial(unread.get().isPartial())
+        .setReadIndex(unread.get().readIndex())
         .build();
+  }
+
+  /**
+   * The replica also sends the users of entries that a page leaves out, or whose actor it hides.
+   */
+  private static List<User> named(List<Notification> page, Collection<User> users) {
+    Set<String> names = new HashSet<>();
+    for (Notification one : users.isEmpty() ? List.<Notification>of() : page) {
+      names.add(one.getUser());
+      for (Post post : List.of(one.getPost(), one.getPost().getQuote().getPost())) {
+        Collections.addAll(names, post.getAuthor(), post.getReplyToAuthor());
+        names.addAll(post.getMentionsList());
+      }
+    }
+    return users.stream().filter(user -> names.contains(user.getName())).toList();
   }
 
   private static Notification withSummary(
@@ -136,7 +222,7 @@ public record NotificationMethods(
     List<String> reported =
         page.stream().filter(isResult).map(Notification::getAbout).distinct().toList();
     List<String> known =
-        call.profiles(reader, reported, List.of(), "").stream().map(PublicProfile::name).toList();
+        call.ask(reader, Queries.profiles(reported, "")).stream().map(Profile::getName).toList();
     return page.stream()
         .map(
             one ->
@@ -163,7 +249,9 @@ public record NotificationMethods(
           PostingPage.Receiver found =
               (postings, next) ->
                   then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
-          new PostingPage(services, call::isPending, all, found).with(postings(news)).read(stretch);
+          new PostingPage(services, call::isPending, all)
+              .with(postings(news), news.size())
+              .read(stretch, found);
         };
     talkNews.read(
         call,

@@ -1,15 +1,13 @@
 package parley.frontend.v1.notifications;
 
-import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -24,6 +22,12 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.log.Standing;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.Profile;
+import parley.proto.store.UsersReply;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.GetReadReceiptsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.ReadReceipts;
@@ -49,7 +53,7 @@ public record ReadReceiptsMethod(Pages pages) {
     long from = pages.resume(call, ResumeToken.READ_RECEIPTS, request.getPageToken());
     call.actAs(author);
     Reader reader = call.readerAs(author.name());
-    Lookup.Found found = call.lookUp(reader, new Lookup(call.asOf()).command(index));
+    Lookup.Found found = call.ask(reader, new Lookup().command(index));
     if (!(found.commands().get(index) instanceof Command.Post post
         && post.author().equals(author.name())
         && More.decode(post.more()).isAnnouncement())) {
@@ -63,19 +67,20 @@ public record ReadReceiptsMethod(Pages pages) {
   /** The members to whom one version of an announcement is addressed, as its author sees them. */
   private record Audience(Call call, Reader author, GroupRef group, long version) {
     ReadReceipts receipts(long from, int size, boolean withCounts) {
-      List<PublicProfile> unread = new ArrayList<>();
+      List<Profile> unread = new ArrayList<>();
       int memberCount = 0;
       int readCount = 0;
-      UserPage batch = new UserPage(List.of(), List.of(), from, true);
+      UsersReply batch =
+          UsersReply.newBuilder().setNext(Ints.saturatedCast(from)).setMore(true).build();
       int examined = 0;
-      while (examined < EXAMINED_MAX && batch.more() && (withCounts || unread.size() <= size)) {
+      while (examined < EXAMINED_MAX && batch.getMore() && (withCounts || unread.size() <= size)) {
         // Without counts, the first batch may fill the page. Each further one is twice as large.
         int wanted = withCounts ? BATCH_MEMBERS : Math.min(BATCH_MEMBERS, examined + size + 1);
         int limit = Math.min(wanted, EXAMINED_MAX - examined);
         examined += limit;
-        batch = users(batch.next(), limit);
-        List<PublicProfile> members = batch.profiles().stream().filter(this::isAddressed).toList();
-        List<PublicProfile> missing = withoutDismissal(members);
+        batch = users(batch.getNext(), limit);
+        List<Profile> members = batch.getProfilesList().stream().filter(this::isAddressed).toList();
+        List<Profile> missing = withoutDismissal(members);
         memberCount += members.size();
         readCount += members.size() - missing.size();
         missing.stream().limit(size + 1L - unread.size()).forEach(unread::add);
@@ -85,54 +90,56 @@ public record ReadReceiptsMethod(Pages pages) {
       if (withCounts) {
         page.setMemberCount(memberCount)
             .setReadCount(readCount)
-            .setPartial(batch.more())
+            .setPartial(batch.getMore())
             .setUnusedInvitationCount(unusedInvitations());
       }
-      if (unread.size() > size || batch.more()) {
-        long next = unread.size() > size ? unread.get(size).id() : batch.next();
+      if (unread.size() > size || batch.getMore()) {
+        long next = unread.size() > size ? unread.get(size).getId() : batch.getNext();
         page.setNextPageToken(ResumeToken.READ_RECEIPTS.of(call.cluster(), next, call.asOf()));
       }
       return page.build();
     }
 
     private int unusedInvitations() {
-      CommunityView view =
-          call.ask(author, (replica, then) -> replica.invitations(0, call.asOf(), then));
-      return view.invitations().stream()
-          .filter(one -> one.forUser().isEmpty() && one.worksIn(call.cluster()))
-          .filter(one -> group.isNone() || one.groups().contains(group.name()))
-          .mapToInt(CommunityView.Invitation::unusedLinks)
+      return call.ask(author, Queries.invitations(0)).stream()
+          .filter(one -> one.getFor().isEmpty() && CommunityView.works(one, call.cluster()))
+          .filter(one -> group.isNone() || one.getGroupsList().contains(group.name()))
+          .mapToInt(CommunityReply.Invitation::getUnusedLinks)
           .sum();
     }
 
-    private UserPage users(long from, int limit) {
+    private UsersReply users(long from, int limit) {
       if (group.isNone()) {
         return call.ask(
-            author, (replica, then) -> replica.usersWith("", "", call.asOf(), from, limit, then));
+            author,
+            Queries.users(
+                UsersRequest.newBuilder()
+                    .setWithProfiles(true)
+                    .setFrom(Ints.saturatedCast(from))
+                    .setLimit(limit)));
       }
-      GroupView.Page<GroupView.Member> page =
-          call.ask(
-              author,
-              (replica, then) ->
-                  replica.groups(call.asOf()).listMembers(group, false, from, limit, then));
-      List<PublicProfile> profiles = page.items().stream().map(GroupView.Member::profile).toList();
-      return new UserPage(
-          Lists.transform(profiles, PublicProfile::name), profiles, page.next(), page.more());
+      GroupMembersReply page = call.ask(author, Queries.members(group, from, limit));
+      UsersReply.Builder users =
+          UsersReply.newBuilder().setNext(page.getNext()).setMore(page.getMore());
+      page.getMembersList()
+          .forEach(one -> users.addNames(one.getProfile().getName()).addProfiles(one.getProfile()));
+      return users.build();
     }
 
-    private boolean isAddressed(PublicProfile user) {
-      return user.standing().isMember() && !user.name().equals(author.caller());
+    private boolean isAddressed(Profile user) {
+      return Standing.of(user.getStandingValue()).isMember()
+          && !user.getName().equals(author.caller());
     }
 
-    private List<PublicProfile> withoutDismissal(List<PublicProfile> members) {
-      Lookup lookup = new Lookup(call.asOf());
+    private List<Profile> withoutDismissal(List<Profile> members) {
+      Lookup lookup = new Lookup();
       members.forEach(member -> lookup.length(dismissals(member)));
-      Lookup.Found found = call.lookUp(author, lookup);
+      Lookup.Found found = call.ask(author, lookup);
       return members.stream().filter(member -> found.length(dismissals(member)) == 0).toList();
     }
 
-    private long dismissals(PublicProfile member) {
-      return PostingKind.DISMISSALS.mine(Math.toIntExact(member.id()), version);
+    private long dismissals(Profile member) {
+      return PostingKind.DISMISSALS.mine(Math.toIntExact(member.getId()), version);
     }
   }
 }

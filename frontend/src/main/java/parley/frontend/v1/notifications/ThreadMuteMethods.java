@@ -50,15 +50,13 @@ public record ThreadMuteMethods(TalkReader talks) {
   private long root(Call call, NamedUser user, long index) {
     InputRules.checkIndex("index", index);
     Lookup.Found found =
-        call.lookUp(call.readerAs(user.name()), new Lookup(call.asOf()).command(index).withRoots());
+        call.ask(call.readerAs(user.name()), new Lookup().command(index).withRoots());
     PostPlace post = found.post(index);
     if (!post.isNone()) {
       boolean isBoost = post.index() != index;
       return isBoost ? root(call, user, post.index()) : found.root(index);
     }
-    return talks
-        .readIfProven(call, user, call.actAs(user), new Lookup(call.asOf()).command(index))
-        .stream()
+    return talks.readIfProven(call, user, call.actAs(user), new Lookup().command(index)).stream()
         .findFirst()
         .orElseThrow(() -> CallError.noPost("index", index))
         .talkAt(index);

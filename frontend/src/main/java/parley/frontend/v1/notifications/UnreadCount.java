@@ -145,18 +145,16 @@ public final class UnreadCount {
       NotificationRules rules,
       BooleanSupplier isWanted,
       Consumer<Unread> then) {
-    long readIndex = privateAccount.notificationsIndex();
+    long readIndex = privateAccount.reply().getNotificationsIndex();
+    NotificationFilter all = new NotificationFilter(rules.user(), List.of());
     new PostingPage(
             services,
             isWanted,
-            rules.select(
-                privateAccount.id(),
-                user,
-                new NotificationFilter(rules.user(), List.of()),
-                MAX,
-                Integer.MAX_VALUE),
+            rules.select(privateAccount.id(), user, all, MAX, Integer.MAX_VALUE))
+        .read(
+            privateAccount.seenIndex(),
+            services.timeline().appliedIndex(),
             (postings, next) ->
-                then.accept(new Unread(postings, readIndex, next != 0 && postings.size() < MAX)))
-        .read(privateAccount.seenIndex(), services.timeline().appliedIndex(), false);
+                then.accept(new Unread(postings, readIndex, next != 0 && postings.size() < MAX)));
   }
 }

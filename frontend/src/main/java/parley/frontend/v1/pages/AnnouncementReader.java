@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
@@ -43,7 +42,7 @@ public record AnnouncementReader(
       return index;
     }
     return Iterables.getLast(
-        call.lookUp(reader, call.newest(PostingKind.CORRECTIONS.key(index), 1)).commands().keySet(),
+        call.ask(reader, call.newest(PostingKind.CORRECTIONS.key(index), 1)).commands().keySet(),
         index);
   }
 
@@ -76,12 +75,9 @@ public record AnnouncementReader(
       return;
     }
     long asOf = services.timeline().appliedIndex();
-    Lookup lookup = new Lookup(asOf).part(Iterables.getLast(newestFirst).index(), asOf, false, 1);
+    Lookup lookup = new Lookup().part(Iterables.getLast(newestFirst).index(), asOf, false, 1);
     newestFirst.forEach(one -> lookup.list(PostingKind.DISMISSALS.mine(userId, one.index())));
-    services
-        .replicas()
-        .as(reader)
-        .lookup(lookup, new ReplicaCallback<>(isWanted, found -> then.accept(dismissed(found))));
+    services.replicas().ask(reader, lookup, isWanted, found -> then.accept(dismissed(found)));
   }
 
   /** The keys are hashes, so this checks the commands themselves. */
@@ -140,7 +136,7 @@ public record AnnouncementReader(
     PostingPage.Selection newest =
         new PostingPage.Selection(
             LIST, as, AnnouncementReader::isLastVersion, limit, PageSize.BYTES_MAX);
-    new PostingPage(services, isWanted, newest, then).read(behind, upTo, false);
+    new PostingPage(services, isWanted, newest).read(behind, upTo, then);
   }
 
   /** Replicas return only the last correction of a post. */

@@ -12,14 +12,12 @@ import java.util.function.IntFunction;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PollResults;
-import parley.frontend.replicas.PostViews;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.personal.PersonalRulesCache;
-import parley.log.Command;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.PollResults;
+import parley.proto.store.PostView;
 import parley.proto.v1.Post;
 
 /**
@@ -40,13 +38,8 @@ public final class EditedPostReader {
    */
   public record Shown(Post post, long root, boolean followsAuthor) implements Result {}
 
-  /** Why there is no post. */
-  public enum Absent implements Result {
-    /** It is deleted, or the user may not read it or has muted its author. */
-    HIDDEN,
-    /** The replica's release cannot read for many users. */
-    UNSUPPORTED
-  }
+  /** The post is deleted, or the user may not read it or has muted its author. */
+  public record Hidden() implements Result {}
 
   private record Waiter(PendingCall call, String user, Consumer<Result> then) {}
 
@@ -89,12 +82,11 @@ public final class EditedPostReader {
       return;
     }
     Lookup lookup =
-        new Lookup(services.timeline().appliedIndex())
+        new Lookup()
             .postFor(post, Lists.transform(batch, Waiter::user))
-            .poll(post)
+            .details(HistoryRequest.Details.getDefaultInstance())
             .withRoots();
-    PostDetails.COUNTED.forEach(kind -> lookup.length(kind.key(post)));
-    Consumer<PostViews> onAnswer =
+    Consumer<Lookup.Found> onAnswer =
         answer -> {
           askNext(post);
           // The text may be newer than this frontend's timeline, and so than the end of a token.
@@ -103,24 +95,16 @@ public final class EditedPostReader {
               .whenCurrent(() -> isWanted(batch), () -> distribute(post, batch, answer));
         };
     // Always wanted, because the rest of the queue waits for this answer.
-    services
-        .replicas()
-        .as(Reader.HOST.withGroups())
-        .postViews(lookup, new ReplicaCallback<>(() -> true, onAnswer));
+    services.replicas().ask(Reader.HOST.withGroups(), lookup, () -> true, onAnswer);
   }
 
   private static boolean isWanted(List<Waiter> batch) {
     return batch.stream().anyMatch(waiter -> waiter.call.isPending());
   }
 
-  private void distribute(long index, List<Waiter> batch, PostViews answer) {
-    Lookup.Found found = answer.found();
-    if (answer.views().isEmpty()) {
-      complete(batch, i -> Absent.UNSUPPORTED);
-    } else if (found.commands().get(index) instanceof Command.Post command) {
-      Post post =
-          PostDetails.details(Viewer.NOBODY, found)
-              .apply(PostMapping.encode(new IndexedPost(index, command, found.group(index))));
+  private void distribute(long index, List<Waiter> batch, Lookup.Found found) {
+    if (found.logged(index).isPresent()) {
+      Post post = PostMapping.decode(found.reply().getPage().getDetailedPosts(0));
       personal.read(
           post.getGroup().isEmpty() ? post.getAuthor() : post.getGroup(),
           () -> isWanted(batch),
@@ -130,12 +114,12 @@ public final class EditedPostReader {
                   i ->
                       resultFor(
                           batch.get(i),
-                          answer.views().get(i),
+                          found.reply().getPostViews(i),
                           post,
                           found,
                           owner.pins().contains(index))));
     } else {
-      complete(batch, i -> Absent.HIDDEN);
+      complete(batch, i -> new Hidden());
     }
   }
 
@@ -148,24 +132,27 @@ public final class EditedPostReader {
   }
 
   private Result resultFor(
-      Waiter waiter, PostViews.View view, Post post, Lookup.Found found, boolean isPinned) {
-    if (!view.isShown()) {
-      return Absent.HIDDEN;
+      Waiter waiter, PostView view, Post post, Lookup.Found found, boolean isPinned) {
+    if (!view.getShown()) {
+      return new Hidden();
     }
     Post.Builder own =
         post.toBuilder()
             .setPinned(
                 isPinned && (!post.getGroup().isEmpty() || post.getAuthor().equals(waiter.user)));
-    PostMapping.addReactions(view.reactions(), own);
-    PollResults votes = found.polls().get(post.getIndex());
+    PostMapping.addReactions(view.getReactions(), own);
+    PollResults votes = found.reply().getPage().getPollsMap().get(post.getIndex());
     if (votes != null) {
       own.setPoll(
           PollMapping.withResults(
               post.getPoll(),
-              new PollResults(votes.totals(), votes.voters(), view.ownChoices()),
+              votes.toBuilder()
+                  .clearOwnChoices()
+                  .addAllOwnChoices(view.getOwnChoicesList())
+                  .build(),
               waiter.call.caller().proves(waiter.user),
               services.time().nowMs()));
     }
-    return new Shown(own.build(), found.root(post.getIndex()), view.followsAuthor());
+    return new Shown(own.build(), found.root(post.getIndex()), view.getFollowsAuthor());
   }
 }

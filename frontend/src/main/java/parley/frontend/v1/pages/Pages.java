@@ -1,47 +1,47 @@
 package parley.frontend.v1.pages;
 
-import java.util.HashMap;
+import com.google.common.primitives.Ints;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.replicas.FoundPosts;
-import parley.frontend.replicas.PollResults;
-import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
-import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.UsersReply;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
+import parley.proto.v1.User;
 
 /** Finds where the page of a request begins, and reads pages of posts. Owned by the loop. */
 public final class Pages {
   private final FrontendLoop loop;
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final PostDetails details;
+  private final ViewerMarks marks;
   private final PageDecoder decoder = new PageDecoder();
 
   public Pages(
-      FrontendLoop loop, FrontendServices services, ReadBarrier readings, PostDetails details) {
+      FrontendLoop loop,
+      FrontendServices services,
+      ReadBarrier readings,
+      PersonalRulesCache personal) {
     this.loop = loop;
     this.services = services;
     this.readings = readings;
-    this.details = details;
+    this.marks = new ViewerMarks(services, personal);
   }
 
   /**
@@ -79,50 +79,70 @@ public final class Pages {
     return postings(
         call,
         new PostingPage.Selection(List.of(list), reader, posting -> true, size, PageSize.BYTES_MAX),
-        stretch,
-        List.of());
+        stretch);
   }
 
-  /** Does the same for any selection, {@linkplain PostingPage#with with} entries from elsewhere. */
-  public Postings postings(
-      Call call,
-      PostingPage.Selection selection,
-      Stretch stretch,
-      List<PostingPage.Posting> others) {
+  /** Does the same for any selection. */
+  public Postings postings(Call call, PostingPage.Selection selection, Stretch stretch) {
+    return await(call, new PostingPage(services, call::isPending, selection), stretch);
+  }
+
+  private static Postings await(Call call, PostingPage page, Stretch stretch) {
     return call.await(
         then ->
-            new PostingPage(
-                    services,
-                    call::isPending,
-                    selection,
-                    (found, next) -> then.accept(new Postings(found, stretch.token(next))))
-                .with(others)
-                .read(stretch));
+            page.read(
+                stretch, (found, next) -> then.accept(new Postings(found, stretch.token(next)))));
   }
 
-  /** Returns a function that adds counts and the viewer's reactions to any of these posts. */
-  public UnaryOperator<Post> details(Call call, Viewer viewer, List<Post> posts) {
-    return call.await(then -> details.read(call, viewer, posts, then));
+  /** A page of posts with their details, newest first. */
+  public record Posts(List<Post> posts, String nextPageToken) {}
+
+  /** Reads the posts in a list of the posting index. */
+  public void posts(
+      PendingCall call,
+      Viewer viewer,
+      PostingPage.Selection selection,
+      Stretch stretch,
+      Consumer<Posts> then) {
+    PostDetails details = details(call, viewer);
+    new PostingPage(services, call::isPending, selection)
+        .with(details)
+        .read(
+            stretch,
+            (found, next) ->
+                details.finish(
+                    PostingPage.posts(found),
+                    posts -> then.accept(new Posts(posts, stretch.token(next)))));
   }
 
-  /**
-   * Continues with the posts that the replies of a page answer, if the page lacks them. Leaves out
-   * those that the caller may not read, and those of users whom the viewer has muted.
-   */
-  public void parents(PendingCall call, Viewer viewer, List<Post> page, Consumer<List<Post>> then) {
-    new ParentPosts(services, details).read(call, viewer, page, then);
+  /** Begins to collect the posts of one response. */
+  public PostDetails details(PendingCall call, Viewer viewer) {
+    return new PostDetails(marks, decoder, call, viewer);
   }
 
-  /** Returns the posts with their counts and the viewer's reactions. */
+  /** Adds the details to posts that were not read as a page. */
   public List<Post> detailed(Call call, Viewer viewer, List<Post> posts) {
-    return posts.stream().map(details(call, viewer, posts)).toList();
+    return details(call, viewer).complete(call, posts);
   }
 
+  /** A page of users. */
+  public record Users(List<User> users, String nextPageToken) {}
+
   /**
-   * Returns the token for the users behind a page that was read as of this index, or "" at the end.
+   * Reads a page of users.
+   *
+   * @param user the user in the request; the call ends if there is no such user
+   * @param from the result of {@link #resume}
    */
-  public String next(ResumeToken kind, UserPage page, long asOf) {
-    return page.more() ? kind.of(services.timeline().cluster(), page.next(), asOf) : "";
+  public Users users(
+      Call call, ResumeToken kind, NamedUser user, long from, UsersRequest.Builder which) {
+    long asOf = call.asOf();
+    UsersReply found =
+        call.ask(Queries.users(which.setFrom(Ints.saturatedCast(from)).setWithProfiles(true)));
+    user.requireKnown(found.getUnknownUser());
+    return new Users(
+        Profiles.encodeFor(call, which.getViewer(), found.getProfilesList()),
+        found.getMore() ? kind.of(call.cluster(), found.getNext(), asOf) : "");
   }
 
   /** Continues when this frontend has the part of the timeline that a request wants. */
@@ -131,7 +151,11 @@ public final class Pages {
     InputRules.checkIndexIfAny("range.before", range.getBefore());
     InputRules.checkIndexIfAny("range.after", range.getAfter());
     if (pageToken.isEmpty()) {
-      readings.whenCurrent(call, () -> then.accept(first(kind, range)));
+      if (call.isConfirmed()) {
+        then.accept(first(kind, range));
+      } else {
+        readings.whenCurrent(call, () -> then.accept(first(kind, range)));
+      }
       return;
     }
     if (!range.equals(Range.getDefaultInstance())) {
@@ -147,8 +171,7 @@ public final class Pages {
     // A search that timed out before its first answer continues before the index after the newest.
     boolean mayBeSearch = kind == ResumeToken.SEARCH || kind == ResumeToken.GROUP_POSTS;
     long needed = mayBeSearch ? Math.max(0, asOf - 1) : asOf;
-    Stretch rest =
-        new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), false, needed);
+    Stretch rest = new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), needed);
     readings.whenReached(call, token.field(), token.cluster(), needed, () -> then.accept(rest));
   }
 
@@ -171,103 +194,59 @@ public final class Pages {
 
   private Stretch first(ResumeToken kind, Range range) {
     long asOf = services.timeline().appliedIndex();
+    // A page of the oldest posts has no token, so its caller must allow an early end.
+    boolean mayEndEarly = !range.getOldest() || range.getAllowIncomplete();
     long upTo = range.getBefore() == 0 ? asOf : Math.min(asOf, range.getBefore() - 1);
     return new Stretch(
-        kind, services.timeline().cluster(), range.getAfter(), upTo, range.getOldest(), asOf);
+        kind,
+        services.timeline().cluster(),
+        range.getAfter(),
+        upTo,
+        range.getOldest(),
+        asOf,
+        range.getBefore() == 0,
+        mayEndEarly);
   }
 
   /**
-   * Reads a page of posts with their details, as of the newest index that this frontend has
-   * applied.
+   * Reads a page of a timeline.
    *
-   * @param user the user in the query; the call ends if there is no such user
-   * @param reader who reads the posts
+   * @param which selects the posts, but not their range
+   * @param unknown the error if its user or group does not exist for the reader
    */
-  public void read(
+  public void timeline(
       PendingCall call,
-      NamedUser user,
-      Viewer viewer,
       Reader reader,
-      PostQuery query,
+      HistoryRequest.Builder which,
+      Stretch stretch,
       int size,
-      boolean withUsers,
+      PostDetails details,
+      Supplier<ApiError> unknown,
       Consumer<TimelinePage> then) {
-    PostQuery.Details wanted =
-        new PostQuery.Details(
-            services.timeline().appliedIndex(), viewer.name(), viewer.mayActAs(), withUsers);
-    ReaderQuestions questions = services.replicas().as(reader);
-    Runnable unknown =
-        () ->
-            call.fail(
-                query.whose() instanceof PostQuery.InGroup in
-                    ? GroupAccess.notMember(in.group())
-                    : CallError.noUser(user));
-    Map<Long, PollResults> polls = new HashMap<>();
-    Consumer<FoundPosts> keepPolls =
-        answer -> answer.details().ifPresent(it -> polls.putAll(it.polls()));
     PostPage.Source source =
-        (rest, limit, isWanted, page) ->
-            questions.page(
-                rest,
-                limit,
-                wanted,
-                new ReplicaCallback<>(
+        (request, isWanted, page) ->
+            services
+                .replicas()
+                .ask(
+                    reader,
+                    Queries.history(request),
                     () -> call.isPending() && isWanted.getAsBoolean(),
-                    keepPolls.andThen(page),
-                    unknown));
-    Consumer<TimelinePage> found =
-        page -> {
-          if (page.readIndex().isPresent()) {
-            TimelinePage counted =
-                polls.isEmpty() ? page : page.map(details.results(call, viewer, polls));
-            details.readMarks(
-                call, viewer, page.posts(), marked -> then.accept(counted.map(marked)));
-          } else {
-            // A replica of release 0.3 or older has answered, or the posts are very long.
-            addDetails(
-                call,
-                viewer,
-                page.posts(),
-                page.next(),
-                (posts, next) ->
-                    then.accept(
-                        new TimelinePage(
-                            posts, next, List.of(), OptionalLong.empty(), page.stoppedAt())));
-          }
-        };
+                    found -> {
+                      if (found.getUnknownUser()) {
+                        call.fail(unknown.get());
+                      } else {
+                        page.accept(found);
+                      }
+                    });
     // Blocks hide posts from a signed-in user, even if the request names no viewer.
     boolean mayMeetBlocks =
         call.caller() instanceof Principal.SignedIn
-            && (query.whose() instanceof PostQuery.Everybody
-                || query.whose() instanceof PostQuery.InGroup
-                || query.filter().withBoosts());
-    boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty() || mayMeetBlocks;
-    new PostPage(size, leavesOut, source, decoder, found).start(query, loop);
-  }
-
-  /** Does the same for the posts in a list of the posting index. */
-  public void read(
-      PendingCall call,
-      Viewer viewer,
-      PostingPage.Selection selection,
-      Stretch stretch,
-      PostPage.Receiver then) {
-    PostingPage.Receiver found =
-        (postings, next) -> addDetails(call, viewer, PostingPage.posts(postings), next, then);
-    new PostingPage(services, call::isPending, selection, found).read(stretch);
-  }
-
-  private void addDetails(
-      PendingCall call, Viewer viewer, List<Post> posts, long next, PostPage.Receiver then) {
-    details.read(
-        call, viewer, posts, detailed -> then.accept(posts.stream().map(detailed).toList(), next));
-  }
-
-  /**
-   * Returns whether a search may end early. Oldest-first pages have no token, so their caller must
-   * allow it.
-   */
-  public static boolean isResumable(Range range) {
-    return !range.getOldest() || range.getAllowIncomplete();
+            && (which.hasEverybody() || which.hasGroup() || which.getWithBoosts());
+    boolean leavesOut =
+        !which.getWords().isEmpty()
+            || which.getFewerReplies()
+            || !reader.muting().isEmpty()
+            || mayMeetBlocks;
+    new PostPage(which, size, leavesOut, source, details, then).start(stretch, loop);
   }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.replicas.PollResults;
 import parley.log.Poll;
+import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.NewPoll;
 
@@ -111,12 +111,14 @@ public final class PollMapping {
         poll.toBuilder()
             .setEnded(hasEnded)
             .setTotalsHidden(poll.getHideTotals() && !hasEnded)
-            .setVoterCount(results.voters());
+            .setVoterCount(results.getVoters());
     if (!counted.getTotalsHidden()) {
       for (int i = 0; i < poll.getOptionsCount(); i++) {
-        counted.getOptionsBuilder(i).setVoteCount(results.totals().get(i));
+        counted.getOptionsBuilder(i).setVoteCount(results.getTotalsList().get(i));
       }
     }
-    return counted.addAllOwnChoices(withOwnChoices ? results.ownChoices() : List.of()).build();
+    return counted
+        .addAllOwnChoices(withOwnChoices ? results.getOwnChoicesList() : List.of())
+        .build();
   }
 }

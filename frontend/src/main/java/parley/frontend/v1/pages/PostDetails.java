@@ -1,268 +1,239 @@
 package parley.frontend.v1.pages;
 
-import static parley.log.PostingKind.BOOSTS;
-import static parley.log.PostingKind.BOOSTS_ENDED;
-import static parley.log.PostingKind.LIKES;
-import static parley.log.PostingKind.LIKES_ENDED;
-import static parley.log.PostingKind.QUOTES;
-import static parley.log.PostingKind.REPLIES;
-
 import com.google.common.collect.Lists;
-import java.util.Arrays;
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PollResults;
-import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
 import parley.log.Command;
-import parley.log.Command.React;
-import parley.log.PostingKind;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.PollResults;
 import parley.proto.v1.Post;
-import parley.proto.v1.Reaction;
+import parley.proto.v1.Quote;
+import parley.proto.v1.User;
 
 /**
- * Adds details to posts that are no part of them. These are the numbers of replies, likes, boosts
- * and quotes, poll results, quoted posts, and the viewer's own reactions. One question to a replica
- * serves all posts of a page. Owned by the loop.
- *
- * <p>A timeline page usually arrives with its counts from the replica's {@code PageQuery}, which
- * saves a call. This class counts for all other posts, and must agree with it. It cannot leave that
- * to the replica: during an upgrade, a replica of release 0.4 answers a lookup only with the
- * lengths of lists, and an older one does not count for pages either.
+ * Collects the posts of one response with all that replicas send about them: counts, the viewer's
+ * reactions, poll results, quoted and answered posts, and users. Pass {@link #request} with each
+ * question, and {@link #add} each answer. Owned by the loop.
  */
 public final class PostDetails {
-  /** The lists whose lengths are needed for each post. */
-  static final List<PostingKind> COUNTED =
-      List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED, QUOTES);
+  /** This many posts of any length fit into one response. */
+  private static final int PARENTS_MAX = 100;
 
-  private static final int ROOTS_AT_ONCE = 1_024;
+  private static final Quote UNAVAILABLE =
+      Quote.newBuilder().setState(Quote.State.UNAVAILABLE).build();
 
-  private final FrontendServices services;
-  private final PersonalRulesCache personal;
+  private final ViewerMarks marks;
+  private final PageDecoder decoder;
+  private final PendingCall call;
+  private final Viewer viewer;
+  private final HistoryRequest.Details.Builder request = HistoryRequest.Details.newBuilder();
+  private final NavigableMap<Long, Post> posts = new TreeMap<>();
+  private final Map<Long, Post> related = new HashMap<>();
+  private final Set<Long> muted = new HashSet<>();
+  private final Set<Long> hidden = new HashSet<>();
+  private final Map<Long, PollResults> polls = new HashMap<>();
+  private final Map<String, User> users = new LinkedHashMap<>();
+  private boolean lacksUsers;
 
-  public PostDetails(FrontendServices services, PersonalRulesCache personal) {
-    this.services = services;
-    this.personal = personal;
+  PostDetails(ViewerMarks marks, PageDecoder decoder, PendingCall call, Viewer viewer) {
+    this.marks = marks;
+    this.decoder = decoder;
+    this.call = call;
+    this.viewer = viewer;
+    request.setViewer(viewer.name()).setIsOwn(viewer.mayActAs()).setWithRelated(true);
+    if (viewer.mayActAs()) {
+      // Unless the rules are cached, their question shares a call with the page.
+      marks.personal().read(viewer.name(), call::isPending, rules -> {});
+    }
+  }
+
+  /** Also asks for {@link #users}. */
+  public PostDetails withUsers(boolean areWanted) {
+    request.setWithProfiles(areWanted);
+    return this;
+  }
+
+  /** Also asks for the posts that replies answer. */
+  public PostDetails withParents(boolean areWanted) {
+    request.setWithParents(areWanted);
+    return this;
+  }
+
+  public HistoryRequest.Details request() {
+    return request.build();
+  }
+
+  /** Takes a page of a timeline, and returns its posts. Each is converted when it is accessed. */
+  List<Post> add(HistoryReply page) {
+    for (ByteString encoded : page.getRelatedPostsList()) {
+      Post post = decoder.post(encoded);
+      related.put(post.getIndex(), post);
+    }
+    muted.addAll(page.getMutedPostsList());
+    hidden.addAll(page.getHiddenPostsList());
+    polls.putAll(page.getPollsMap());
+    lacksUsers |= page.getProfilesCount() == 0 && page.getDetailedPostsCount() > 0;
+    for (ByteString encoded : page.getProfilesList()) {
+      User user = decoder.user(encoded);
+      // An author of one answer may be only mentioned in another.
+      users.merge(
+          user.getName(), user, (earlier, later) -> earlier.hasLastPostTime() ? earlier : later);
+    }
+    return Lists.transform(page.getDetailedPostsList(), decoder::post);
+  }
+
+  /** Takes the answer of a lookup, whose posts are then among {@link #posts}. */
+  public void add(Lookup.Found found) {
+    add(found.reply().getPage()).forEach(post -> posts.put(post.getIndex(), post));
+  }
+
+  /** Runs a lookup with details, and takes its answer. Blocks. */
+  public Lookup.Found lookUp(Call steps, Reader reader, Lookup lookup) {
+    Lookup.Found found = steps.ask(reader, lookup.details(request()));
+    add(found);
+    return found;
+  }
+
+  /** Returns the posts of all lookups by index, with their counts. */
+  public NavigableMap<Long, Post> posts() {
+    return posts;
+  }
+
+  /** Returns the post at an index that a lookup has named, or the post that is boosted there. */
+  public Optional<Post> postAt(long index, Lookup.Found found) {
+    if (found.commands().get(index) instanceof Command.React boost) {
+      return Optional.ofNullable(posts.get(found.post(index).index()))
+          .map(
+              post ->
+                  post.toBuilder()
+                      .setBoost(PostMapping.boost(boost.name(), index, boost.timeMs()))
+                      .build());
+    }
+    return Optional.ofNullable(posts.get(index));
+  }
+
+  /** Returns the users whom the answers name; none if an answer lacks them. */
+  public Collection<User> users() {
+    return lacksUsers ? List.of() : users.values();
   }
 
   /**
-   * Reads the details of some posts.
-   *
-   * @param then takes a function that adds the details to any of these posts
+   * Returns the posts that the replies of a page answer, if the page lacks them. Leaves out those
+   * that the viewer may not read or has muted.
    */
-  public void read(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
-    if (posts.isEmpty() || !services.hasConversations()) {
-      then.accept(UnaryOperator.identity());
-      return;
-    }
-    readCounts(
-        call,
-        viewer,
-        posts,
-        counted -> readMarks(call, viewer, posts, marked -> then.accept(both(counted, marked))));
-  }
-
-  private static UnaryOperator<Post> both(UnaryOperator<Post> first, UnaryOperator<Post> second) {
-    return post -> second.apply(first.apply(post));
-  }
-
-  private void readCounts(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
-    long[] indexes = posts.stream().mapToLong(Post::getIndex).distinct().toArray();
-    long asOf = services.timeline().appliedIndex();
-    // Nobody can react to a post before it exists, so older parts of the lists do not matter.
-    long behind = Arrays.stream(indexes).min().orElse(0);
-    Lookup lookup = new Lookup(asOf).part(behind, asOf, false, 1);
-    for (long index : indexes) {
-      COUNTED.forEach(kind -> lookup.length(kind.key(index)));
-      for (React.Kind kind : visible(viewer)) {
-        lookup.list(kind.mine().mine(viewer.id(), index));
-      }
-    }
-    posts.stream().filter(Post::hasPoll).forEach(post -> lookup.poll(post.getIndex()));
-    Consumer<Lookup.Found> answer =
-        found -> then.accept(both(details(viewer, found), results(call, viewer, found.polls())));
-    services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
-  }
-
-  /**
-   * Returns a function that adds results, which were read as the caller, to the polls of these
-   * posts.
-   */
-  UnaryOperator<Post> results(PendingCall call, Viewer viewer, Map<Long, PollResults> byPost) {
-    return post -> {
-      PollResults results = post.hasPoll() ? byPost.get(post.getIndex()) : null;
-      return results == null
-          ? post
-          : post.toBuilder()
-              .setPoll(
-                  PollMapping.withResults(
-                      post.getPoll(),
-                      results,
-                      call.caller().proves(viewer.name()),
-                      services.time().nowMs()))
-              .build();
-    };
-  }
-
-  /**
-   * Continues with a function that adds the quoted post, and the viewer's pins, filter matches and
-   * thread mutes, to any of these posts.
-   */
-  void readMarks(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
-    QuotedPosts.Details withoutQuotes =
-        (quoted, done) ->
-            readCounts(
-                call,
-                viewer,
-                quoted,
-                counted ->
-                    readOwnMarks(call, viewer, quoted, own -> done.accept(both(counted, own))));
-    new QuotedPosts(services, withoutQuotes)
-        .read(
-            call,
-            viewer,
-            posts,
-            quotes -> readOwnMarks(call, viewer, posts, own -> then.accept(both(quotes, own))));
-  }
-
-  private void readOwnMarks(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
-    if (!viewer.mayActAs()) {
-      then.accept(UnaryOperator.identity());
-      return;
-    }
-    readPins(
-        call,
-        viewer,
-        posts,
-        pins ->
-            readRules(
-                call,
-                viewer,
-                posts,
-                marked ->
-                    then.accept(
-                        pins.isEmpty()
-                            ? marked
-                            : post ->
-                                marked.apply(
-                                    pins.contains(post.getIndex())
-                                        ? post.toBuilder().setPinned(true).build()
-                                        : post))));
-  }
-
-  /** Continues with the pins of the viewer and of the posts' groups, which are usually cached. */
-  private void readPins(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<Set<Long>> then) {
-    Set<String> unread = new HashSet<>();
-    unread.add(viewer.name());
-    posts.forEach(post -> unread.add(post.getGroup()));
-    unread.remove("");
-    Set<Long> pins = new HashSet<>();
-    for (String owner : List.copyOf(unread)) {
-      personal.read(
-          owner,
-          call::isPending,
-          rules -> {
-            pins.addAll(rules.pins());
-            unread.remove(owner);
-            if (unread.isEmpty()) {
-              then.accept(pins);
-            }
-          });
-    }
-  }
-
-  private void readRules(
-      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
-    personal.read(
-        viewer.name(),
-        call::isPending,
-        rules -> {
-          if (rules.hasMutedThreads()) {
-            List<Long> replies =
-                posts.stream().filter(post -> post.getReplyTo() != 0).map(Post::getIndex).toList();
-            Map<Long, Long> roots = new HashMap<>();
-            readRoots(
-                call,
-                Lists.partition(replies, ROOTS_AT_ONCE).iterator(),
-                roots,
-                () ->
-                    then.accept(
-                        post ->
-                            rules.mark(
-                                post, roots.getOrDefault(post.getIndex(), post.getIndex()))));
-          } else {
-            then.accept(
-                rules.hasFilters() ? post -> rules.mark(post, 0) : UnaryOperator.identity());
-          }
-        });
-  }
-
-  private void readRoots(
-      PendingCall call, Iterator<List<Long>> replies, Map<Long, Long> roots, Runnable then) {
-    if (!replies.hasNext()) {
-      then.run();
-      return;
-    }
-    Lookup lookup = new Lookup(services.timeline().appliedIndex()).withRoots();
-    replies.next().forEach(lookup::command);
-    Consumer<Lookup.Found> answer =
-        found -> {
-          roots.putAll(found.roots());
-          readRoots(call, replies, roots, then);
-        };
-    services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
-  }
-
-  private static List<React.Kind> visible(Viewer viewer) {
-    if (!viewer.isSomebody()) {
+  List<Post> parents(List<Post> page) {
+    if (!request.getWithParents()) {
       return List.of();
     }
-    return Arrays.stream(React.Kind.values())
-        .filter(kind -> kind != React.Kind.BOOKMARK || viewer.mayActAs())
+    Set<Long> present = new HashSet<>();
+    page.forEach(post -> present.add(post.getIndex()));
+    return page.stream()
+        .filter(post -> post.getReplyTo() != 0 && !post.hasBoost())
+        .map(Post::getReplyTo)
+        .filter(index -> !present.contains(index) && !muted.contains(index))
+        .distinct()
+        .limit(PARENTS_MAX)
+        .map(related::get)
+        .filter(Objects::nonNull)
         .toList();
   }
 
-  private record Done(React.Kind kind, long post) {}
-
-  /** Returns the function that adds the details of this answer to a post. */
-  static UnaryOperator<Post> details(Viewer viewer, Lookup.Found found) {
-    // Two posts or users with the same hash share a list, so check the reactions themselves.
-    Set<Done> done = new HashSet<>();
-    for (Command command : found.commands().values()) {
-      if (command instanceof React react && react.name().equals(viewer.name())) {
-        done.add(new Done(react.kind(), react.index()));
-      }
+  /** Returns posts of any origin with all their details. Blocks. */
+  public List<Post> complete(Call steps, List<Post> shown) {
+    List<Long> missing =
+        shown.stream()
+            .map(Post::getIndex)
+            .filter(index -> !posts.containsKey(index))
+            .distinct()
+            .toList();
+    if (!missing.isEmpty()) {
+      lookUp(steps, call.reader(), new Lookup().commands(missing));
     }
-    List<React.Kind> kinds = visible(viewer);
-    return post -> {
-      ToIntFunction<PostingKind> count = kind -> found.length(kind.key(post.getIndex()));
-      Post.Builder detailed =
-          post.toBuilder()
-              .clearViewerReactions()
-              .setReplyCount(count.applyAsInt(REPLIES))
-              .setQuoteCount(count.applyAsInt(QUOTES))
-              .setLikeCount(count.applyAsInt(LIKES) - count.applyAsInt(LIKES_ENDED))
-              .setBoostCount(count.applyAsInt(BOOSTS) - count.applyAsInt(BOOSTS_ENDED));
-      for (React.Kind kind : kinds) {
-        if (done.contains(new Done(kind, post.getIndex()))) {
-          detailed.addViewerReactions(Reaction.forNumber(kind.number()));
-        }
-      }
-      return detailed.build();
-    };
+    List<Post> counted = Lists.transform(shown, this::withCounts);
+    return steps.await(then -> finish(new ArrayList<>(counted), then));
+  }
+
+  /** Keeps a post's own text, which may be newer than the replica's. */
+  private Post withCounts(Post post) {
+    Post counted = posts.getOrDefault(post.getIndex(), post);
+    return counted.equals(post)
+        ? post
+        : post.toBuilder()
+            .setReplyCount(counted.getReplyCount())
+            .setQuoteCount(counted.getQuoteCount())
+            .setLikeCount(counted.getLikeCount())
+            .setBoostCount(counted.getBoostCount())
+            .clearViewerReactions()
+            .addAllViewerReactions(counted.getViewerReactionsList())
+            .build();
+  }
+
+  /** Continues with posts of the answers, after adding their quotes, poll results and marks. */
+  void finish(List<Post> shown, Consumer<List<Post>> then) {
+    List<Post> all = new ArrayList<>(shown);
+    all.addAll(related.values());
+    marks.read(
+        call,
+        viewer,
+        all,
+        marked -> {
+          List<Post> finished = new ArrayList<>(shown.size());
+          // A thousand short posts may quote the same long one.
+          int quotedBytes = 0;
+          for (Post post : shown) {
+            Quote quote =
+                post.getQuoteOf() != 0 && quotedBytes < PageSize.BYTES_MAX
+                    ? quote(post.getQuoteOf(), marked)
+                    : null;
+            quotedBytes += quote == null ? 0 : quote.getSerializedSize();
+            finished.add(
+                marked.apply(
+                    withResults(quote == null ? post : post.toBuilder().setQuote(quote).build())));
+          }
+          then.accept(finished);
+        });
+  }
+
+  /** Returns null if the answers had no room for the quoted post. */
+  private Quote quote(long index, UnaryOperator<Post> marked) {
+    if (!related.containsKey(index)) {
+      return hidden.contains(index) ? UNAVAILABLE : null;
+    }
+    return Quote.newBuilder()
+        .setState(muted.contains(index) ? Quote.State.MUTED : Quote.State.SHOWN)
+        .setPost(marked.apply(withResults(related.get(index))))
+        .build();
+  }
+
+  private Post withResults(Post post) {
+    PollResults results = post.hasPoll() ? polls.get(post.getIndex()) : null;
+    return results == null
+        ? post
+        : post.toBuilder()
+            .setPoll(
+                PollMapping.withResults(
+                    post.getPoll(),
+                    results,
+                    call.caller().proves(viewer.name()),
+                    marks.services().time().nowMs()))
+            .build();
   }
 }

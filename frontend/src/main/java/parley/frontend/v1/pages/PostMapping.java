@@ -1,5 +1,6 @@
 package parley.frontend.v1.pages;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
@@ -7,13 +8,15 @@ import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.TextLinks;
+import parley.proto.store.IndexedPost;
 import parley.proto.v1.Boost;
 import parley.proto.v1.CreatePostRequestOrBuilder;
 import parley.proto.v1.LinkPreview;
@@ -137,22 +140,36 @@ public final class PostMapping {
     return encoded.build();
   }
 
-  /**
-   * Converts a post of the log. If it was read without its counts, {@link PostDetails} adds them.
-   */
-  public static Post encode(IndexedPost placed) {
-    Command.Post post = placed.post();
+  /** Converts a post of the log, without the {@link PostDetails}. */
+  public static Post encode(LoggedPost logged) {
+    return builder(logged).build();
+  }
+
+  /** Converts a post of a replica's page, with its counts and its boost. */
+  static Post decode(ByteString encoded) {
+    IndexedPost found = LoggedPost.parse(IndexedPost.parser(), encoded);
+    Post.Builder post =
+        builder(LoggedPost.of(found))
+            .setReplyCount(found.getReplies())
+            .setLikeCount(found.getLikes())
+            .setBoostCount(found.getBoosts())
+            .setQuoteCount(found.getQuotes());
+    addReactions(found.getViewerReactions(), post);
+    if (found.hasBoost()) {
+      Command.React boost = EntryCodec.react(found.getBoost());
+      post.setBoost(boost(boost.name(), found.getIndex(), boost.timeMs()));
+    }
+    return post.build();
+  }
+
+  private static Post.Builder builder(LoggedPost logged) {
+    Command.Post post = logged.post();
     Post.Builder encoded =
         more(post).toBuilder()
             .setAuthor(post.author())
             .setText(post.text())
-            .setIndex(placed.postIndex())
-            .setReplyCount(placed.counts().replies())
-            .setLikeCount(placed.counts().likes())
-            .setBoostCount(placed.counts().boosts())
-            .setQuoteCount(placed.counts().quotes());
-    addReactions(placed.counts().viewerReactions(), encoded);
-    setAudience(placed.group(), encoded);
+            .setIndex(logged.index());
+    setAudience(logged.group(), encoded);
     if (post.timeMs() != 0) {
       encoded.setCreateTime(time(post.timeMs()));
     }
@@ -160,10 +177,7 @@ public final class PostMapping {
       encoded.setAuthorTime(
           Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
     }
-    placed
-        .boost()
-        .ifPresent(boost -> encoded.setBoost(boost(boost.name(), placed.index(), boost.timeMs())));
-    return encoded.build();
+    return encoded;
   }
 
   /** Names who reads a post, unless it is public. */

@@ -1,25 +1,21 @@
 package parley.frontend.v1.pages;
 
 import com.google.common.collect.Lists;
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.replicas.FoundPosts;
-import parley.frontend.replicas.PostQuery;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
 import parley.proto.v1.Post;
-import parley.proto.v1.User;
 
 /**
  * Reads one page of posts. It often needs several answers of a replica, because posts are long, or
  * few of them match. Use it once, on the loop.
  */
-public final class PostPage {
+final class PostPage {
   private static final int FIRST_POSTS = 128;
 
   /** After this many answers, a filtered page ends early. The next page continues there. */
@@ -37,35 +33,26 @@ public final class PostPage {
   /** A boosted post is left out if it is among the last 40 posts already. */
   private static final int NEAR = 40;
 
-  /** Reads posts for a page. */
+  /** Reads posts for a page, and passes on the answer unless its user or group is unknown. */
   interface Source {
-    void read(PostQuery query, int limit, BooleanSupplier isWanted, Consumer<FoundPosts> page);
-  }
-
-  /** Takes the finished page. */
-  public interface Receiver {
-    /**
-     * @param posts newest first
-     * @param next the index before which the next page continues; 0 if there are no older posts, or
-     *     if the oldest were requested
-     */
-    void accept(List<Post> posts, long next);
+    void read(
+        HistoryRequest.Builder request, BooleanSupplier isWanted, Consumer<HistoryReply> then);
   }
 
   private final int size;
-  private final Source source;
-  private final PageDecoder decoder;
   private final boolean leavesOut;
+  private final Source source;
+  private final PostDetails details;
   private final Consumer<TimelinePage> then;
+
+  /** Asks for the part that is still unread. */
+  private final HistoryRequest.Builder rest;
 
   /** In the order of the search. */
   private final List<Post> posts = new ArrayList<>();
 
-  private final Map<String, User> users = new LinkedHashMap<>();
-  private boolean lacksUsers;
-  private boolean lacksDetails;
+  private Stretch stretch;
   private long readIndex;
-  private PostQuery rest;
 
   /** The index of the last post that was looked at, or of its boost. */
   private long last;
@@ -78,76 +65,88 @@ public final class PostPage {
   private boolean hasEnded;
 
   /**
+   * @param which selects the posts, but not their range
    * @param leavesOut whether a replica may have to read many posts to find a few
    */
   PostPage(
+      HistoryRequest.Builder which,
       int size,
       boolean leavesOut,
       Source source,
-      PageDecoder decoder,
+      PostDetails details,
       Consumer<TimelinePage> then) {
-    this.decoder = decoder;
+    this.rest = which.setDetails(details.request());
     this.size = size;
     this.leavesOut = leavesOut;
     this.source = source;
+    this.details = details;
     this.then = then;
   }
 
   /** Reads the page. A search for words may have a time limit. */
-  void start(PostQuery query, FrontendLoop loop) {
-    if (!query.filter().words().isEmpty() && query.filter().timeLimited()) {
-      loop.after(SEARCH_TURN_MS, () -> isTurnOver = !query.oldest());
+  void start(Stretch range, FrontendLoop loop) {
+    stretch = range;
+    rest.setBehindIndex(range.behind()).setUpToIndex(range.upTo()).setOldest(range.oldest());
+    if (isSearch() && range.mayEndEarly()) {
+      loop.after(SEARCH_TURN_MS, () -> isTurnOver = !range.oldest());
       loop.after(
-          SEARCH_TIMEOUT_MS, () -> stopAt(rest.oldest() ? rest.behindIndex() : rest.upToIndex()));
+          SEARCH_TIMEOUT_MS,
+          () -> stopAt(range.oldest() ? rest.getBehindIndex() : rest.getUpToIndex()));
     }
-    read(query);
+    read();
   }
 
-  /** Reads on, until it is known whether further posts follow. */
-  private void read(PostQuery query) {
-    rest = query;
+  private boolean isSearch() {
+    return !rest.getWords().isEmpty();
+  }
+
+  private void read() {
     asked = isFull() ? 1 : Math.min(2 * asked, size + 1 - posts.size());
-    source.read(query, asked, () -> !hasEnded, this::add);
+    if (rest.hasReader()) {
+      rest.setFollowedByIndex(stretch.asOf());
+    }
+    source.read(rest.setLimit(asked).setOpenEnded(stretch.isOpen()), () -> !hasEnded, this::add);
   }
 
-  private void add(FoundPosts found) {
+  /**
+   * Reads on, until it is known whether further posts follow.
+   *
+   * @param index the newest index that remains; or, if the oldest posts are wanted, the last index
+   *     that does not
+   */
+  private void readFrom(long index) {
+    if (stretch.oldest()) {
+      rest.setBehindIndex(index).setUpToIndex(stretch.upTo());
+    } else {
+      rest.setUpToIndex(index);
+    }
+    read();
+  }
+
+  private void add(HistoryReply found) {
     answers++;
-    lacksDetails |= found.details().isEmpty();
-    found
-        .details()
-        .ifPresent(
-            details -> {
-              readIndex = details.readIndex();
-              lacksUsers |= details.profiles().isEmpty() && !details.posts().isEmpty();
-              for (ByteString profile : details.profiles()) {
-                User user = decoder.user(profile);
-                // An author of one answer may be only mentioned in another.
-                users.merge(
-                    user.getName(),
-                    user,
-                    (earlier, later) -> earlier.hasLastPostTime() ? earlier : later);
-              }
-            });
-    List<Post> oldestFirst = decoder.posts(found);
-    List<Post> inOrder = rest.oldest() ? oldestFirst : Lists.reverse(oldestFirst);
+    stretch = stretch.closedAt(found.getIndex());
+    readIndex = found.getReadIndex();
+    List<Post> oldestFirst = details.add(found);
+    List<Post> inOrder = stretch.oldest() ? oldestFirst : Lists.reverse(oldestFirst);
     int taken = 0;
     while (taken < inOrder.size() && !isFull()) {
       add(inOrder.get(taken++));
     }
-    if (taken < inOrder.size() || !found.complete() || rest.oldest() && isFull()) {
+    if (taken < inOrder.size() || found.getCut() || stretch.oldest() && isFull()) {
       // The page is full, or the answer was too large. The next page continues after this post.
       end(last);
     } else if (taken == asked) {
       // The replica found as many as it was asked for, so there may be more.
-      read(rest.from(rest.oldest() ? last : last - 1));
-    } else if (found.goOnAt() == 0) {
+      readFrom(stretch.oldest() ? last : last - 1);
+    } else if (found.getGoOnAt() == 0) {
       // The replica has looked at everything.
       end(0);
     } else if (isFull() || isTurnOver || leavesOut && answers >= answersMax()) {
       // The replica has stopped early, and this page has waited long enough.
-      stopAt(found.goOnAt());
+      stopAt(found.getGoOnAt());
     } else {
-      read(rest.from(found.goOnAt()));
+      readFrom(found.getGoOnAt());
     }
   }
 
@@ -158,7 +157,7 @@ public final class PostPage {
     bytes += post.getSerializedSize();
     for (int i = Math.max(0, posts.size() - NEAR); hasBoosts && i < posts.size(); i++) {
       if (posts.get(i).getIndex() == post.getIndex()) {
-        if (rest.oldest()) {
+        if (stretch.oldest()) {
           return;
         }
         posts.remove(i--);
@@ -168,7 +167,7 @@ public final class PostPage {
   }
 
   private int answersMax() {
-    return rest.oldest() && !rest.filter().words().isEmpty() ? OLDEST_SEARCHES_MAX : SEARCHES_MAX;
+    return stretch.oldest() && isSearch() ? OLDEST_SEARCHES_MAX : SEARCHES_MAX;
   }
 
   private boolean isFull() {
@@ -178,10 +177,10 @@ public final class PostPage {
   /** Ends the page where the replica would continue, unless it has ended. */
   private void stopAt(long index) {
     if (!hasEnded) {
-      boolean isIncomplete = !isFull() && !rest.filter().words().isEmpty();
+      boolean isIncomplete = !isFull() && isSearch();
       end(
           index + 1,
-          isIncomplete ? OptionalLong.of(rest.oldest() ? index : 0) : OptionalLong.empty());
+          isIncomplete ? OptionalLong.of(stretch.oldest() ? index : 0) : OptionalLong.empty());
     }
   }
 
@@ -191,12 +190,19 @@ public final class PostPage {
 
   private void end(long next, OptionalLong stoppedAt) {
     hasEnded = true;
-    then.accept(
-        new TimelinePage(
-            rest.oldest() ? Lists.reverse(posts) : posts,
-            rest.oldest() ? 0 : next,
-            lacksDetails || lacksUsers ? List.of() : users.values(),
-            lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex),
-            stoppedAt));
+    List<Post> shown = new ArrayList<>(stretch.oldest() ? Lists.reverse(posts) : posts);
+    shown.addAll(details.parents(shown));
+    details.finish(
+        shown,
+        finished ->
+            then.accept(
+                new TimelinePage(
+                    finished.subList(0, posts.size()),
+                    finished.subList(posts.size(), finished.size()),
+                    details.users(),
+                    stretch.token(stretch.oldest() ? 0 : next),
+                    stretch.asOf(),
+                    readIndex,
+                    stoppedAt)));
   }
 }

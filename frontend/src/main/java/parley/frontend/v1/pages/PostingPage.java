@@ -12,10 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.Deed;
@@ -104,7 +103,8 @@ public final class PostingPage {
   public interface Receiver {
     /**
      * @param postings newest first
-     * @param next see {@link PostPage.Receiver}
+     * @param next the index before which the next page continues; 0 if there are no older entries,
+     *     or if the oldest were requested
      */
     void accept(List<Posting> postings, long next);
   }
@@ -112,7 +112,6 @@ public final class PostingPage {
   private final FrontendServices services;
   private final BooleanSupplier isWanted;
   private final Selection selection;
-  private final Receiver then;
 
   /** In the order of the search. */
   private final List<Posting> postings = new ArrayList<>();
@@ -120,16 +119,23 @@ public final class PostingPage {
   /** Entries that no list has, by index. */
   private final Map<Long, Posting> others = new HashMap<>();
 
+  private Optional<PostDetails> details = Optional.empty();
+  private int size;
   private boolean oldest;
+
+  // The part that is still unread, and the limit of the last question.
+  private long behind;
+  private long upTo;
+  private int limit;
+
   private int bytes;
   private int answers;
 
-  public PostingPage(
-      FrontendServices services, BooleanSupplier isWanted, Selection selection, Receiver then) {
+  public PostingPage(FrontendServices services, BooleanSupplier isWanted, Selection selection) {
     this.services = services;
     this.isWanted = isWanted;
     this.selection = selection;
-    this.then = then;
+    size = selection.size();
   }
 
   /** Returns the posts of these entries. */
@@ -138,59 +144,80 @@ public final class PostingPage {
   }
 
   /**
-   * Adds entries from elsewhere, as if they were a further list. They must reach beyond the page,
-   * unless there are no more.
+   * Adds entries from elsewhere, as if they were a further list.
+   *
+   * @param sizeMax the page has at most so many entries. Either these reach beyond that, or there
+   *     are no more
    */
-  public PostingPage with(List<Posting> entries) {
+  public PostingPage with(List<Posting> entries, int sizeMax) {
     entries.forEach(one -> others.put(one.index(), one));
+    size = Math.min(size, sizeMax);
+    return this;
+  }
+
+  /** Lets the replica add the details of the page's posts. */
+  public PostingPage with(PostDetails collector) {
+    details = Optional.of(collector);
     return this;
   }
 
   /** Reads the page at the beginning of this part of the list. */
-  public void read(Stretch stretch) {
-    read(stretch.behind(), stretch.upTo(), stretch.oldest());
+  public void read(Stretch stretch, Receiver then) {
+    ask(firstQuestion(stretch), then);
   }
 
-  /** Reads on, until it is known whether further entries follow. */
-  public void read(long behind, long upTo, boolean oldestWanted) {
-    if (!services.hasConversations()) {
-      // Replicas of older releases have no such lists.
-      then.accept(List.of(), 0);
-      return;
-    }
-    oldest = oldestWanted;
+  /** Reads the newest entries between two indexes. */
+  public void read(long behindIndex, long upToIndex, Receiver then) {
+    behind = behindIndex;
+    upTo = upToIndex;
+    ask(question(false), then);
+  }
+
+  /** Returns the first question, for a caller who asks it and then calls {@link #resume}. */
+  public Query<Lookup.Found> firstQuestion(Stretch stretch) {
+    behind = stretch.behind();
+    upTo = stretch.upTo();
+    oldest = stretch.oldest();
+    return question(stretch.isOpen());
+  }
+
+  private Query<Lookup.Found> question(boolean isOpen) {
     // Many entries may be hidden, so each further answer is twice as long.
-    int limit = (int) Math.min(AT_ONCE, (selection.size() + 1L) << Math.min(answers, ANSWERS_MAX));
-    Lookup lookup =
-        new Lookup(services.timeline().appliedIndex())
-            .part(behind, upTo, oldest, limit)
-            .withPosts();
+    limit = (int) Math.min(AT_ONCE, (size + 1L) << Math.min(answers, ANSWERS_MAX));
+    if (!services.hasConversations()) {
+      return Lookup.of(List.of());
+    }
+    Lookup lookup = new Lookup().part(behind, upTo, oldest, limit).openEnded(isOpen).withPosts();
     selection.keys().forEach(lookup::list);
-    ReplicaCallback<Lookup.Found> answer =
-        new ReplicaCallback<>(isWanted, found -> onFound(found, behind, upTo, limit));
-    services.replicas().as(selection.reader()).lookup(selection.options().apply(lookup), answer);
+    details.map(PostDetails::request).ifPresent(lookup::details);
+    return selection.options().apply(lookup);
   }
 
-  private void onFound(Lookup.Found found, long behind, long upTo, int limit) {
+  private void ask(Query<Lookup.Found> question, Receiver then) {
+    services.replicas().ask(selection.reader(), question, isWanted, found -> resume(found, then));
+  }
+
+  /** Takes an answer, and reads on until it is known whether further entries follow. */
+  public void resume(Lookup.Found found, Receiver then) {
+    upTo = Math.max(upTo, found.reply().getIndex());
+    details.ifPresent(collector -> collector.add(found));
     List<List<Long>> lists = new ArrayList<>(found.lists());
     lists.add(others.keySet().stream().filter(index -> index > behind && index <= upTo).toList());
-    List<Long> indexes = joined(lists, limit);
+    List<Long> indexes = joined(lists);
     long last = add(indexes, found);
-    if (last != 0) {
-      end(last);
-    } else if (indexes.size() < limit) {
-      end(0);
+    if (last != 0 || indexes.size() < limit) {
+      end(last, then);
     } else if (++answers == ANSWERS_MAX && !oldest) {
-      end(indexes.get(limit - 1));
-    } else if (oldest) {
-      read(indexes.get(limit - 1), upTo, true);
+      end(indexes.get(limit - 1), then);
     } else {
-      read(behind, indexes.get(limit - 1) - 1, false);
+      behind = oldest ? indexes.get(limit - 1) : behind;
+      upTo = oldest ? upTo : indexes.get(limit - 1) - 1;
+      ask(question(false), then);
     }
   }
 
   /** Joins lists into one of the same order, and keeps its beginning, for which they suffice. */
-  private List<Long> joined(List<List<Long>> lists, int limit) {
+  private List<Long> joined(List<List<Long>> lists) {
     Comparator<Long> order = oldest ? Comparator.naturalOrder() : Comparator.reverseOrder();
     return lists.stream().flatMap(List::stream).distinct().sorted(order).limit(limit).toList();
   }
@@ -205,7 +232,7 @@ public final class PostingPage {
         posting = posting(index, found);
       }
       if (posting != null && selection.isShown().test(posting)) {
-        if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
+        if (postings.size() == size || bytes >= selection.bytesMax()) {
           return postings.get(postings.size() - 1).index();
         }
         postings.add(posting);
@@ -217,7 +244,7 @@ public final class PostingPage {
 
   private Posting posting(long index, Lookup.Found found) {
     Command command = found.commands().get(index);
-    Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
+    Deed deed = found.entries().get(index).deed();
     Optional<Post> post = post(index, command, found);
     long root = found.root(post.map(Post::getIndex).orElse(0L));
     return new Posting(index, deed, found.group(index), command, post, root, source(index, found));
@@ -231,7 +258,7 @@ public final class PostingPage {
         : Source.POST_ALERTS;
   }
 
-  private static Optional<Post> post(long index, Command command, Lookup.Found found) {
+  private Optional<Post> post(long index, Command command, Lookup.Found found) {
     long at = index;
     if (command instanceof React react) {
       at = react.index();
@@ -240,12 +267,12 @@ public final class PostingPage {
     } else if (command instanceof Command.EndPoll end) {
       at = end.index();
     }
-    return found.commands().get(at) instanceof Command.Post post
-        ? Optional.of(PostMapping.encode(new IndexedPost(at, post, found.group(at))))
-        : Optional.empty();
+    return details.isPresent()
+        ? Optional.ofNullable(details.get().posts().get(at))
+        : found.logged(at).map(PostMapping::encode);
   }
 
-  private void end(long next) {
+  private void end(long next, Receiver then) {
     if (oldest) {
       then.accept(Lists.reverse(postings), 0);
     } else {

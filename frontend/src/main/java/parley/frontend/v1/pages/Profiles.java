@@ -1,14 +1,17 @@
 package parley.frontend.v1.pages;
 
 import java.util.List;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.log.Picture;
 import parley.log.ProfileDetails;
 import parley.log.Standing;
+import parley.proto.store.Profile;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.User;
 
 /** Reads users as a caller may see them, and encodes them. */
@@ -18,7 +21,7 @@ public final class Profiles {
   /** Reads the current state of a user, for a viewer if any. */
   public static User current(Call call, NamedUser user, String viewer) {
     call.sync();
-    return read(call, List.of(user.name()), List.of(), viewer).stream()
+    return read(call, List.of(user.name()), viewer).stream()
         .findFirst()
         .orElseThrow(() -> CallError.noUser(user));
   }
@@ -31,14 +34,19 @@ public final class Profiles {
   }
 
   /** Reads those users who exist for the caller, for a viewer if any. */
-  public static List<User> read(Call call, List<String> names, List<Integer> ids, String viewer) {
-    return encodeFor(call, viewer, call.profiles(call.reader(), names, ids, viewer));
+  public static List<User> read(Call call, ProfilesRequest.Builder which, String viewer) {
+    return encodeFor(call, viewer, call.ask(Queries.profiles(which.setViewer(viewer))));
+  }
+
+  /** Does the same by names. */
+  public static List<User> read(Call call, List<String> names, String viewer) {
+    return read(call, ProfilesRequest.newBuilder().addAllNames(names), viewer);
   }
 
   /** Encodes users. Only the viewer may learn whom the viewer has muted or blocks. */
-  public static List<User> encodeFor(Call call, String viewer, List<PublicProfile> profiles) {
+  public static List<User> encodeFor(Call call, String viewer, List<Profile> profiles) {
     boolean hasSecrets =
-        profiles.stream().anyMatch(user -> user.mutedByViewer() || user.blockedByViewer());
+        profiles.stream().anyMatch(user -> user.getMutedByViewer() || user.getBlockedByViewer());
     List<User> users = encode(profiles);
     return hasSecrets && !Viewer.find(call, viewer).mayActAs() ? withoutSecrets(users) : users;
   }
@@ -56,57 +64,57 @@ public final class Profiles {
   }
 
   /** Encodes users for a caller who may learn all that the profiles have. */
-  public static List<User> encode(List<PublicProfile> profiles) {
+  public static List<User> encode(List<Profile> profiles) {
     return profiles.stream().map(Profiles::encode).toList();
   }
 
   /** Does the same for one user. */
-  public static User encode(PublicProfile publicProfile) {
+  public static User encode(Profile profile) {
     User.Builder user =
         User.newBuilder()
-            .setName(publicProfile.name())
-            .setDisplayName(publicProfile.own().displayName())
-            .setAbout(publicProfile.own().about())
-            .setId(publicProfile.id() + 1)
-            .setHasPassword(publicProfile.isProtected())
-            .setSingleSignOn(publicProfile.singleSignOn())
-            .setHasSecondFactor(publicProfile.hasSecondFactor())
-            .setStaff(publicProfile.staff())
-            .setFollowerCount(publicProfile.followers())
-            .setFolloweeCount(publicProfile.followees())
-            .setFollowedByViewer(publicProfile.followedByViewer())
-            .setFollowsViewer(publicProfile.followsViewer())
-            .setLocked(publicProfile.lock().locked())
-            .setRequestedByViewer(publicProfile.lock().requestedByViewer())
-            .setRequestsViewer(publicProfile.lock().requestsViewer())
-            .setFollowRequestCount(publicProfile.lock().requests())
-            .addAllGroups(publicProfile.groups())
-            .setMembershipEnded(publicProfile.membershipEnded())
-            .setMutedByViewer(publicProfile.mutedByViewer())
-            .setBlockedByViewer(publicProfile.blockedByViewer())
-            .setJoinReason(publicProfile.joinReason());
-    if (publicProfile.standing() != Standing.MEMBER) {
-      user.setStanding(Standings.encode(publicProfile.standing()));
+            .setName(profile.getName())
+            .setDisplayName(profile.getDisplayName())
+            .setAbout(profile.getAbout())
+            .setId(profile.getId() + 1)
+            .setHasPassword(profile.getHasPassword())
+            .setSingleSignOn(profile.getSingleSignOn())
+            .setHasSecondFactor(profile.getHasSecondFactor())
+            .setStaff(profile.getStaff())
+            .setFollowerCount(profile.getFollowers())
+            .setFolloweeCount(profile.getFollowees())
+            .setFollowedByViewer(profile.getFollowedByViewer())
+            .setFollowsViewer(profile.getFollowsViewer())
+            .setLocked(profile.getLocked())
+            .setRequestedByViewer(profile.getRequestedByViewer())
+            .setRequestsViewer(profile.getRequestsViewer())
+            .setFollowRequestCount(profile.getFollowRequests())
+            .addAllGroups(profile.getGroupsList())
+            .setMembershipEnded(profile.getMembershipEnded())
+            .setMutedByViewer(profile.getMutedByViewer())
+            .setBlockedByViewer(profile.getBlockedByViewer())
+            .setJoinReason(profile.getJoinReason());
+    if (Standing.of(profile.getStandingValue()) != Standing.MEMBER) {
+      user.setStanding(Standings.encode(Standing.of(profile.getStandingValue())));
     }
-    publicProfile.posts().ifPresent(user::setPostCount);
-    if (publicProfile.mutedUntilMs() != 0) {
-      user.setMuteEndTime(PostMapping.time(publicProfile.mutedUntilMs()));
+    user.setPostCount(profile.getPosts());
+    if (profile.getMutedUntilMs() != 0) {
+      user.setMuteEndTime(PostMapping.time(profile.getMutedUntilMs()));
     }
-    if (!publicProfile.own().picture().isNone()) {
-      user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
+    if (profile.hasPicture()) {
+      user.setPicture(PictureMethods.encode(Picture.of(profile.getPicture())));
     }
-    ProfileDetails details = publicProfile.own().details();
+    ProfileDetails details = ProfileDetails.decode(profile.getDetails());
     if (!details.header().isNone()) {
       user.setHeader(PictureMethods.encode(details.header()));
     }
     details
         .fields()
         .forEach(field -> user.addFieldsBuilder().setName(field.name()).setValue(field.value()));
-    if (publicProfile.lastPostMs() != 0) {
-      user.setLastPostTime(PostMapping.time(publicProfile.lastPostMs()));
+    if (profile.getLastPostMs() != 0) {
+      user.setLastPostTime(PostMapping.time(profile.getLastPostMs()));
     }
-    if (publicProfile.createdMs() != 0) {
-      user.setCreateTime(PostMapping.time(publicProfile.createdMs()));
+    if (profile.getCreatedMs() != 0) {
+      user.setCreateTime(PostMapping.time(profile.getCreatedMs()));
     }
     return user.build();
   }

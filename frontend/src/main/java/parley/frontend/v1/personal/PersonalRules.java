@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
-import parley.frontend.replicas.UserRecord;
 import parley.log.RecordKind;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.FilterMatch;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
@@ -41,37 +41,45 @@ public final class PersonalRules {
   /** The index of each mute, by the first post of its thread or by its talk. */
   private final Map<Long, Long> mutedThreads;
 
-  PersonalRules(List<UserRecord> records, LongSupplier nowMs) {
+  PersonalRules(List<RecordsReply.Record> records, LongSupplier nowMs) {
     this.nowMs = nowMs;
-    Function<RecordKind, Stream<UserRecord>> ofKind =
-        kind -> records.stream().filter(one -> one.kind() == kind);
+    Function<RecordKind, Stream<RecordsReply.Record>> ofKind =
+        kind -> records.stream().filter(one -> RecordKind.of(one.getKind()).orElseThrow() == kind);
     filters =
         new FilterSet(
             FilterMethods.oldestFirst(
                 ofKind
                     .apply(RecordKind.FILTER)
-                    .map(one -> FilterMethods.FILTERS.decode(one.value()))));
+                    .map(one -> FilterMethods.FILTERS.decode(one.getValue()))));
     preferences =
         ofKind
             .apply(RecordKind.PREFERENCES)
-            .map(one -> PreferenceMethods.PREFERENCES.decode(one.value()))
+            .map(one -> PreferenceMethods.PREFERENCES.decode(one.getValue()))
             .findFirst()
             .orElse(Preferences.getDefaultInstance());
     preferencesIndex =
-        ofKind.apply(RecordKind.PREFERENCES).mapToLong(UserRecord::index).findFirst().orElse(0);
+        ofKind
+            .apply(RecordKind.PREFERENCES)
+            .mapToLong(RecordsReply.Record::getIndex)
+            .findFirst()
+            .orElse(0);
     postAlerts =
         ofKind
             .apply(RecordKind.POST_ALERT)
-            .collect(Collectors.toUnmodifiableMap(one -> (int) one.key(), UserRecord::index));
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    one -> (int) one.getKey(), RecordsReply.Record::getIndex));
     mutedThreads =
         ofKind
             .apply(RecordKind.MUTED_THREAD)
-            .collect(Collectors.toUnmodifiableMap(UserRecord::key, UserRecord::index));
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    RecordsReply.Record::getKey, RecordsReply.Record::getIndex));
     pins =
         ofKind
             .apply(RecordKind.PIN)
-            .sorted(Comparator.comparingLong(UserRecord::index).reversed())
-            .map(UserRecord::key)
+            .sorted(Comparator.comparingLong(RecordsReply.Record::getIndex).reversed())
+            .map(RecordsReply.Record::getKey)
             .toList();
   }
 

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import parley.frontend.cache.Memo;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.UserRecord;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.proto.store.RecordsReply;
 
 /**
  * Keeps the {@link PersonalRules} of active users and groups, so that a page or a post needs no
@@ -42,7 +42,7 @@ public final class PersonalRulesCache implements NoticeListener {
       return;
     }
     Load load = loads.computeIfAbsent(user, Load::new);
-    load.waiting.add(new ReplicaCallback<>(isWanted, then));
+    load.waiting.add(new Waiter(isWanted, then));
     if (load.waiting.size() == 1) {
       load.ask();
     }
@@ -68,10 +68,12 @@ public final class PersonalRulesCache implements NoticeListener {
         .ifPresent(load -> load.changedIndex = services.timeline().appliedIndex());
   }
 
+  private record Waiter(BooleanSupplier isWanted, Consumer<PersonalRules> onAnswer) {}
+
   /** One question to a replica, for all who need the same user's rules meanwhile. */
   private final class Load {
     final String user;
-    final List<ReplicaCallback<PersonalRules>> waiting = new ArrayList<>();
+    final List<Waiter> waiting = new ArrayList<>();
     long changedIndex;
 
     Load(String user) {
@@ -82,13 +84,11 @@ public final class PersonalRulesCache implements NoticeListener {
       long asOf = services.timeline().appliedIndex();
       services
           .replicas()
-          .as(Reader.HOST)
-          .records(
-              user,
-              PersonalRules.KINDS,
-              List.of(),
-              asOf,
-              new ReplicaCallback<>(this::keepIfWanted, records -> onAnswer(records, asOf)));
+          .ask(
+              Reader.HOST,
+              Queries.records(user, PersonalRules.KINDS, List.of()),
+              this::keepIfWanted,
+              records -> onAnswer(records, asOf));
     }
 
     boolean keepIfWanted() {
@@ -99,7 +99,7 @@ public final class PersonalRulesCache implements NoticeListener {
       return !waiting.isEmpty();
     }
 
-    void onAnswer(List<UserRecord> records, long asOf) {
+    void onAnswer(List<RecordsReply.Record> records, long asOf) {
       if (changedIndex > asOf) {
         ask();
       } else if (loads.remove(user, this)) {

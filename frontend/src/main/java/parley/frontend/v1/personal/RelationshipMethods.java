@@ -10,7 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.frontend.call.InputRules;
 import parley.frontend.delivery.Followees;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.FolloweesQuery;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -19,6 +20,8 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.RecordKind;
+import parley.proto.store.Profile;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListRelationshipsRequest;
 import parley.proto.v1.ListRelationshipsResponse;
@@ -90,7 +93,7 @@ public record RelationshipMethods() {
     long key =
         call.profile(reader, other.name(), user.name())
             .orElseThrow(() -> CallError.noUser(other))
-            .id();
+            .getId();
     if (request.getNotify()) {
       Map<Long, Int64Value> follows = follows(call, user);
       if (!follows.containsKey(key)) {
@@ -116,18 +119,19 @@ public record RelationshipMethods() {
    * Returns the users who no longer exist for the reader, who thus cannot delete the notes on them.
    */
   private static Stream<Long> unreachable(Call call, Reader reader, Set<Long> ids) {
-    List<PublicProfile> known =
-        call.profiles(reader, List.of(), ids.stream().map(Long::intValue).toList(), "");
-    return ids.stream().filter(id -> known.stream().noneMatch(user -> user.id() == id));
+    List<Profile> known =
+        call.ask(
+            reader,
+            Queries.profiles(
+                ProfilesRequest.newBuilder().addAllIds(ids.stream().map(Long::intValue).toList())));
+    return ids.stream().filter(id -> known.stream().noneMatch(user -> user.getId() == id));
   }
 
   /** Returns the index of each follow, by the followed user's id. */
   private static Map<Long, Int64Value> follows(Call call, NamedUser user) {
     Followees followees =
-        call.ask(
-            call.readerAs(user.name()),
-            user,
-            (replica, then) -> replica.followees(user.name(), call.asOf(), then));
+        call.ask(call.readerAs(user.name()), FolloweesQuery.of(user.name(), 0))
+            .orElseThrow(() -> CallError.noUser(user));
     Map<Long, Int64Value> follows = new HashMap<>();
     for (int i = 0; i < followees.ids().length; i++) {
       follows.put((long) followees.ids()[i], Int64Value.of(followees.since()[i]));

@@ -123,8 +123,7 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   }
 
   private void lookUp(Reader as, long index, Consumer<Lookup.Found> then) {
-    Lookup lookup = new Lookup(services.timeline().appliedIndex()).command(index);
-    services.replicas().as(as).lookup(lookup, callback(then));
+    services.ask(this, as, new Lookup().command(index), then);
   }
 
   private void open(Picture document, ApiError missing) {

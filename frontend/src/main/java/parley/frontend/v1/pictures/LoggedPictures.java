@@ -14,7 +14,6 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureSource;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Picture;
@@ -111,7 +110,7 @@ public final class LoggedPictures implements PictureSource {
       return;
     }
     Lookup oldest =
-        new Lookup(asOf).list(PostingKind.picture(name)).part(afterIndex, asOf, true, USES_AT_ONCE);
+        new Lookup().list(PostingKind.picture(name)).part(afterIndex, asOf, true, USES_AT_ONCE);
     Consumer<Lookup.Found> then =
         found -> {
           List<Long> uses = found.lists().get(0);
@@ -122,10 +121,7 @@ public final class LoggedPictures implements PictureSource {
             search(name, uses.get(USES_AT_ONCE - 1), result);
           }
         };
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .lookup(oldest, new ReplicaCallback<>(isWanted(result), then));
+    services.replicas().ask(Reader.HOST, oldest, isWanted(result), then);
   }
 
   /** The upload alone does not decide, because a report can outlast the user who uploaded. */

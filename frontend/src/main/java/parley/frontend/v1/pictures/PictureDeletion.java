@@ -53,9 +53,8 @@ final class PictureDeletion {
   /** Returns the number of deleted posts. */
   int run() {
     for (long upTo = call.asOf(); upTo > 0; ) {
-      Lookup uses =
-          new Lookup(call.asOf()).list(PostingKind.picture(file)).part(0, upTo, false, AT_ONCE);
-      Lookup.Found found = call.lookUp(Reader.HOST.withMessages().withGroups(), uses);
+      Lookup uses = new Lookup().list(PostingKind.picture(file)).part(0, upTo, false, AT_ONCE);
+      Lookup.Found found = call.ask(Reader.HOST.withMessages().withGroups(), uses);
       List<Long> indexes = found.lists().get(0);
       submit(removals(indexes, found));
       upTo = indexes.size() < AT_ONCE ? 0 : indexes.get(AT_ONCE - 1) - 1;

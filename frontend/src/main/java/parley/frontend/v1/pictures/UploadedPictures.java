@@ -19,7 +19,6 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -31,7 +30,9 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.log.ProfileDetails;
 import parley.log.ScheduledPosts;
+import parley.proto.store.Profile;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.ErrorReason;
 
@@ -80,7 +81,7 @@ public final class UploadedPictures {
     call.requireFormat(documents ? EntryCodec.POLL_FORMAT : EntryCodec.PICTURE_FORMAT);
     call.actAs(user);
     Map<Long, Command> firsts = call.commands(Reader.HOST, ids);
-    Lookup lookup = new Lookup(call.asOf()).part(0, call.asOf(), false, USES);
+    Lookup lookup = new Lookup().part(0, call.asOf(), false, USES);
     for (long id : ids) {
       if (!(firsts.get(id) instanceof AddPicture add
           && add.name().equals(user.name())
@@ -93,7 +94,7 @@ public final class UploadedPictures {
       long key = PostingKind.picture(add.picture().file());
       lookup.list(key).length(key);
     }
-    Lookup.Found found = call.lookUp(host(call), lookup);
+    Lookup.Found found = call.ask(host(call), lookup);
     List<Upload> uploads = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
       AddPicture first = (AddPicture) firsts.get(ids.get(i));
@@ -130,10 +131,10 @@ public final class UploadedPictures {
     if (!shown.isEmpty() && call.knows(EntryCodec.TALK_FORMAT)) {
       // An edit stays in the list after its post is deleted. A post that remains is listed itself.
       shown.removeAll(
-          call.lookUp(Reader.HOST, call.newest(PostingKind.edits(key), USES)).lists().get(0));
+          call.ask(Reader.HOST, call.newest(PostingKind.edits(key), USES)).lists().get(0));
     }
-    Lookup whenAdded = new Lookup(call.asOf()).length(key).part(0, additions.get(0), false, 1);
-    return shown.isEmpty() && call.lookUp(Reader.HOST, whenAdded).length(key) < found.length(key);
+    Lookup whenAdded = new Lookup().length(key).part(0, additions.get(0), false, 1);
+    return shown.isEmpty() && call.ask(Reader.HOST, whenAdded).length(key) < found.length(key);
   }
 
   /**
@@ -213,18 +214,18 @@ public final class UploadedPictures {
   /** Reads a user's profile. It is empty if there is no such user. */
   public static Command.Profile readProfile(Call call, String user) {
     return call.profile(Reader.HOST, user, "")
-        .map(PublicProfile::own)
+        .map(UploadedPictures::own)
         .orElse(Command.Profile.EMPTY);
   }
 
   /** Returns the command that changes a user's profile, unless another one does so first. */
   public static Command.SetProfile changeProfile(
       Call call, String user, UnaryOperator<Command.Profile> change) {
-    Optional<PublicProfile> present = call.profile(Reader.HOST, user, "");
+    Optional<Profile> present = call.profile(Reader.HOST, user, "");
     return new Command.SetProfile(
         user,
-        change.apply(present.map(PublicProfile::own).orElse(Command.Profile.EMPTY)),
-        present.map(PublicProfile::ownIndex).orElse(0L));
+        change.apply(present.map(UploadedPictures::own).orElse(Command.Profile.EMPTY)),
+        present.map(Profile::getProfileIndex).orElse(0L));
   }
 
   /**
@@ -237,12 +238,12 @@ public final class UploadedPictures {
         found ->
             found.commands().values().stream()
                 .anyMatch(use -> use instanceof Command.Post && isPostWith(use, file));
-    Lookup.Found uses = call.lookUp(host(call), call.newest(PostingKind.picture(file), USES));
+    Lookup.Found uses = call.ask(host(call), call.newest(PostingKind.picture(file), USES));
     if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
       return showsIt.test(uses);
     }
     Lookup posts = call.newest(PostingKind.POSTS.key(user), SEARCHED_POSTS);
-    return showsIt.test(call.lookUp(host(call), posts.list(PostingKind.groupPosts(user))));
+    return showsIt.test(call.ask(host(call), posts.list(PostingKind.groupPosts(user))));
   }
 
   /** Only a picture's own user may learn that a post in a group shows it. */
@@ -296,7 +297,7 @@ public final class UploadedPictures {
     lookup(
         services,
         call,
-        new Lookup(asOf).list(PostingKind.UPLOADS.key(user)).part(0, asOf, false, DAYS_UPLOADS_MAX),
+        new Lookup().list(PostingKind.UPLOADS.key(user)).part(0, asOf, false, DAYS_UPLOADS_MAX),
         found ->
             then.accept(
                 found.commands().values().stream()
@@ -317,13 +318,22 @@ public final class UploadedPictures {
     lookup(
         services,
         call,
-        new Lookup(services.timeline().appliedIndex()).list(PostingKind.picture(file)),
+        new Lookup().list(PostingKind.picture(file)),
         found -> then.accept(found.lists().get(0).get(0)));
   }
 
   /** Asks the posting index for uses of pictures, also those that the caller may not read. */
   private static void lookup(
       FrontendServices services, PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
-    services.replicas().as(Reader.HOST).lookup(lookup, call.callback(then));
+    services.ask(call, Reader.HOST, lookup, then);
+  }
+
+  /** Decodes the fields of a profile that its user writes. */
+  private static Command.Profile own(Profile profile) {
+    return new Command.Profile(
+        profile.getDisplayName(),
+        profile.getAbout(),
+        Picture.of(profile.getPicture()),
+        ProfileDetails.decode(profile.getDetails()));
   }
 }

@@ -2,7 +2,7 @@ package parley.frontend.v1.posts;
 
 import java.util.ArrayDeque;
 import java.util.Map;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.proto.v1.StreamPostsResponse;
 import parley.proto.v1.StreamPostsResponse.Acknowledgement;
 
@@ -31,7 +31,7 @@ final class Acknowledgements {
    * The found posts by sequence. A sequence up to {@link #foundUpTo} that is missing here cannot be
    * found.
    */
-  private Map<Long, IndexedPost> found = Map.of();
+  private Map<Long, LoggedPost> found = Map.of();
 
   private long foundUpTo;
 
@@ -88,7 +88,7 @@ final class Acknowledgements {
    * @param upTo {@link #mustFindUpTo} when the search began; posts that are still missing are too
    *     old to be found
    */
-  void onFound(Map<Long, IndexedPost> posts, long upTo) {
+  void onFound(Map<Long, LoggedPost> posts, long upTo) {
     searching = false;
     found = posts;
     // The writer's posts are in order. So a search that found one has seen all earlier ones that it
@@ -115,7 +115,7 @@ final class Acknowledgements {
     if (next.index != UNKNOWN_INDEX) {
       return next.index;
     }
-    IndexedPost post = found.get(next.sequence);
+    LoggedPost post = found.get(next.sequence);
     return post == null ? 0 : post.index();
   }
 }

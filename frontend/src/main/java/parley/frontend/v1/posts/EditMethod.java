@@ -9,9 +9,8 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PollResults;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Viewer;
@@ -30,6 +29,7 @@ import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -76,14 +76,13 @@ public record EditMethod(Pages pages, PostSender sender) {
     return pages.detailed(call, viewer, List.of(post)).get(0);
   }
 
-  private IndexedPost edit(Call call, NamedUser author, UpdatePostRequest request) {
+  private LoggedPost edit(Call call, NamedUser author, UpdatePostRequest request) {
     long index = request.getIndex();
     String text = request.getText();
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
-      Lookup.Found found =
-          call.lookUp(call.readerAs(author.name()), new Lookup(call.asOf()).command(index));
+      Lookup.Found found = call.ask(call.readerAs(author.name()), new Lookup().command(index));
       GroupRef group = found.group(index);
       if (!(found.commands().get(index) instanceof Command.Post post
           && post.author().equals(author.name()))) {
@@ -102,7 +101,7 @@ public record EditMethod(Pages pages, PostSender sender) {
       // The command's lane adds the mentions later.
       if (post.text().equals(text)
           && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
-        return new IndexedPost(index, post, group);
+        return new LoggedPost(index, post, group);
       }
       checkVersion(request, post);
       if (CharMatcher.whitespace().matchesAllOf(text)
@@ -128,7 +127,7 @@ public record EditMethod(Pages pages, PostSender sender) {
           .in(group)
           .check(Outcome.OUT_OF_SEQUENCE)) {
         Command.Post after = post.after((Command.EditPost) edit.command());
-        return new IndexedPost(
+        return new LoggedPost(
             index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
       }
       call.sync();
@@ -144,10 +143,11 @@ public record EditMethod(Pages pages, PostSender sender) {
 
   private static void requireNoVotes(Call call, NamedUser author, long index) {
     PollResults results =
-        call.lookUp(call.readerAs(author.name()), new Lookup(call.asOf()).poll(index))
-            .polls()
+        call.ask(call.readerAs(author.name()), new Lookup().poll(index))
+            .reply()
+            .getPollsMap()
             .get(index);
-    if (results != null && results.voters() > 0) {
+    if (results != null && results.getVoters() > 0) {
       String why =
           "people have already voted, so the wording must stay: add text before or after it, or"
               + " start a new poll";

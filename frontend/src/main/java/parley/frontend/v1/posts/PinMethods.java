@@ -1,23 +1,20 @@
 package parley.frontend.v1.posts;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.PostMapping;
-import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -32,6 +29,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListPinnedPostsRequest;
 import parley.proto.v1.ListPostsResponse;
@@ -93,8 +91,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
     InputRules.checkIndex("index", index);
     call.sync();
     call.actAs(user);
-    Lookup.Found found =
-        call.lookUp(call.readerAs(user.name()), new Lookup(call.asOf()).command(index));
+    Lookup.Found found = call.ask(call.readerAs(user.name()), new Lookup().command(index));
     if (!(found.commands().get(index) instanceof Command.Post post)) {
       Optional<GroupRef> managed = unpins ? managedGroup(call, index) : Optional.empty();
       return managed.orElseThrow(() -> CallError.noPost("index", index));
@@ -111,15 +108,14 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   /** Returns a post's group if the caller manages it, even if the caller blocks the author. */
   private static Optional<GroupRef> managedGroup(Call call, long index) {
-    Lookup.Found found =
-        call.lookUp(Reader.HOST.withGroups(), new Lookup(call.asOf()).command(index));
+    Lookup.Found found = call.ask(Reader.HOST.withGroups(), new Lookup().command(index));
     GroupRef group = found.group(index);
     if (!call.caller().readsGroups()
         || group.isNone()
         || !(found.commands().get(index) instanceof Command.Post)) {
       return Optional.empty();
     }
-    return call.groups(call.reader(), List.of(), List.of(group.id())).stream()
+    return call.ask(Queries.groups(List.of(), List.of(group.id()))).stream()
         .filter(GroupView::isManager)
         .map(GroupView::ref)
         .findFirst();
@@ -140,33 +136,33 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
     NamedUser owner = call.user("owner", request.getOwner());
     Viewer.check(call.rules(), request.getViewer());
     call.sync();
-    List<Post> posts = load(call, pins(call, resolve(call, owner)));
-    ListPostsResponse.Builder response =
-        ListPostsResponse.newBuilder()
-            .addAllPosts(pages.detailed(call, Viewer.find(call, request.getViewer()), posts));
-    if (request.getWithUsers()) {
-      List<String> names =
-          posts.stream()
-              .flatMap(
-                  post ->
-                      Stream.concat(
-                          Stream.of(post.getAuthor(), post.getReplyToAuthor()),
-                          post.getMentionsList().stream()))
-              .filter(name -> !name.isEmpty())
-              .distinct()
-              .toList();
-      response.addAllUsers(Profiles.read(call, names, List.of(), ""));
+    List<Long> pins = pins(call, resolve(call, owner));
+    PostDetails details =
+        pages
+            .details(call, Viewer.find(call, request.getViewer()))
+            .withUsers(request.getWithUsers());
+    if (!pins.isEmpty()) {
+      details.lookUp(call, call.reader(), new Lookup().commands(pins));
     }
-    return response.build();
+    List<Post> posts =
+        pins.stream()
+            .map(details.posts()::get)
+            .filter(Objects::nonNull)
+            .map(post -> post.toBuilder().setPinned(true).build())
+            .toList();
+    return ListPostsResponse.newBuilder()
+        .addAllPosts(details.complete(call, posts))
+        .addAllUsers(details.users())
+        .build();
   }
 
   /** Returns the exact name of a user or a group. Fails if the caller knows neither. */
   private static String resolve(Call call, NamedUser owner) {
     return call.profile(call.reader(), owner.name(), "")
-        .map(PublicProfile::name)
+        .map(Profile::getName)
         .or(
             () ->
-                call.groups(call.reader(), List.of(owner.name()), List.of()).stream()
+                call.ask(Queries.groups(List.of(owner.name()), List.of())).stream()
                     .map(group -> group.ref().name())
                     .findFirst())
         .orElseThrow(() -> CallError.noUser(owner));
@@ -174,24 +170,5 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   private List<Long> pins(Call call, String owner) {
     return call.<PersonalRules>await(then -> personal.read(owner, call::isPending, then)).pins();
-  }
-
-  private static List<Post> load(Call call, List<Long> pins) {
-    if (pins.isEmpty()) {
-      return List.of();
-    }
-    Lookup lookup = new Lookup(call.asOf());
-    pins.forEach(lookup::command);
-    Lookup.Found found = call.lookUp(call.reader(), lookup);
-    List<Post> posts = new ArrayList<>();
-    for (long index : pins) {
-      if (found.commands().get(index) instanceof Command.Post post) {
-        posts.add(
-            PostMapping.encode(new IndexedPost(index, post, found.group(index))).toBuilder()
-                .setPinned(true)
-                .build());
-      }
-    }
-    return posts;
   }
 }

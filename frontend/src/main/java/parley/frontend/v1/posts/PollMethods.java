@@ -6,7 +6,6 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PollResults;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.Viewer;
@@ -18,6 +17,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPollRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -88,7 +88,7 @@ public record PollMethods() {
         new ApiError(
             ErrorReason.ALREADY_VOTED, "you have already voted, and a vote can't be changed");
     ApiError late = new ApiError(ErrorReason.POLL_ENDED, "the poll has ended");
-    if (!tally.results.ownChoices().isEmpty()) {
+    if (!tally.results.getOwnChoicesList().isEmpty()) {
       throw repeated;
     }
     if (tally.poll.hasEnded(call.services().time().nowMs())) {
@@ -132,7 +132,7 @@ public record PollMethods() {
       throw noPoll;
     }
     long asOf = call.asOf();
-    Lookup.Found found = call.lookUp(call.reader(), new Lookup(asOf).command(index).poll(index));
+    Lookup.Found found = call.ask(new Lookup().command(index).poll(index));
     PostPlace place = found.post(index);
     if (place.isNone()) {
       throw CallError.noPost("index", index);
@@ -142,8 +142,8 @@ public record PollMethods() {
     }
     return More.decode(post.more())
         .poll()
-        .filter(poll -> found.polls().containsKey(index))
-        .map(poll -> new Tally(place, poll, found.polls().get(index), asOf))
+        .filter(poll -> found.reply().getPollsMap().containsKey(index))
+        .map(poll -> new Tally(place, poll, found.reply().getPollsMap().get(index), asOf))
         .orElseThrow(() -> noPoll);
   }
 }

@@ -11,11 +11,10 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.FoundPosts;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
-import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
@@ -39,6 +38,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.proto.store.HistoryReply;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
@@ -213,8 +213,8 @@ public record PostMethods(
       UnaryCall<?, Post> call, Destination to, Command sent, Outcome outcome, long index) {
     GroupRef group = to.group();
     Command.Post command = (Command.Post) sent;
-    IndexedPost post =
-        new IndexedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
+    LoggedPost post =
+        new LoggedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
     if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {
       call.fail(PostingRights.refusal(call.caller(), to, command, outcome));
     } else if (post.index() > 0) {
@@ -227,7 +227,7 @@ public record PostMethods(
   /**
    * @param unplaced the reply if the original post can no longer be found
    */
-  private void replyWithOriginal(UnaryCall<?, Post> call, IndexedPost unplaced) {
+  private void replyWithOriginal(UnaryCall<?, Post> call, LoggedPost unplaced) {
     Command.Post post = unplaced.post();
     resentPostLookup.findSingle(
         call,
@@ -248,7 +248,7 @@ public record PostMethods(
     if (index > call.asOf()) {
       throw gone;
     }
-    IndexedPost found =
+    LoggedPost found =
         findInGroup(call, author, index)
             .or(() -> findPublic(call, author, index))
             .orElseThrow(() -> gone);
@@ -271,25 +271,24 @@ public record PostMethods(
     return DeletePostResponse.getDefaultInstance();
   }
 
-  private static Optional<IndexedPost> findPublic(Call call, NamedUser author, long index) {
-    // Administrators also remove the posts of users whom they block.
+  private static Optional<LoggedPost> findPublic(Call call, NamedUser author, long index) {
     Reader reader = call.caller().administers() ? Reader.HOST : call.reader();
-    PostQuery query = PostQuery.newest(new PostQuery.Author(author.name()), index);
-    FoundPosts newest = call.ask(reader, author, (replica, then) -> replica.posts(query, 1, then));
-    return newest.posts().stream().filter(post -> post.index() == index).findFirst();
+    HistoryReply newest =
+        call.ask(reader, Queries.newestPosts(author.name(), GroupRef.NONE, index, 1));
+    author.requireKnown(newest.getUnknownUser());
+    return LoggedPost.all(newest).stream().filter(post -> post.index() == index).findFirst();
   }
 
   /**
    * Finds a group's post for its author, for a manager, and for an administrator if an open report
    * has it. Fails for other members who can read it.
    */
-  private static Optional<IndexedPost> findInGroup(Call call, NamedUser author, long index) {
+  private static Optional<LoggedPost> findInGroup(Call call, NamedUser author, long index) {
     Principal caller = call.caller();
     if (!call.knows(EntryCodec.GROUP_FORMAT) || !caller.readsGroups() && !caller.administers()) {
       return Optional.empty();
     }
-    Lookup.Found found =
-        call.lookUp(Reader.HOST.withGroups(), new Lookup(call.asOf()).command(index));
+    Lookup.Found found = call.ask(Reader.HOST.withGroups(), new Lookup().command(index));
     GroupRef group = found.group(index);
     if (group.isNone()
         || !(found.commands().get(index) instanceof Command.Post post)
@@ -298,14 +297,14 @@ public record PostMethods(
     }
     boolean hasRole =
         caller.readsGroups()
-            && call.groups(call.reader(), List.of(), List.of(group.id())).stream()
+            && call.ask(Queries.groups(List.of(), List.of(group.id()))).stream()
                 .anyMatch(it -> it.isManager() || it.isMember() && caller.proves(author.name()));
     if (!hasRole && caller.readsGroups() && caller.proves(author.name())) {
       call.requireFormat(EntryCodec.STRICT_FORMAT);
-      return Optional.of(new IndexedPost(index, post, group));
+      return Optional.of(new LoggedPost(index, post, group));
     }
     if (hasRole || caller.administers() && call.isReported(index)) {
-      return Optional.of(new IndexedPost(index, post, group));
+      return Optional.of(new LoggedPost(index, post, group));
     }
     if (!group.isFollowers() && call.commands(call.reader(), List.of(index)).containsKey(index)) {
       throw GroupAccess.notManager(group);

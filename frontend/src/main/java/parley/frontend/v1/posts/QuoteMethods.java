@@ -3,7 +3,7 @@ package parley.frontend.v1.posts;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
@@ -55,10 +55,16 @@ public record QuoteMethods(Pages pages) {
     if (!(call.commands(reader, List.of(index)).get(index) instanceof Command.Post)) {
       return ListQuotesResponse.getDefaultInstance();
     }
-    Pages.Postings page =
-        pages.postings(call, reader, PostingKind.QUOTES.key(index), stretch, size);
+    PostingPage.Selection quotes =
+        new PostingPage.Selection(
+            List.of(PostingKind.QUOTES.key(index)),
+            reader,
+            posting -> true,
+            size,
+            PageSize.BYTES_MAX);
+    Pages.Posts page = call.await(then -> pages.posts(call, viewer, quotes, stretch, then));
     return ListQuotesResponse.newBuilder()
-        .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(page.entries())))
+        .addAllPosts(page.posts())
         .setNextPageToken(page.nextPageToken())
         .build();
   }
@@ -77,7 +83,7 @@ public record QuoteMethods(Pages pages) {
    * the amendment after a newer edit, and an edit that has not seen it, so neither undoes the
    * other.
    */
-  private static IndexedPost amend(Call call, String user, long index) {
+  private static LoggedPost amend(Call call, String user, long index) {
     ApiError noQuote =
         new ApiError(
                 ErrorReason.POST_NOT_FOUND,
@@ -87,13 +93,13 @@ public record QuoteMethods(Pages pages) {
             .at("index");
     while (true) {
       long readIndex = call.asOf();
-      Lookup.Found found = call.lookUp(call.readerAs(user), new Lookup(readIndex).command(index));
+      Lookup.Found found = call.ask(call.readerAs(user), new Lookup().command(index));
       if (!(found.commands().get(index) instanceof Command.Post post)) {
         throw noQuote;
       }
       More more = More.decode(post.more());
       if (more.isQuoteDetached()) {
-        return new IndexedPost(index, post, found.group(index));
+        return new LoggedPost(index, post, found.group(index));
       }
       if (!more.quotedAuthor().equals(user)) {
         throw noQuote;

@@ -151,7 +151,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
    */
   private static List<React> hiddenEnds(Call call, PastReactions past, long post) {
     long list = past.kind().mine().mine(past.userId(), post);
-    Lookup.Found found = call.lookUp(Reader.HOST.withGroups(), call.newest(list, LASTING_MAX));
+    Lookup.Found found = call.ask(Reader.HOST.withGroups(), call.newest(list, LASTING_MAX));
     Stream<React> ofDeleted =
         found.lists().get(0).stream()
             .filter(began -> !found.commands().containsKey(began))
@@ -179,7 +179,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     long asOf = services.timeline().appliedIndex();
     long list = kind.mine().mine(userId, index);
     Lookup lookup =
-        new Lookup(asOf).command(index).list(list).part(0, asOf, false, LASTING_MAX).length(list);
+        new Lookup().command(index).list(list).part(0, asOf, false, LASTING_MAX).length(list);
     Consumer<Lookup.Found> answer =
         found -> {
           PostPlace post = found.post(index);
@@ -190,7 +190,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
             read(call, user, userId, kind, post.index(), then);
           }
         };
-    services.replicas().as(call.readerAs(user)).lookup(lookup, call.callback(answer));
+    services.ask(call, call.readerAs(user), lookup, answer);
   }
 
   /**
@@ -226,7 +226,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
             ? call.actAs(user).id()
             : call.profile(call.reader(), user.name(), "")
                 .orElseThrow(() -> CallError.noUser(user))
-                .id();
+                .getId();
     PostingPage.Selection selection =
         new PostingPage.Selection(
             List.of(kind.byUser().key(id)),
@@ -234,9 +234,9 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
             posting -> posting.post().isPresent(),
             size,
             PageSize.BYTES_MAX);
-    Pages.Postings page = pages.postings(call, selection, stretch, List.of());
+    Pages.Posts page = call.await(then -> pages.posts(call, viewer, selection, stretch, then));
     return ListReactedPostsResponse.newBuilder()
-        .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(page.entries())))
+        .addAllPosts(page.posts())
         .setNextPageToken(page.nextPageToken())
         .build();
   }
@@ -263,10 +263,10 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
       // Even a page token would reveal a hidden post.
       return ListReactorsResponse.getDefaultInstance();
     }
-    Pages.Postings page = pages.postings(call, selection, stretch, List.of());
+    Pages.Postings page = pages.postings(call, selection, stretch);
     List<String> names = page.entries().stream().map(PostingPage.Posting::user).toList();
     return ListReactorsResponse.newBuilder()
-        .addAllUsers(Profiles.read(call, names, List.of(), request.getViewer()))
+        .addAllUsers(Profiles.read(call, names, request.getViewer()))
         .setNextPageToken(page.nextPageToken())
         .build();
   }

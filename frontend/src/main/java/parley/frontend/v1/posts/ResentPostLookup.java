@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
-import parley.frontend.replicas.FoundPosts;
-import parley.frontend.replicas.IndexedPost;
-import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.LoggedPost;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.GroupRef;
+import parley.proto.store.HistoryReply;
 
 /**
  * Finds the earlier posts of one writer among the newest posts of its author, or of its group.
@@ -50,7 +50,7 @@ public final class ResentPostLookup {
       GroupRef group,
       long writer,
       LongSupplier before,
-      Consumer<Map<Long, IndexedPost>> then) {
+      Consumer<Map<Long, LoggedPost>> then) {
     search(call, author, group, writer, before, NEWEST, then);
   }
 
@@ -60,7 +60,7 @@ public final class ResentPostLookup {
       String author,
       GroupRef group,
       long writer,
-      Consumer<Map<Long, IndexedPost>> then) {
+      Consumer<Map<Long, LoggedPost>> then) {
     LongSupplier anywhere = () -> Long.MAX_VALUE;
     search(
         call,
@@ -85,23 +85,31 @@ public final class ResentPostLookup {
       long writer,
       LongSupplier before,
       int limit,
-      Consumer<Map<Long, IndexedPost>> then) {
-    ReplicaCallback<FoundPosts> answer =
-        new NamedUser("author", author)
-            .callback(call, recent -> then.accept(bySequence(recent.posts(), author, writer)));
+      Consumer<Map<Long, LoggedPost>> then) {
+    Consumer<HistoryReply> answer =
+        recent -> {
+          if (recent.getUnknownUser()) {
+            call.fail(CallError.noUser(new NamedUser("author", author)));
+          } else {
+            then.accept(bySequence(LoggedPost.all(recent), author, writer));
+          }
+        };
     readings.whenCurrent(
         call,
         () -> {
           long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
-          PostQuery query = PostQuery.newestNear(author, group, upTo);
-          services.replicas().as(Reader.HOST.withGroups()).posts(query, limit, answer);
+          services.ask(
+              call,
+              Reader.HOST.withGroups(),
+              Queries.newestPosts(author, group, upTo, limit),
+              answer);
         });
   }
 
-  private static Map<Long, IndexedPost> bySequence(
-      List<IndexedPost> posts, String author, long writer) {
-    Map<Long, IndexedPost> found = new HashMap<>();
-    for (IndexedPost post : posts) {
+  private static Map<Long, LoggedPost> bySequence(
+      List<LoggedPost> posts, String author, long writer) {
+    Map<Long, LoggedPost> found = new HashMap<>();
+    for (LoggedPost post : posts) {
       if (post.post().key().writer() == writer && post.post().author().equals(author)) {
         found.put(post.post().key().sequence(), post);
       }

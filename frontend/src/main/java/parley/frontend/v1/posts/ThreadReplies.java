@@ -2,12 +2,10 @@ package parley.frontend.v1.posts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import parley.frontend.replicas.IndexedPost;
-import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.PageSize;
-import parley.frontend.v1.pages.PostMapping;
-import parley.log.Command;
+import parley.proto.store.LookupReply;
 import parley.proto.v1.Post;
 
 /**
@@ -30,8 +28,8 @@ record ThreadReplies(List<Post> posts, long next, int cutAfter) {
    * @param found its only list has the replies, in reading order
    * @param direct the direct replies, or at least those that are hidden from the reader
    */
-  static ThreadReplies of(long post, Lookup.Found found, Set<Long> direct) {
-    List<Long> order = found.lists().get(0);
+  static ThreadReplies of(long post, LookupReply found, Map<Long, Post> shown, Set<Long> direct) {
+    List<Long> order = found.getLists(0).getIndexesList();
     List<Post> posts = new ArrayList<>();
     int bytes = 0;
     boolean complete = order.size() < LOOKED_UP;
@@ -41,8 +39,8 @@ record ThreadReplies(List<Post> posts, long next, int cutAfter) {
     int position = 0;
     for (; position < order.size(); position++) {
       long index = order.get(position);
-      if (found.commands().get(index) instanceof Command.Post command) {
-        Post reply = PostMapping.encode(new IndexedPost(index, command, found.group(index)));
+      Post reply = shown.get(index);
+      if (reply != null) {
         if (reply.getReplyTo() == post) {
           begins = posts.size();
           last = index;
@@ -53,10 +51,10 @@ record ThreadReplies(List<Post> posts, long next, int cutAfter) {
         }
         posts.add(reply);
         bytes += reply.getSerializedSize();
-      } else if (found.cutBehind() != 0 && index > found.cutBehind()) {
+      } else if (found.getCutBehind() != 0 && index > found.getCutBehind()) {
         complete = false;
         break;
-      } else if (direct.contains(index) || found.gaps().getOrDefault(index, 0L) == post) {
+      } else if (direct.contains(index) || found.getGapsMap().getOrDefault(index, 0L) == post) {
         begins = posts.size();
         last = index;
       }
@@ -72,7 +70,7 @@ record ThreadReplies(List<Post> posts, long next, int cutAfter) {
     if (last > first) {
       return new ThreadReplies(posts.subList(0, begins), last - 1, 0);
     }
-    boolean lacksFirst = found.cutBehind() != 0 && first > found.cutBehind();
+    boolean lacksFirst = found.getCutBehind() != 0 && first > found.getCutBehind();
     return new ThreadReplies(posts, lacksFirst ? first - 1 : first, position);
   }
 }

@@ -2,19 +2,15 @@ package parley.frontend.v1.posts;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import parley.frontend.error.ApiError;
-import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.Lookup.ThreadCursor;
 import parley.frontend.v1.pages.PageSize;
-import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
-import parley.log.Command;
 import parley.log.PostingKind;
-import parley.proto.v1.ErrorReason;
+import parley.proto.store.LookupReply;
+import parley.proto.store.ThreadCursor;
 import parley.proto.v1.Post;
 
 /**
@@ -24,34 +20,42 @@ import parley.proto.v1.Post;
  * @param next where the next page begins; empty on the last page
  */
 record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> next) {
-  /** Replicas of release 1.0 and older know no cursor, and count at most so many replies. */
+  /** Page tokens of release 1.0 have no cursor, and count at most so many replies. */
   static final int COUNTED_MAX = 4_096;
+
+  private static final ThreadCursor START = ThreadCursor.getDefaultInstance();
 
   /**
    * The beginning of a page.
    *
    * @param ancestor the page has the ancestors after this index; the post's index if none are left
-   * @param reply the number of replies on earlier pages, for older replicas
+   * @param reply the number of replies on earlier pages, for tokens without a cursor
    * @param asOf later replies are left out, because they would shift that number
-   * @param cursor {@link ThreadCursor#NONE} at the start, and after an older replica's answer
+   * @param cursor has the index 0 at the start, and in tokens of release 1.0
    */
   record Position(long ancestor, int reply, long asOf, ThreadCursor cursor) {
     /** Parses a page token, and waits until this frontend can read that page. */
     static Position resume(Call call, String pageToken) {
       if (pageToken.isEmpty()) {
         call.sync();
-        return new Position(0, 0, call.asOf(), ThreadCursor.NONE);
+        return new Position(0, 0, call.asOf(), START);
       }
       ResumeToken.Place token = ResumeToken.WHOLE_THREAD.read("page_token", pageToken);
       long[] numbers = token.numbers();
       call.syncTo(token.cluster(), numbers[2]);
       int reply = (int) Math.min(numbers[1], COUNTED_MAX);
       if (numbers[3] == 0) {
-        return new Position(numbers[0], reply, numbers[2], ThreadCursor.NONE);
+        return new Position(numbers[0], reply, numbers[2], START);
       }
       call.sync();
       return new Position(
-          numbers[0], reply, call.asOf(), new ThreadCursor(numbers[3] / 2, numbers[3] % 2 == 1));
+          numbers[0],
+          reply,
+          call.asOf(),
+          ThreadCursor.newBuilder()
+              .setIndex(numbers[3] / 2)
+              .setSkipsReplies(numbers[3] % 2 == 1)
+              .build());
     }
 
     /** A token with a cursor omits {@link #asOf}, so its page also has replies that came since. */
@@ -60,8 +64,8 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
           cluster,
           ancestor,
           reply,
-          cursor.index() == 0 ? asOf : cursor.index(),
-          2 * cursor.index() + (cursor.skipsReplies() ? 1 : 0));
+          cursor.getIndex() == 0 ? asOf : cursor.getIndex(),
+          2 * cursor.getIndex() + (cursor.getSkipsReplies() ? 1 : 0));
     }
 
     private int end(int size) {
@@ -69,68 +73,78 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
     }
   }
 
-  /** Adds the question for a page of up to {@code size} replies to a new lookup. */
-  static Lookup ask(Lookup lookup, long post, Position from, int size) {
-    lookup
-        .list(PostingKind.REPLIES.key(post))
-        .threadSlice(from.asOf, from.end(size) - size, from.end(size));
-    if (from.reply == 0 || from.cursor.index() != 0) {
-      lookup.threadAfter(from.cursor);
-    }
+  static ThreadCursor after(long reply) {
+    return ThreadCursor.newBuilder().setIndex(reply).build();
+  }
+
+  /** Returns the question for a page of up to {@code size} replies. */
+  static Lookup ask(long post, Position from, int size) {
+    boolean hasCursor = from.reply == 0 || from.cursor.getIndex() != 0;
+    Lookup lookup =
+        new Lookup()
+            .list(PostingKind.REPLIES.key(post))
+            .threadSlice(
+                from.asOf,
+                hasCursor ? Optional.of(from.cursor) : Optional.empty(),
+                from.end(size) - size,
+                from.end(size));
     return from.ancestor < post ? lookup.command(post) : lookup;
   }
 
   /** Selects the posts of a page from the answer to {@link #ask}. */
-  static ThreadSlice of(long post, Position from, int size, Lookup.Found found) {
+  static ThreadSlice of(
+      long post, Position from, int size, LookupReply found, NavigableMap<Long, Post> posts) {
     List<Post> ancestors = new ArrayList<>();
     int bytes = 0;
     // Replies have higher indexes than the post, so all lower ones are its ancestors.
-    for (Map.Entry<Long, Command> above : found.commands().headMap(post).entrySet()) {
-      if (above.getKey() > from.ancestor && above.getValue() instanceof Command.Post command) {
+    for (Post ancestor : posts.headMap(post).values()) {
+      if (ancestor.getIndex() > from.ancestor) {
         if (bytes >= PageSize.BYTES_MAX) {
-          Position next = new Position(above.getKey() - 1, 0, from.asOf, ThreadCursor.NONE);
+          Position next = new Position(ancestor.getIndex() - 1, 0, from.asOf, START);
           return new ThreadSlice(ancestors, List.of(), Optional.of(next));
         }
-        Post ancestor =
-            PostMapping.encode(
-                new IndexedPost(above.getKey(), command, found.group(above.getKey())));
         ancestors.add(ancestor);
         bytes += ancestor.getSerializedSize();
       }
     }
-    ThreadSlice below = replies(post, from, size, found, PageSize.BYTES_MAX - bytes);
+    ThreadSlice below = replies(post, from, size, found, posts, PageSize.BYTES_MAX - bytes);
     return new ThreadSlice(ancestors, below.replies, below.next);
   }
 
   /** Selects only the replies. The page ends with the one that reaches {@code bytesMax}. */
-  static ThreadSlice replies(long post, Position from, int size, Lookup.Found found, int bytesMax) {
+  static ThreadSlice replies(
+      long post,
+      Position from,
+      int size,
+      LookupReply found,
+      NavigableMap<Long, Post> posts,
+      int bytesMax) {
     List<Long> order = order(from, found);
     int bytes = 0;
     List<Post> replies = new ArrayList<>();
     int position = 0;
     for (; position < order.size() && bytes < bytesMax; position++) {
       long index = order.get(position);
-      if (found.commands().get(index) instanceof Command.Post command) {
-        Post reply = PostMapping.encode(new IndexedPost(index, command, found.group(index)));
+      Post reply = posts.get(index);
+      if (reply != null) {
         replies.add(reply);
         bytes += reply.getSerializedSize();
-      } else if (found.cutBehind() != 0
-          && index > found.cutBehind()
+      } else if (found.getCutBehind() != 0
+          && index > found.getCutBehind()
           && (bytes > 0 || from.ancestor < post)) {
         // The replica had no room for this reply. The next page asks for it again.
         break;
       }
     }
     int count = from.reply + position;
-    ThreadCursor cursor =
-        position == 0 ? from.cursor : new ThreadCursor(order.get(position - 1), false);
+    ThreadCursor cursor = position == 0 ? from.cursor : after(order.get(position - 1));
     boolean hasMore = position < order.size();
-    if (found.threadNext().isEmpty()) {
+    if (!found.hasThreadNext()) {
       hasMore |= count == from.end(size);
-      cursor = count < COUNTED_MAX ? ThreadCursor.NONE : cursor;
+      cursor = count < COUNTED_MAX ? START : cursor;
     } else if (!hasMore) {
-      cursor = found.threadNext().get();
-      hasMore = cursor.index() != 0;
+      cursor = found.getThreadNext();
+      hasMore = cursor.getIndex() != 0;
     }
     return new ThreadSlice(
         List.of(),
@@ -141,16 +155,10 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
   /**
    * Returns the indexes from a position on. Without a cursor, a replica also lists earlier ones.
    */
-  private static List<Long> order(Position from, Lookup.Found found) {
-    List<Long> listed = found.lists().get(0);
-    if (found.threadNext().isPresent()) {
-      return listed;
-    }
-    if (from.reply >= COUNTED_MAX) {
-      throw new ApiError(
-          ErrorReason.UPGRADE_PENDING,
-          "not all hosts run this release yet: until then the rest of this thread can't be read");
-    }
-    return listed.subList(Math.min(from.reply, listed.size()), listed.size());
+  private static List<Long> order(Position from, LookupReply found) {
+    List<Long> listed = found.getLists(0).getIndexesList();
+    return found.hasThreadNext()
+        ? listed
+        : listed.subList(Math.min(from.reply, listed.size()), listed.size());
   }
 }

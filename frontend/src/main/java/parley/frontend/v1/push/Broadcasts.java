@@ -5,18 +5,17 @@ import static parley.frontend.v1.push.Phone.NEVER;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.push.PushQueue.Priority;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
+import parley.proto.store.GroupMembersReply;
 
 /**
  * Wakes the subscribers whom an entry concerns without naming them. It takes one audience at a
@@ -112,27 +111,27 @@ final class Broadcasts {
   }
 
   private void readAlertOwners() {
-    ReplicaCallback<List<String>> then =
-        new ReplicaCallback<>(isOn, owners -> resume(owners.iterator(), Priority.AUDIENCE));
     services
         .replicas()
-        .as(Reader.HOST)
-        .recordOwners(RecordKind.POST_ALERT, services.timeline().appliedIndex(), then);
+        .ask(
+            Reader.HOST,
+            Queries.recordOwners(RecordKind.POST_ALERT),
+            isOn,
+            owners -> resume(owners.iterator(), Priority.AUDIENCE));
   }
 
   private void readMembers(GroupRef group, int from) {
     services
         .replicas()
-        .as(Reader.HOST)
-        .groups(services.timeline().appliedIndex())
-        .listMembers(
-            group, false, from, SLICE, new ReplicaCallback<>(isOn, page -> onMembers(group, page)));
+        .ask(
+            Reader.HOST, Queries.members(group, from, SLICE), isOn, page -> onMembers(group, page));
   }
 
-  private void onMembers(GroupRef group, GroupView.Page<GroupView.Member> page) {
-    page.items().forEach(one -> queue.wake(one.profile().name(), afterIndex, Priority.AUDIENCE));
-    if (page.more()) {
-      readMembers(group, page.next());
+  private void onMembers(GroupRef group, GroupMembersReply page) {
+    page.getMembersList()
+        .forEach(one -> queue.wake(one.getProfile().getName(), afterIndex, Priority.AUDIENCE));
+    if (page.getMore()) {
+      readMembers(group, page.getNext());
     } else {
       afterIndex = NEVER;
       advance();

@@ -16,8 +16,8 @@ import parley.frontend.push.PushRequest;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 
@@ -107,10 +107,7 @@ final class Courier {
           view.pushKey().ifPresent(present -> remember(present, asOfIndex));
           then.accept(view);
         };
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .community(ByteString.EMPTY, asOfIndex, new ReplicaCallback<>(() -> true, found));
+    services.replicas().ask(Reader.HOST, Queries.community(ByteString.EMPTY), () -> true, found);
   }
 
   private void remember(Command.SetPushKey present, long asOfIndex) {

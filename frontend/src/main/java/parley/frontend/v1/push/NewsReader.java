@@ -15,13 +15,14 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.push.PushRequest;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.log.GroupRef;
+import parley.proto.store.Profile;
 import parley.proto.v1.Notification;
 
 /**
@@ -63,22 +64,18 @@ record NewsReader(
             .map(GroupRef::id)
             .distinct()
             .toList();
-    Consumer<GroupView.Page<GroupView>> found =
+    Consumer<List<GroupView>> found =
         groups -> {
           Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
-          groups.items().stream()
+          groups.stream()
               .filter(GroupView::isMember)
-              .forEach(group -> since.put(group.ref(), group.own().sinceIndex()));
+              .forEach(group -> since.put(group.ref(), group.reply().getSince()));
           then.accept(
               all.stream()
                   .filter(one -> since.getOrDefault(one.group(), Long.MAX_VALUE) < one.index())
                   .toList());
         };
-    services
-        .replicas()
-        .as(call.reader())
-        .groups(services.timeline().appliedIndex())
-        .find(List.of(), ids, call.callback(found));
+    services.ask(call, call.reader(), Queries.groups(List.of(), ids), found);
   }
 
   private void word(List<Posting> announcements, Consumer<List<Entry<Posting>>> then) {
@@ -112,8 +109,7 @@ record NewsReader(
       Set<Notification.Kind> kinds,
       ObjLongConsumer<List<Entry<Notification>>> then) {
     Stretch stretch =
-        new Stretch(
-            ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, false, upTo);
+        new Stretch(ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, upTo);
     pages.read(call, user, account, stretch, kinds, (page, next) -> word(page, next, then));
   }
 
@@ -131,8 +127,8 @@ record NewsReader(
                 fresh.size() < page.size() ? 0 : next));
   }
 
-  private Ring ring(Notification notification, PublicProfile actor) {
-    return notification.getKind() == Notification.Kind.GROUP_JOINED && actor.name().equals(user)
+  private Ring ring(Notification notification, Profile actor) {
+    return notification.getKind() == Notification.Kind.GROUP_JOINED && actor.getName().equals(user)
         ? Ring.added(notification, actor)
         : Ring.of(notification, actor);
   }
@@ -146,20 +142,11 @@ record NewsReader(
   }
 
   /** Reads users by name. A user may have been deleted or blocked since the news were read. */
-  private void profiles(Stream<String> users, Consumer<Map<String, PublicProfile>> then) {
-    List<String> names = users.distinct().toList();
-    if (names.isEmpty()) {
-      then.accept(Map.of());
-      return;
-    }
-    services
-        .replicas()
-        .as(call.reader())
-        .profiles(
-            names,
-            List.of(),
-            user,
-            services.timeline().appliedIndex(),
-            call.callback(found -> then.accept(Maps.uniqueIndex(found, PublicProfile::name))));
+  private void profiles(Stream<String> users, Consumer<Map<String, Profile>> then) {
+    services.ask(
+        call,
+        call.reader(),
+        Queries.profiles(users.distinct().toList(), user),
+        found -> then.accept(Maps.uniqueIndex(found, Profile::getName)));
   }
 }

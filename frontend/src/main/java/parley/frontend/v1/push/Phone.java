@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import parley.common.Backoff;
 import parley.frontend.push.Answer;
 import parley.frontend.push.Subscription;
-import parley.frontend.replicas.PushAccount;
+import parley.frontend.replicas.PrivateAccount;
 
 /**
  * Decides what one phone gets next, and when. Between rounds it remembers only indexes and times.
@@ -99,7 +99,7 @@ final class Phone {
   }
 
   /** Learns the present subscription. A new one is tried at once, and only for later news. */
-  void learn(PushAccount.Subscribed subscribed) {
+  void learn(PrivateAccount.Subscribed subscribed) {
     if (subscribed.token().expiresMs() > expiresMs) {
       expireAt(subscribed.token().expiresMs());
     }

@@ -8,8 +8,8 @@ import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.Subscription;
-import parley.frontend.replicas.PushAccount;
-import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
@@ -18,6 +18,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.proto.store.AccountRequest;
 import parley.proto.v1.DeletePushRequest;
 import parley.proto.v1.DeletePushResponse;
 import parley.proto.v1.ErrorReason;
@@ -85,7 +86,7 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
     CommandResult sent;
     do {
       call.sync();
-      PushAccount.Subscribed present = find(call, caller);
+      PrivateAccount.Subscribed present = find(call, caller);
       ByteString wanted = decode(present).wishing(alerts, policy, request.getRing()).encode();
       Command set =
           new Command.SetPush(
@@ -138,20 +139,22 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
 
   private Push current(Call call, Principal.SignedIn caller) {
     String key = keys.current(call);
-    PushAccount.Subscribed present = find(call, caller);
+    PrivateAccount.Subscribed present = find(call, caller);
     return encode(present.index(), decode(present), key);
   }
 
-  private static PushAccount.Subscribed find(Call call, Principal.SignedIn caller) {
-    NamedUser user = new NamedUser("user", caller.name());
-    ReplicaReader replicas = call.services().replicas();
-    PushAccount account =
-        call.await(
-            then -> replicas.pushAccount(user.name(), call.asOf(), user.callback(call, then)));
-    return account.of(caller.token()).orElseThrow(() -> NONE);
+  private static PrivateAccount.Subscribed find(Call call, Principal.SignedIn caller) {
+    return call
+        .ask(Queries.account(AccountRequest.newBuilder().setName(caller.name()).setWithPush(true)))
+        .orElseThrow(() -> CallError.noUser(new NamedUser("user", caller.name())))
+        .subscriptions()
+        .stream()
+        .filter(one -> one.token().digest().equals(caller.token()))
+        .findFirst()
+        .orElseThrow(() -> NONE);
   }
 
-  private static Subscription decode(PushAccount.Subscribed present) {
+  private static Subscription decode(PrivateAccount.Subscribed present) {
     return Subscription.decode(present.subscription()).orElseThrow(() -> NONE);
   }
 

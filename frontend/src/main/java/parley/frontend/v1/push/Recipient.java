@@ -3,7 +3,7 @@ package parley.frontend.v1.push;
 import parley.frontend.call.Principal;
 import parley.frontend.i18n.Language;
 import parley.frontend.push.Subscription;
-import parley.frontend.replicas.PushAccount;
+import parley.frontend.replicas.PrivateAccount;
 import parley.log.Command;
 import parley.log.Standing;
 
@@ -11,7 +11,7 @@ import parley.log.Standing;
 record Recipient(
     String user,
     Language language,
-    PushAccount.Subscribed subscribed,
+    PrivateAccount.Subscribed subscribed,
     Subscription subscription,
     Phone phone) {
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
 import parley.frontend.push.Subscription;
-import parley.frontend.replicas.PublicProfile;
 import parley.log.Deed;
 import parley.log.Picture;
+import parley.proto.store.Profile;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 import parley.proto.v1.TalkMessage;
@@ -19,7 +19,7 @@ import parley.proto.v1.TalkMessage;
  * @param alert the name by which a subscription asks for it; empty if it always rings
  * @param from the user whom a policy judges; empty if only the policy "none" silences it
  */
-record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
+record Ring(PushMessage message, String alert, Optional<Profile> from) {
   private static final int BODY_CHARS_MAX = 140;
   private static final int DISPLAY_NAME_CHARS_MAX = 20;
   private static final String MENTION = "mention";
@@ -41,8 +41,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     return isAmong(subscription.alerts())
         && switch (subscription.policy()) {
           case "none" -> false;
-          case "followed" -> from.map(PublicProfile::followedByViewer).orElse(true);
-          case "follower" -> from.map(PublicProfile::followsViewer).orElse(true);
+          case "followed" -> from.map(Profile::getFollowedByViewer).orElse(true);
+          case "follower" -> from.map(Profile::getFollowsViewer).orElse(true);
           default -> true;
         };
   }
@@ -65,7 +65,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
    * @param actor the user who has acted, as the notified user sees them. For a moderated post, the
    *     notified user
    */
-  static Ring of(Notification notification, PublicProfile actor) {
+  static Ring of(Notification notification, Profile actor) {
     String group = notification.getGroup();
     String name = label(actor);
     Words words = new Words(notification.getIndex(), actor);
@@ -108,7 +108,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
           words.ring(
               "follow_request",
               Text.of("{name} asked to follow you", name),
-              cut(actor.own().about()),
+              cut(actor.getAbout()),
               "/follow-requests",
               "");
       case POLL_CLOSED -> words.pollEnd(post);
@@ -140,7 +140,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Words a GROUP_JOINED for the member whom somebody else has added. */
-  static Ring added(Notification notification, PublicProfile member) {
+  static Ring added(Notification notification, Profile member) {
     String by = notification.getAbout();
     String group = notification.getGroup();
     return new Words(notification.getIndex(), member)
@@ -152,7 +152,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Words an announcement at its version, which is the index of the post or of its correction. */
-  static Ring announcement(long version, Post post, PublicProfile author) {
+  static Ring announcement(long version, Post post, Profile author) {
     Text title = announcementTitle(post, label(author));
     return always(
         new PushMessage(version, MENTION, title, body(post), icon(author), url(post), "", true));
@@ -198,7 +198,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Words what one user has done at one index. */
-  private record Words(long index, PublicProfile actor) {
+  private record Words(long index, Profile actor) {
     Ring mention(Text title, Post post) {
       return ring(MENTION, title, body(post), url(post), "");
     }
@@ -232,8 +232,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       return ring(
           FOLLOW,
           Text.of("{name} followed you", label(actor)),
-          cut(actor.own().about()),
-          url(actor.name()),
+          cut(actor.getAbout()),
+          url(actor.getName()),
           "");
     }
 
@@ -299,16 +299,16 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Anybody can choose any display name, so it must not push the username off a phone's screen. */
-  private static String label(PublicProfile user) {
-    String displayName = user.own().displayName();
+  private static String label(Profile user) {
+    String displayName = user.getDisplayName();
     return displayName.isBlank()
-        ? user.name()
-        : "%s (@%s)".formatted(truncate(displayName, DISPLAY_NAME_CHARS_MAX), user.name());
+        ? user.getName()
+        : "%s (@%s)".formatted(truncate(displayName, DISPLAY_NAME_CHARS_MAX), user.getName());
   }
 
-  private static String icon(PublicProfile user) {
-    Picture picture = user.own().picture();
-    return picture.isNone() ? letter(user.name()) : "/media/" + picture.name() + "/small";
+  private static String icon(Profile user) {
+    Picture picture = Picture.of(user.getPicture());
+    return picture.isNone() ? letter(user.getName()) : "/media/" + picture.name() + "/small";
   }
 
   private static String letter(String user) {

@@ -22,8 +22,10 @@ import parley.frontend.call.SecondFactorStatus;
 import parley.frontend.i18n.Language;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
-import parley.frontend.replicas.PushAccount;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Reader;
+import parley.proto.store.AccountRequest;
 
 /**
  * Reads the news of one user, and sends each phone as much as it takes now. It sends one message at
@@ -102,14 +104,18 @@ final class Round implements PendingCall {
           phones.retain(List.of());
           end();
         };
-    Consumer<PushAccount> found = account -> onAccount(account, announcedIndex);
+    Consumer<PrivateAccount> found = account -> onAccount(account, announcedIndex);
     tools
         .services()
         .replicas()
-        .pushAccount(user, upTo, new ReplicaCallback<>(this::isPending, found, onDeleted));
+        .ask(
+            Reader.HOST,
+            Queries.account(AccountRequest.newBuilder().setName(user).setWithPush(true)),
+            this::isPending,
+            answer -> answer.ifPresentOrElse(found, onDeleted));
   }
 
-  private void onAccount(PushAccount account, long announcedIndex) {
+  private void onAccount(PrivateAccount account, long announcedIndex) {
     List<Recipient> recipients = withoutReplaced(recipients(account));
     phones.retain(recipients.stream().map(it -> it.subscribed().token().digest()).toList());
     recipients.forEach(this::admit);
@@ -117,19 +123,18 @@ final class Round implements PendingCall {
       end();
       return;
     }
-    if (SecondFactorStatus.blocks(account.account(), tools.services().settings())) {
+    if (SecondFactorStatus.blocks(account, tools.services().settings())) {
       sendNext(); // The tokens may not read the news, so their phones skip it.
       return;
     }
-    caller = ready.getFirst().principal(account.account().standing());
-    NewsReader reader =
-        new NewsReader(tools.services(), tools.pages(), this, user, account.account());
+    caller = ready.getFirst().principal(account.standing());
+    NewsReader reader = new NewsReader(tools.services(), tools.pages(), this, user, account);
     long behind = ready.stream().mapToLong(one -> one.phone().behind()).min().orElseThrow();
     Consumer<List<Ring>> onAnnouncements =
         announcements -> {
           announcements.forEach(ring -> announced.add(ring.index()));
           offer(announcements);
-          read(reader, Math.max(behind, account.account().clearedIndex()), upTo);
+          read(reader, Math.max(behind, account.reply().getClearedIndex()), upTo);
         };
     if (announcedIndex > behind) {
       reader.announcements(
@@ -141,9 +146,9 @@ final class Round implements PendingCall {
     }
   }
 
-  private List<Recipient> recipients(PushAccount account) {
+  private List<Recipient> recipients(PrivateAccount account) {
     List<Recipient> recipients = new ArrayList<>();
-    for (PushAccount.Subscribed subscribed : account.subscriptions()) {
+    for (PrivateAccount.Subscribed subscribed : account.subscriptions()) {
       Optional<Subscription> subscription = Subscription.decode(subscribed.subscription());
       if (subscription.isPresent() && subscribed.token().expiresMs() > nowMs()) {
         recipients.add(
@@ -172,7 +177,7 @@ final class Round implements PendingCall {
     return kept;
   }
 
-  private Phone phone(PushAccount.Subscribed subscribed) {
+  private Phone phone(PrivateAccount.Subscribed subscribed) {
     long expiresMs = subscribed.token().expiresMs();
     Phone phone =
         phones.of(

@@ -10,9 +10,8 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -21,6 +20,8 @@ import parley.frontend.v1.push.PushQueue.Subscriber;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.proto.store.UsersReply;
+import parley.proto.store.UsersRequest;
 
 /**
  * The work of one sender during one epoch. It gives rounds to the users who have news, and moves
@@ -124,7 +125,7 @@ final class Shift {
             () -> isOn,
             () -> {
               announcedIndex = appliedIndex();
-              courier.readCommunity(appliedIndex(), view -> onMark(view.pushedIndex()));
+              courier.readCommunity(appliedIndex(), view -> onMark(view.reply().getPushedIndex()));
             });
   }
 
@@ -133,18 +134,19 @@ final class Shift {
     readSubscribers(0);
   }
 
-  private void readSubscribers(long from) {
-    ReplicaCallback<UserPage> then = new ReplicaCallback<>(() -> isOn, this::onSubscribers);
-    services.replicas().as(Reader.HOST).usersWithPush(appliedIndex(), from, USERS_AT_ONCE, then);
+  private void readSubscribers(int from) {
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder().setWithPush(true).setFrom(from).setLimit(USERS_AT_ONCE);
+    services.replicas().ask(Reader.HOST, Queries.users(which), () -> isOn, this::onSubscribers);
   }
 
-  private void onSubscribers(UserPage page) {
-    for (String name : page.names()) {
+  private void onSubscribers(UsersReply page) {
+    for (String name : page.getNamesList()) {
       queue.add(
           name, time.nowMs() + (queue.size() + 1) * FIRST_ROUND_SPACING_MS % FIRST_ROUND_MS_MAX);
     }
-    if (page.more()) {
-      readSubscribers(page.next());
+    if (page.getMore()) {
+      readSubscribers(page.getNext());
       return;
     }
     tools =

@@ -1,16 +1,15 @@
 package parley.frontend.v1.relations;
 
 import java.util.List;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.BlockUserResponse;
 import parley.proto.v1.ListBlockedRequest;
@@ -60,15 +59,16 @@ public record BlockMethods(Pages pages) {
     int size = PageSize.of(request.getPageSize());
     long from = pages.resume(call, ResumeToken.BLOCKED, request.getPageToken());
     call.actAs(user);
-    long asOf = call.asOf();
-    UserPage found =
-        call.ask(
-            call.reader(),
-            user,
-            (replica, then) -> replica.blocked(user.name(), asOf, from, size, then));
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder()
+            .setBlockedBy(user.name())
+            .setViewer(user.name())
+            .setLimit(size)
+            .setWithLastPosts(request.getWithLastPosts());
+    Pages.Users page = pages.users(call, ResumeToken.BLOCKED, user, from, which);
     return ListBlockedResponse.newBuilder()
-        .addAllUsers(Profiles.encode(found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.BLOCKED, found, asOf))
+        .addAllUsers(page.users())
+        .setNextPageToken(page.nextPageToken())
         .build();
   }
 }

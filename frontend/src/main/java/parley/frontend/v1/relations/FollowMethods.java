@@ -1,10 +1,10 @@
 package parley.frontend.v1.relations;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.PublicProfile;
-import parley.frontend.replicas.UserPage;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.Profiles;
@@ -16,6 +16,10 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.proto.store.FolloweesReply;
+import parley.proto.store.FolloweesRequest;
+import parley.proto.store.Profile;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.FollowUserResponse;
@@ -109,8 +113,8 @@ public record FollowMethods(Pages pages) {
     Relation relation = Relation.of(call, user, "follow", other);
     call.sync();
     call.actAs(user);
-    PublicProfile follower = relation.findOther().orElseThrow(() -> CallError.noUser(other));
-    boolean changed = follower.followsViewer() && unfollowFor(call, other.name(), user.name());
+    Profile follower = relation.findOther().orElseThrow(() -> CallError.noUser(other));
+    boolean changed = follower.getFollowsViewer() && unfollowFor(call, other.name(), user.name());
     return RemoveFollowerResponse.newBuilder().setChanged(changed).build();
   }
 
@@ -128,35 +132,45 @@ public record FollowMethods(Pages pages) {
   }
 
   private ListFolloweesResponse listFollowees(Call call, ListFolloweesRequest request) {
-    NamedUser user = call.user("user", request.getUser());
+    NamedUser user =
+        NamedUser.checked(call.rules(), "user", request.getUser(), request.getUserId());
     int size = PageSize.of(request.getPageSize());
     long from = pages.resume(call, ResumeToken.FOLLOWEES, request.getPageToken());
-    long asOf = call.asOf();
-    UserPage found =
-        call.ask(
-            call.reader(),
-            user,
-            (replica, then) -> replica.followees(user.name(), asOf, from, size, then));
+    FolloweesRequest.Builder which =
+        FolloweesRequest.newBuilder()
+            .setUser(user.name())
+            .setBehindIndex(from)
+            .setLimit(size)
+            .setWithNames(true)
+            .setWithProfiles(true)
+            .setWithLastPosts(request.getWithLastPosts());
+    user.id().ifPresent(which::setUserId);
+    FolloweesReply found = call.ask(Queries.followees(which));
+    user.requireKnown(found.getUnknownUser());
     return ListFolloweesResponse.newBuilder()
-        .addAllUsers(Profiles.read(call, found.names(), List.of(), ""))
+        .addAllUsers(Profiles.encode(found.getProfilesList()))
         .setNextPageToken(
-            found.more() ? ResumeToken.FOLLOWEES.of(call.cluster(), found.next()) : "")
+            found.getMore()
+                ? ResumeToken.FOLLOWEES.of(call.cluster(), Iterables.getLast(found.getSinceList()))
+                : "")
         .build();
   }
 
   private ListFollowersResponse listFollowers(Call call, ListFollowersRequest request) {
-    NamedUser user = call.user("user", request.getUser());
+    NamedUser user =
+        NamedUser.checked(call.rules(), "user", request.getUser(), request.getUserId());
     int size = PageSize.of(request.getPageSize());
     long from = pages.resume(call, ResumeToken.FOLLOWERS, request.getPageToken());
-    long asOf = call.asOf();
-    UserPage found =
-        call.ask(
-            call.reader(),
-            user,
-            (replica, then) -> replica.followers(user.name(), asOf, from, size, then));
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder()
+            .setFollowee(user.name())
+            .setLimit(size)
+            .setWithLastPosts(request.getWithLastPosts());
+    user.id().ifPresent(which::setFolloweeId);
+    Pages.Users page = pages.users(call, ResumeToken.FOLLOWERS, user, from, which);
     return ListFollowersResponse.newBuilder()
-        .addAllUsers(Profiles.encode(found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.FOLLOWERS, found, asOf))
+        .addAllUsers(page.users())
+        .setNextPageToken(page.nextPageToken())
         .build();
   }
 }

@@ -2,10 +2,8 @@ package parley.frontend.v1.relations;
 
 import java.util.List;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -14,6 +12,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.AnswerFollowRequestRequest;
 import parley.proto.v1.AnswerFollowRequestResponse;
 import parley.proto.v1.ErrorReason;
@@ -64,18 +63,16 @@ public record LockMethods(Pages pages) {
     int size = PageSize.of(request.getPageSize());
     long from = pages.resume(call, ResumeToken.FOLLOW_REQUESTS, request.getPageToken());
     call.actAs(user);
-    if (!call.knows(EntryCodec.PROTECTED_FORMAT)) {
-      return ListFollowRequestsResponse.getDefaultInstance();
-    }
-    long asOf = call.asOf();
-    UserPage found =
-        call.ask(
-            call.reader(),
-            user,
-            (replica, then) -> replica.requesters(user.name(), asOf, from, size, then));
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder()
+            .setRequestingViewer(true)
+            .setViewer(user.name())
+            .setLimit(size)
+            .setWithLastPosts(request.getWithLastPosts());
+    Pages.Users page = pages.users(call, ResumeToken.FOLLOW_REQUESTS, user, from, which);
     return ListFollowRequestsResponse.newBuilder()
-        .addAllUsers(Profiles.encode(found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.FOLLOW_REQUESTS, found, asOf))
+        .addAllUsers(page.users())
+        .setNextPageToken(page.nextPageToken())
         .build();
   }
 

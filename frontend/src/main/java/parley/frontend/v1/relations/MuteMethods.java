@@ -3,16 +3,15 @@ package parley.frontend.v1.relations;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.proto.store.UsersRequest;
 import parley.proto.v1.ListMutedRequest;
 import parley.proto.v1.ListMutedResponse;
 import parley.proto.v1.MuteUserRequest;
@@ -79,19 +78,16 @@ public record MuteMethods(Pages pages) {
     int size = PageSize.of(request.getPageSize());
     long from = pages.resume(call, ResumeToken.MUTED, request.getPageToken());
     call.actAs(user);
-    if (!call.knows(EntryCodec.CONVERSATION_FORMAT)) {
-      // Hosts of an older release would return all users.
-      return ListMutedResponse.getDefaultInstance();
-    }
-    long asOf = call.asOf();
-    UserPage found =
-        call.ask(
-            call.reader(),
-            user,
-            (replica, then) -> replica.muted(user.name(), asOf, from, size, then));
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder()
+            .setMutedBy(user.name())
+            .setViewer(user.name())
+            .setLimit(size)
+            .setWithLastPosts(request.getWithLastPosts());
+    Pages.Users page = pages.users(call, ResumeToken.MUTED, user, from, which);
     return ListMutedResponse.newBuilder()
-        .addAllUsers(Profiles.encode(found.profiles()))
-        .setNextPageToken(pages.next(ResumeToken.MUTED, found, asOf))
+        .addAllUsers(page.users())
+        .setNextPageToken(page.nextPageToken())
         .build();
   }
 }

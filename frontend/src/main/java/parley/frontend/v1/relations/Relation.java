@@ -1,7 +1,6 @@
 package parley.frontend.v1.relations;
 
 import java.util.Optional;
-import parley.frontend.replicas.PublicProfile;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
@@ -9,6 +8,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.proto.store.Profile;
 
 /** A follow, mute or block between two users. For a blocked user, the other one does not exist. */
 record Relation(Call call, NamedUser user, NamedUser other) {
@@ -29,7 +29,7 @@ record Relation(Call call, NamedUser user, NamedUser other) {
     if (sent.outcome() == Outcome.INVALID_USER) {
       call.requireExisting(user);
       // Only a user who blocks learns of the block.
-      throw findOther().filter(PublicProfile::blockedByViewer).isPresent()
+      throw findOther().filter(Profile::getBlockedByViewer).isPresent()
           ? CallError.blocked(other)
           : CallError.noUser(other);
     } else if (sent.outcome() == Outcome.NOT_FOLLOWING) {
@@ -50,7 +50,7 @@ record Relation(Call call, NamedUser user, NamedUser other) {
   }
 
   /** Reads the other user as this one sees them. */
-  Optional<PublicProfile> findOther() {
+  Optional<Profile> findOther() {
     return call.profile(call.readerAs(user.name()), other.name(), user.name());
   }
 }

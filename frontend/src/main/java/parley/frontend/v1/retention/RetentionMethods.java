@@ -2,14 +2,11 @@ package parley.frontend.v1.retention;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import parley.frontend.call.Audience;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.RetentionQuestions;
-import parley.frontend.replicas.RetentionQuestions.Totals;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
@@ -21,6 +18,9 @@ import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.RetentionPolicy.Rule;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
+import parley.proto.store.RetentionRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetRetentionPreviewRequest;
 import parley.proto.v1.GetRetentionRequest;
@@ -68,16 +68,22 @@ public record RetentionMethods() {
     RetentionPreview.Builder sum =
         RetentionPreview.newBuilder().setNow(PostMapping.time(call.services().time().nowMs()));
     long startNanos = call.services().platform().nanoTime();
-    Totals page = new Totals(0, 0, 0, 0, 0, true);
-    while (page.more() && call.services().platform().nanoTime() - startNanos < PREVIEW_NANOS) {
-      long after = page.throughIndex();
-      page = ask(call, (replica, then) -> replica.totals(group, days, after, then));
-      sum.setPosts(sum.getPosts() + page.posts())
-          .setMessages(sum.getMessages() + page.messages())
-          .setFiles(sum.getFiles() + page.files())
-          .setPinnedPosts(sum.getPinnedPosts() + page.pinned());
+    ExpiredReply page = ExpiredReply.newBuilder().setMore(true).build();
+    while (page.getMore() && call.services().platform().nanoTime() - startNanos < PREVIEW_NANOS) {
+      ExpiredRequest.Builder which = ExpiredRequest.newBuilder();
+      which
+          .getPreviewBuilder()
+          .setGroup(group.message())
+          .setDays(days)
+          .setAfterIndex(page.getThroughIndex())
+          .setNowMs(call.services().time().nowMs());
+      page = call.ask(Queries.expired(which));
+      sum.setPosts(sum.getPosts() + page.getPosts())
+          .setMessages(sum.getMessages() + page.getMessages())
+          .setFiles(sum.getFiles() + page.getFiles())
+          .setPinnedPosts(sum.getPinnedPosts() + page.getPinned());
     }
-    return sum.setIncomplete(page.more()).build();
+    return sum.setIncomplete(page.getMore()).build();
   }
 
   private Retention set(Call call, SetRetentionRequest request) {
@@ -147,16 +153,8 @@ public record RetentionMethods() {
   private static RetentionPolicy policy(Call call, GroupRef group) {
     call.sync();
     return call.knows(EntryCodec.RETENTION_FORMAT)
-        ? ask(call, (replica, then) -> replica.policyIn(group, then))
+        ? call.ask(Queries.retention(RetentionRequest.newBuilder().setGroup(group.message())))
         : RetentionPolicy.OFF;
-  }
-
-  private static <T> T ask(Call call, BiConsumer<RetentionQuestions, ReplicaCallback<T>> question) {
-    return call.await(
-        then ->
-            question.accept(
-                new RetentionQuestions(call.services().replicas(), call.asOf()),
-                new ReplicaCallback<>(call::isPending, then)));
   }
 
   private static Retention current(Call call, GroupRef group) {

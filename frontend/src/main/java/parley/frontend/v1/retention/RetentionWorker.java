@@ -8,15 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.replicas.OutcomeListener;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.RetentionQuestions;
-import parley.frontend.replicas.RetentionQuestions.Deletions;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -24,6 +21,9 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
+import parley.proto.store.RetentionRequest;
 
 /**
  * Keeps the retention clock and deletes what has expired, on the primary's frontend. After each
@@ -106,7 +106,8 @@ public final class RetentionWorker implements PrimaryRole.Work {
     }
 
     private void poll() {
-      RetentionPolicy policy = ask(RetentionQuestions::policy);
+      RetentionPolicy policy =
+          host.ask(Queries.retention(RetentionRequest.newBuilder().setAllGroups(true)));
       Clock clock = policy.clock();
       if (policy.rules().isEmpty()) {
         return;
@@ -148,22 +149,25 @@ public final class RetentionWorker implements PrimaryRole.Work {
       long rule = turns.iterator().next();
       turns.remove(rule);
       host.sync();
-      long pollsAfterIndex = polls.afterIndex;
-      Deletions page = ask((replica, then) -> replica.deletions(rule, pollsAfterIndex, then));
-      if (submitAll(page.entries()).contains(Outcome.OUT_OF_SEQUENCE)) {
+      ExpiredReply page =
+          host.ask(
+              Queries.expired(
+                  ExpiredRequest.newBuilder().setRule(rule).setPollsAfterIndex(polls.afterIndex)));
+      if (submitAll(page.getDeletionsList().stream().map(EntryCodec::entry).toList())
+          .contains(Outcome.OUT_OF_SEQUENCE)) {
         return;
       }
-      if (rule == Command.MarkExpired.UNPINNED && polls.advance(page.polls())) {
+      if (rule == Command.MarkExpired.UNPINNED && polls.advance(page.getPolls())) {
         turns.add(rule);
       }
       // Reading a short page without deletions again is cheaper than an entry at each tick.
       boolean needsMark =
           rule == Command.MarkExpired.UNPINNED
-              ? page.throughIndex() != 0
-              : page.more() || !page.entries().isEmpty();
+              ? page.getThroughIndex() != 0
+              : page.getMore() || page.getDeletionsCount() > 0;
       if (needsMark
-          && submit(new Command.MarkExpired(rule, page.throughIndex())) == Outcome.DONE
-          && page.more()) {
+          && submit(new Command.MarkExpired(rule, page.getThroughIndex())) == Outcome.DONE
+          && page.getMore()) {
         turns.add(rule);
       }
     }
@@ -180,25 +184,18 @@ public final class RetentionWorker implements PrimaryRole.Work {
     private long afterIndex;
 
     /** Moves past a page whose deletions are done. Returns whether the round continues. */
-    boolean advance(RetentionQuestions.Polls page) {
+    boolean advance(ExpiredReply.Polls page) {
       if (afterIndex == endedIndex) {
-        long firstOpen = page.firstOpenIndex();
+        long firstOpen = page.getFirstOpenIndex();
         long ended =
-            firstOpen == 0 ? page.throughIndex() : Math.min(firstOpen - 1, page.throughIndex());
+            firstOpen == 0
+                ? page.getThroughIndex()
+                : Math.min(firstOpen - 1, page.getThroughIndex());
         endedIndex = Math.max(endedIndex, ended);
       }
-      afterIndex = page.more() ? page.throughIndex() : endedIndex;
-      return page.more();
+      afterIndex = page.getMore() ? page.getThroughIndex() : endedIndex;
+      return page.getMore();
     }
-  }
-
-  private <T> T ask(BiConsumer<RetentionQuestions, ReplicaCallback<T>> question) {
-    return host.await(
-        result ->
-            question.accept(
-                new RetentionQuestions(
-                    host.services().replicas(), host.services().timeline().appliedIndex()),
-                new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
   private Outcome submit(Command command) {

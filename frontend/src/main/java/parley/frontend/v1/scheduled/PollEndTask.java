@@ -5,17 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
@@ -38,12 +34,11 @@ record PollEndTask(long post) implements TimedTask {
     @Override
     public Map<TimedTask, Long> run(HostSteps host) {
       Lookup.Found found =
-          lookUp(
-              host,
-              asOf ->
-                  new Lookup(asOf)
-                      .list(PostingKind.POLLS.key(PostingKind.EVERYBODY))
-                      .part(0, Math.min(asOf, upToIndex), false, PAGE));
+          host.ask(
+              Reader.HOST.withGroups(),
+              new Lookup()
+                  .list(PostingKind.POLLS.key(PostingKind.EVERYBODY))
+                  .part(0, upToIndex, false, PAGE));
       long oldestEndMs = host.nowMs() - LATE_MS_MAX;
       Map<TimedTask, Long> next = new HashMap<>();
       found
@@ -67,7 +62,8 @@ record PollEndTask(long post) implements TimedTask {
   @Override
   public Map<TimedTask, Long> run(HostSteps host) {
     Lookup.Found found =
-        lookUp(host, asOf -> new Lookup(asOf).command(post).list(PostingKind.POLLS.key(post)));
+        host.ask(
+            Reader.HOST.withGroups(), new Lookup().command(post).list(PostingKind.POLLS.key(post)));
     PostPlace place = found.post(post);
     if (place.isNone()) {
       return Map.of();
@@ -97,16 +93,11 @@ record PollEndTask(long post) implements TimedTask {
 
   private Optional<Command.EndPoll> nextVoters(
       HostSteps host, Command.EndPoll last, GroupRef group) {
-    Map<Long, String> found =
-        host.await(
-            result -> {
-              long asOf = host.services().timeline().appliedIndex();
-              Lookup lookup =
-                  new Lookup(asOf)
-                      .votersOf(post)
-                      .part(last.throughIndex(), asOf, true, Command.EndPoll.TOLD_MAX);
-              replica(host).voters(lookup, completing(result));
-            });
+    Lookup lookup =
+        new Lookup()
+            .votersOf(post)
+            .part(last.throughIndex(), Long.MAX_VALUE, true, Command.EndPoll.TOLD_MAX);
+    Map<Long, String> found = host.ask(Reader.HOST.withGroups(), lookup).reply().getVotersMap();
     // Long names can exceed batch.bytes.max.
     for (var voters = new TreeMap<>(found); !voters.isEmpty(); voters.pollLastEntry()) {
       List<String> told =
@@ -120,20 +111,5 @@ record PollEndTask(long post) implements TimedTask {
       }
     }
     return Optional.empty();
-  }
-
-  private static Lookup.Found lookUp(HostSteps host, LongFunction<Lookup> asOf) {
-    return host.await(
-        result ->
-            replica(host)
-                .lookup(asOf.apply(host.services().timeline().appliedIndex()), completing(result)));
-  }
-
-  private static ReaderQuestions replica(HostSteps host) {
-    return host.services().replicas().as(Reader.HOST.withGroups());
-  }
-
-  private static <T> ReplicaCallback<T> completing(CompletableFuture<T> result) {
-    return new ReplicaCallback<>(() -> !result.isDone(), result::complete);
   }
 }

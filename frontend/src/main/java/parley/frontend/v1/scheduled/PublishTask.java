@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.Principal;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.PendingPost;
 import parley.log.Outcome;
 import parley.log.RecordKind;
@@ -17,7 +18,7 @@ record PublishTask(String author) implements TimedTask {
   record Scan() implements TimedTask {
     @Override
     public Map<TimedTask, Long> run(HostSteps host) {
-      return host.recordOwners(RecordKind.SCHEDULED_POST).stream()
+      return host.ask(Queries.recordOwners(RecordKind.SCHEDULED_POST)).stream()
           .collect(Collectors.toMap(PublishTask::new, author -> host.nowMs()));
     }
   }
@@ -50,7 +51,7 @@ record PublishTask(String author) implements TimedTask {
 
   private void publish(HostSteps host, PendingPost pending) {
     Principal asAuthor =
-        new Principal.SignedIn(author, ByteString.EMPTY, host.account(author).standing())
+        new Principal.SignedIn(author, ByteString.EMPTY, host.accountOrBlank(author).standing())
             .withGroups();
     Outcome outcome =
         host.await(

@@ -12,7 +12,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PostReferences;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
@@ -333,7 +333,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
         .setPublishTime(PostMapping.time(pending.dueMs()))
         .setPost(
             PostMapping.encode(
-                new IndexedPost(0, to.isDeed() ? post.asAnnouncement() : post, to.group())))
+                new LoggedPost(0, to.isDeed() ? post.asAnnouncement() : post, to.group())))
         .setFailureValue(pending.value().getFailure())
         .build();
   }

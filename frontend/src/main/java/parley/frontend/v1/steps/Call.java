@@ -1,6 +1,5 @@
 package parley.frontend.v1.steps;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,29 +7,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Steps;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.Coroutine;
-import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
+import parley.proto.store.CommunityRequest;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -39,11 +39,8 @@ import parley.proto.v1.ErrorReason;
  * <p>The handler is a {@link Coroutine} of the loop. So it may use the loop's state, and nothing
  * changes between two steps. It must not compute for long, or block in any other way. If the call
  * ends while a step waits, the step throws {@link CancellationException}.
- *
- * <p>Reads are as of the newest index that this frontend has applied. Call {@link #sync} before the
- * first one.
  */
-public final class Call implements PendingCall {
+public final class Call implements PendingCall, Steps {
   /** This many reports of any length fit into one answer of a replica. */
   private static final int REPORTS_AT_ONCE = 100;
 
@@ -54,6 +51,9 @@ public final class Call implements PendingCall {
   private boolean isStarted;
   private boolean isAborted;
   private int conflicts;
+
+  /** The result for which the handler has last waited. */
+  private Object awaited;
 
   Call(FrontendServices services, UnaryCall<?, ?> unary, Consumer<Call> handler) {
     this.services = services;
@@ -90,26 +90,54 @@ public final class Call implements PendingCall {
 
   /** Starts a step that takes a callback, and returns its result. */
   public <T> T await(Consumer<Consumer<T>> step) {
+    return begin(step).get();
+  }
+
+  /**
+   * Starts a step that takes a callback, and returns a supplier that waits for its result. Small
+   * questions that begin before the next wait share one call to the replica.
+   */
+  public <T> Supplier<T> begin(Consumer<Consumer<T>> step) {
     List<T> result = new ArrayList<>(1);
     step.accept(
         value -> {
           result.add(value);
-          coroutine.resume();
+          if (awaited == result) {
+            coroutine.resume();
+          }
         });
-    coroutine.pauseUntil(() -> !result.isEmpty() || !isPending());
-    if (!isPending()) {
-      throw new CancellationException();
-    }
-    return result.get(0);
+    return () -> {
+      awaited = result;
+      coroutine.pauseUntil(() -> !result.isEmpty() || !isPending());
+      if (!isPending()) {
+        throw new CancellationException();
+      }
+      return result.get(0);
+    };
+  }
+
+  /** Does the same for a query. */
+  public <T> Supplier<T> begin(Reader reader, Query<T> query) {
+    return begin(then -> services.replicas().ask(reader, query, this::isPending, then));
+  }
+
+  @Override
+  public <T> T step(BiConsumer<BooleanSupplier, Consumer<T>> start) {
+    return await(then -> start.accept(this::isPending, then));
+  }
+
+  @Override
+  public Reader reader() {
+    return PendingCall.super.reader();
+  }
+
+  @Override
+  public boolean isConfirmed() {
+    return unary.isConfirmed();
   }
 
   private void awaitDone(Consumer<Runnable> step) {
     await(then -> step.accept(() -> then.accept(true)));
-  }
-
-  /** Waits until this frontend has applied everything that was committed before. */
-  public void sync() {
-    awaitDone(then -> barrier.whenCurrent(this, then));
   }
 
   /**
@@ -172,7 +200,12 @@ public final class Call implements PendingCall {
 
   /** Returns the user's account. Fails unless the caller may act as this user. */
   public PrivateAccount actAs(NamedUser user) {
-    return await(then -> barrier.whenAdmitted(this, user, then));
+    return beginActingAs(user).get();
+  }
+
+  /** Does the same without waiting: see {@link #begin}. */
+  public Supplier<PrivateAccount> beginActingAs(NamedUser user) {
+    return begin(then -> barrier.whenAdmitted(this, user, then));
   }
 
   /** Fails like {@link #actAs}, but asks no replica about the owner of a known token. */
@@ -199,66 +232,14 @@ public final class Call implements PendingCall {
     }
   }
 
-  /** Reads an account without any check of the caller. */
-  public Optional<PrivateAccount> account(String name) {
-    return await(
-        then ->
-            services
-                .access()
-                .read(
-                    name,
-                    this::isPending,
-                    found -> then.accept(Optional.of(found)),
-                    () -> then.accept(Optional.empty())));
-  }
-
-  /** Returns a replica's answer to any question. */
-  public <T> T ask(Reader reader, BiConsumer<ReaderQuestions, ReplicaCallback<T>> question) {
-    return ask(reader, NamedUser.NOBODY, question);
-  }
-
-  /** Does the same for a question that fails if its user does not exist. */
-  public <T> T ask(
-      Reader reader, NamedUser user, BiConsumer<ReaderQuestions, ReplicaCallback<T>> question) {
-    return await(
-        then -> question.accept(services.replicas().as(reader), user.callback(this, then)));
-  }
-
-  /** Queries the posting index. */
-  public Lookup.Found lookUp(Reader reader, Lookup lookup) {
-    return ask(reader, (replica, then) -> replica.lookup(lookup, then));
-  }
-
   /** Creates a lookup for the newest entries of a list. */
   public Lookup newest(long list, int limit) {
-    return new Lookup(asOf()).list(list).part(0, asOf(), false, limit);
+    return new Lookup().list(list).part(0, asOf(), false, limit);
   }
 
   /** Reads the commands at these indexes, except removed ones and those hidden from the reader. */
   public Map<Long, Command> commands(Reader reader, List<Long> indexes) {
-    Lookup lookup = new Lookup(asOf());
-    indexes.forEach(lookup::command);
-    return lookUp(reader, lookup).commands();
-  }
-
-  /** Reads those users who exist for the reader, with their relations to the viewer, if any. */
-  public List<PublicProfile> profiles(
-      Reader reader, List<String> names, List<Integer> ids, String viewer) {
-    return names.isEmpty() && ids.isEmpty()
-        ? List.of()
-        : ask(reader, (replica, then) -> replica.profiles(names, ids, viewer, asOf(), then));
-  }
-
-  /** Does the same for one user. */
-  public Optional<PublicProfile> profile(Reader reader, String name, String viewer) {
-    return profiles(reader, List.of(name), List.of(), viewer).stream().findFirst();
-  }
-
-  /** Reads those groups that exist, by names in any case and by ids. */
-  public List<GroupView> groups(Reader reader, List<String> names, List<Integer> ids) {
-    GroupView.Page<GroupView> found =
-        ask(reader, (replica, then) -> replica.groups(asOf()).find(names, ids, then));
-    return found.items();
+    return ask(reader, Lookup.of(indexes)).commands();
   }
 
   /** Returns whether an open report that the caller may read has a copy of this post or message. */
@@ -278,15 +259,10 @@ public final class Call implements PendingCall {
    * Returns the indexes of the open reports up to an index that the caller may read, newest first.
    */
   public List<Long> openReports(long upToIndex, int limit) {
-    CommunityView view =
-        ask(reader(), (replica, then) -> replica.reports(upToIndex, limit, asOf(), then));
-    // A replica of release 1.0 or older ignores both bounds.
-    return view.reports().stream().filter(at -> at <= upToIndex).limit(limit).toList();
-  }
-
-  /** Reads as much of the community as the caller may know. */
-  public CommunityView community() {
-    return ask(reader(), (replica, then) -> replica.community(ByteString.EMPTY, asOf(), then));
+    CommunityRequest.Builder which =
+        CommunityRequest.newBuilder().setReportsUpTo(upToIndex).setReportsLimit(limit);
+    // Replicas take 0 for the newest index.
+    return upToIndex == 0 ? List.of() : ask(Queries.community(which)).reply().getReportsList();
   }
 
   /** Sends a command in the caller's name, and waits for its outcome. */
@@ -410,6 +386,7 @@ public final class Call implements PendingCall {
     return services.rules();
   }
 
+  @Override
   public FrontendServices services() {
     return services;
   }

@@ -25,8 +25,7 @@ public final class FollowersAudience {
       return GroupRef.followers(
           call.actAs(new NamedUser("author", post.getAuthor())).id(), post.getAuthor());
     }
-    PostPlace parent =
-        call.lookUp(call.reader(), new Lookup(call.asOf()).command(replyTo)).post(replyTo);
+    PostPlace parent = call.ask(new Lookup().command(replyTo)).post(replyTo);
     if (parent.isNone()) {
       throw CallError.noPost("reply_to", replyTo);
     }

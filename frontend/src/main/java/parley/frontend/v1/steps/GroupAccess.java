@@ -9,9 +9,11 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.store.GroupsRequest;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -27,7 +29,7 @@ public final class GroupAccess {
   public static GroupView find(Call call, String name) {
     call.rules().checkAsked("group", name);
     call.sync();
-    return call.groups(call.reader(), List.of(name), List.of()).stream()
+    return call.ask(Queries.groups(List.of(name), List.of())).stream()
         .findFirst()
         .orElseThrow(() -> noGroup("group", name));
   }
@@ -46,12 +48,10 @@ public final class GroupAccess {
 
   /** Returns the ids of the groups in which the reader has a role. */
   public static Set<Long> ownIds(Call call, Reader reader) {
-    GroupView.Page<GroupView> all =
-        call.ask(
-            reader.withoutGroups(),
-            (replica, then) ->
-                replica.groups(call.asOf()).list(true, "", 0, GROUPS_PER_USER, then));
-    return all.items().stream().map(group -> (long) group.ref().id()).collect(Collectors.toSet());
+    GroupsRequest.Builder own = GroupsRequest.newBuilder().setMine(true).setLimit(GROUPS_PER_USER);
+    return call.ask(reader.withoutGroups(), Queries.groups(own)).getGroupsList().stream()
+        .map(group -> (long) group.getId())
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -1,10 +1,9 @@
 package parley.frontend.v1.steps;
 
-import java.util.function.Consumer;
+import com.google.common.primitives.Ints;
+import java.util.Optional;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.PendingCall;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -26,9 +25,32 @@ public record NamedUser(String field, String name) {
     return new NamedUser(field, name);
   }
 
-  /** Creates a callback for a replica's answer. It ends the call if this user does not exist. */
-  public <T> ReplicaCallback<T> callback(PendingCall call, Consumer<T> then) {
-    return new ReplicaCallback<>(call::isPending, then, () -> call.fail(CallError.noUser(this)));
+  /**
+   * Reads a user whom a request names, or else identifies by an id from 1. The name is then one
+   * that no user can have.
+   */
+  public static NamedUser checked(InputRules rules, String field, String name, long id) {
+    if (!name.isEmpty() || id == 0) {
+      return checked(rules, field, name);
+    }
+    if (id < 0) {
+      throw new InvalidInput(field + "_id", "the %s_id is %d; ids start at 1".formatted(field, id));
+    }
+    return new NamedUser(field + "_id", "#" + id);
+  }
+
+  /** Returns the id, from 0, of a user who is identified by it. */
+  public Optional<Integer> id() {
+    return field.endsWith("_id")
+        ? Optional.of(Ints.saturatedCast(Long.parseLong(name.substring(1)) - 1))
+        : Optional.empty();
+  }
+
+  /** Fails if a replica has not found this user. */
+  public void requireKnown(boolean isUnknown) {
+    if (isUnknown) {
+      throw CallError.noUser(this);
+    }
   }
 
   /**

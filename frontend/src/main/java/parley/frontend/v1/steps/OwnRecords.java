@@ -14,10 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -91,10 +92,10 @@ public final class OwnRecords<T extends Message> {
    */
   public T update(long key, String field, Function<Optional<T>, T> change) {
     while (true) {
-      Optional<UserRecord> stored = read(List.of(key)).stream().findFirst();
-      Optional<T> old = stored.map(found -> type.decode(found.value()));
+      Optional<RecordsReply.Record> stored = read(List.of(key)).stream().findFirst();
+      Optional<T> old = stored.map(found -> type.decode(found.getValue()));
       T value = change.apply(old);
-      long replaces = stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW);
+      long replaces = stored.map(RecordsReply.Record::getIndex).orElse(Command.RecordWrite.NEW);
       if (old.equals(Optional.of(value))) {
         return value;
       }
@@ -114,15 +115,15 @@ public final class OwnRecords<T extends Message> {
    * @param dispensable takes {@link #all}, and returns the keys that may go, the best choice first
    */
   public void makeRoom(long key, Function<Map<Long, T>, Stream<Long>> dispensable) {
-    List<UserRecord> stored = read(List.of());
+    List<RecordsReply.Record> stored = read(List.of());
     Map<Long, T> all = decode(stored);
     if (all.size() >= type.kind.limit() && !all.containsKey(key)) {
       // A record that has changed meanwhile may be needed again.
       dispensable
           .apply(all)
           .findFirst()
-          .flatMap(chosen -> stored.stream().filter(one -> one.key() == chosen).findFirst())
-          .ifPresent(one -> drop(one.key(), one.index()));
+          .flatMap(chosen -> stored.stream().filter(one -> one.getKey() == chosen).findFirst())
+          .ifPresent(one -> drop(one.getKey(), one.getIndex()));
     }
   }
 
@@ -134,11 +135,11 @@ public final class OwnRecords<T extends Message> {
   /** Deletes a record atomically if its value passes a test. Returns whether it did. */
   public boolean dropIf(long key, Predicate<T> test) {
     while (true) {
-      Optional<UserRecord> stored =
+      Optional<RecordsReply.Record> stored =
           read(List.of(key)).stream()
-              .filter(one -> test.test(type.decode(one.value())))
+              .filter(one -> test.test(type.decode(one.getValue())))
               .findFirst();
-      if (stored.isEmpty() || drop(key, stored.get().index())) {
+      if (stored.isEmpty() || drop(key, stored.get().getIndex())) {
         return stored.isPresent();
       }
       call.sync();
@@ -174,18 +175,16 @@ public final class OwnRecords<T extends Message> {
         .check(Outcome.OUT_OF_SEQUENCE);
   }
 
-  private List<UserRecord> read(List<Long> keys) {
+  private List<RecordsReply.Record> read(List<Long> keys) {
     return call.ask(
-        call.readerAs(owner.name()),
-        (replica, then) ->
-            replica.records(owner.name(), List.of(type.kind), keys, call.asOf(), then));
+        call.readerAs(owner.name()), Queries.records(owner.name(), List.of(type.kind), keys));
   }
 
-  private Map<Long, T> decode(List<UserRecord> records) {
+  private Map<Long, T> decode(List<RecordsReply.Record> records) {
     Map<Long, T> values = new LinkedHashMap<>();
     records.stream()
-        .sorted(Comparator.comparingLong(UserRecord::index))
-        .forEach(found -> values.put(found.key(), type.decode(found.value())));
+        .sorted(Comparator.comparingLong(RecordsReply.Record::getIndex))
+        .forEach(found -> values.put(found.getKey(), type.decode(found.getValue())));
     return values;
   }
 }

@@ -4,13 +4,14 @@ import java.util.Comparator;
 import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.proto.records.StoredPost;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ScheduledPost.Failure;
 
@@ -25,20 +26,18 @@ public record PendingPost(String author, long key, long index, StoredPost value)
 
   /** Reads the records with these keys, or all for none. The caller has the author's token. */
   public static List<PendingPost> read(Call call, String author, List<Long> keys) {
-    return of(
-        author,
-        call.ask(
-            call.reader(),
-            (replica, then) -> replica.records(author, List.of(KIND), keys, call.asOf(), then)));
+    return of(author, call.ask(Queries.records(author, List.of(KIND), keys)));
   }
 
   /** Decodes records, the earliest post first. */
-  public static List<PendingPost> of(String author, List<UserRecord> records) {
+  public static List<PendingPost> of(String author, List<RecordsReply.Record> records) {
     return records.stream()
         .flatMap(
             stored ->
-                ScheduledPosts.decode(stored.value()).stream()
-                    .map(value -> new PendingPost(author, stored.key(), stored.index(), value)))
+                ScheduledPosts.decode(stored.getValue()).stream()
+                    .map(
+                        value ->
+                            new PendingPost(author, stored.getKey(), stored.getIndex(), value)))
         .sorted(Comparator.comparingLong(PendingPost::dueMs).thenComparingLong(PendingPost::id))
         .toList();
   }

@@ -5,12 +5,13 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.WriteRule;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 
 /** Predicts whether the state machine would accept a post, and explains its refusals. */
@@ -24,25 +25,29 @@ public final class PostingRights {
   public static Outcome predict(Call call, String author, Destination to, boolean isReply) {
     GroupRef audience = to.group();
     if (!audience.isNone() && !audience.isFollowers()) {
-      return call.groups(call.reader(), List.of(), List.of(audience.id())).stream()
+      return call.ask(Queries.groups(List.of(), List.of(audience.id()))).stream()
           .map(
               it ->
-                  WriteRule.inGroup(it.own().role(), it.managersOnly(), it.deleting(), to.isDeed()))
+                  WriteRule.inGroup(
+                      it.role(),
+                      it.reply().getManagersOnly(),
+                      it.reply().getDeleting(),
+                      to.isDeed()))
           .findFirst()
           .orElse(Outcome.NO_SUCH_GROUP);
     }
-    PublicProfile own =
+    Profile own =
         call.profile(call.readerAs(author), author, "")
             .orElseThrow(() -> CallError.noUser(new NamedUser("author", author)));
-    boolean administers = own.standing() == Standing.ADMINISTRATOR;
+    boolean administers = Standing.of(own.getStandingValue()) == Standing.ADMINISTRATOR;
     if (to.isDeed() && !administers) {
       return Outcome.NOT_PROVEN;
     }
     Outcome outcome =
         WriteRule.inCommunity(
-            call.services().settings(), audience, isReply, administers || own.staff());
+            call.services().settings(), audience, isReply, administers || own.getStaff());
     return outcome == Outcome.DONE && audience.isFollowers() && !isReply
-        ? WriteRule.toOwnFollowers(own.lock().locked())
+        ? WriteRule.toOwnFollowers(own.getLocked())
         : outcome;
   }
 

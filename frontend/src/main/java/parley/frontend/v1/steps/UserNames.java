@@ -17,10 +17,10 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaReader;
 import parley.log.Standing;
+import parley.proto.store.Profile;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CreateUserRequest;
@@ -116,7 +116,7 @@ public final class UserNames {
         });
     Runnable answer = () -> then.accept(replace(request, name -> users.getOrDefault(name, name)));
     if (unknown.isEmpty()
-        || unknown.size() > ReplicaReader.PROFILES_MAX
+        || unknown.size() > Queries.PROFILES_MAX
         || unknown.contains(InputRules.CHECK_NAME)
         || !hasPassword && isSecret) {
       answer.run();
@@ -145,13 +145,13 @@ public final class UserNames {
       Set<String> names,
       Map<String, String> users,
       Runnable then) {
-    Consumer<List<PublicProfile>> answer =
+    Consumer<List<Profile>> answer =
         found -> {
           Map<String, String> bySmallLetters = new HashMap<>();
-          for (PublicProfile user : found) {
-            bySmallLetters.put(Ascii.toLowerCase(user.name()), user.name());
-            if (user.standing() != Standing.WAITING) {
-              known.put(user.name(), user.name());
+          for (Profile user : found) {
+            bySmallLetters.put(Ascii.toLowerCase(user.getName()), user.getName());
+            if (Standing.of(user.getStandingValue()) != Standing.WAITING) {
+              known.put(user.getName(), user.getName());
             }
           }
           for (String name : names) {
@@ -159,8 +159,7 @@ public final class UserNames {
           }
           then.run();
         };
-    long asOf = services.timeline().appliedIndex();
-    services.replicas().as(reader).named(List.copyOf(names), asOf, call.callback(answer));
+    services.ask(call, reader, Queries.named(List.copyOf(names)), answer);
   }
 
   /** Replaces each name of a user in a request. Returns the same request if nothing has changed. */

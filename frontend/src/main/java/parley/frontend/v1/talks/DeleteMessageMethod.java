@@ -3,6 +3,7 @@ package parley.frontend.v1.talks;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -43,14 +44,16 @@ public record DeleteMessageMethod(TalkReader talks) {
     }
     Reader reader = moderates ? Reader.HOST.withMessages() : talks.reader(call, author);
     Command.TalkMessage message =
-        talks.messages(call, reader, talks.lookup().command(index)).get(index);
+        talks.messages(call, reader, new Lookup().command(index)).get(index);
     if (message == null || !message.author().equals(author.name())) {
       throw gone;
     }
     long talk = message.talkAt(index);
     // The author notifies only the people who are still in the talk.
     List<String> others =
-        moderates ? message.others() : talks.find(call, reader, talk).talks().get(0).others();
+        moderates
+            ? message.others()
+            : talks.find(call, reader, talk).reply().getTalksList().get(0).getOthersList();
     call.submit(new Command.RemoveMessage(author.name(), index, talk, others), request.getRule())
         .failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
         .check();

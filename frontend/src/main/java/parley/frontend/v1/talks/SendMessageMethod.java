@@ -8,10 +8,9 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.Documents;
@@ -28,6 +27,7 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.Standing;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
@@ -113,7 +113,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       More more = wanted;
       if (more.isReply()) {
         long index = more.replyTo();
-        PostPlace post = call.lookUp(call.reader(), talks.lookup().command(index)).post(index);
+        PostPlace post = call.ask(new Lookup().command(index)).post(index);
         if (post.isNone()) {
           return originalOr(CallError.noPost("reply_to", index));
         }
@@ -127,21 +127,22 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       if (obstacle.isPresent()) {
         return originalOr(obstacle.get());
       }
-      FoundTalks found =
+      Lookup.Found found =
           people.isEmpty()
               ? talks.find(call, reader, talk)
-              : talks.read(call, reader, talks.lookup().talkWith(people));
+              : call.ask(reader, new Lookup().talkWith(people));
       return submit(found, text, more);
     }
 
     /** Sends the message in the talk that was found, or begins one. */
-    private TalkMessage submit(FoundTalks found, String text, More more) {
-      Optional<FoundTalks.Talk> talk = found.talks().stream().findFirst();
+    private TalkMessage submit(Lookup.Found found, String text, More more) {
+      Optional<parley.proto.store.Talk> talk = found.reply().getTalksList().stream().findFirst();
       if (talk.isEmpty() && call.services().full().getAsBoolean()) {
         return originalOr(NO_ROOM);
       }
-      long id = talk.map(FoundTalks.Talk::id).orElse(0L);
-      List<String> others = talk.map(FoundTalks.Talk::others).orElse(people);
+      long id = talk.map(parley.proto.store.Talk::getTalk).orElse(0L);
+      List<String> others =
+          talk.<List<String>>map(parley.proto.store.Talk::getOthersList).orElse(people);
       // A talk goes on while one of its people can read it. No error tells why the others cannot.
       List<String> unreachable = talks.unreachable(call, others);
       if (!unreachable.isEmpty() && id == 0) {
@@ -161,7 +162,9 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
               new Command.TalkMessage(author.name(), id, others, text, more, key));
       return switch (sent.outcome()) {
         case DONE, ALREADY_POSTED ->
-            encode(sent, talk.map(FoundTalks.Talk::hidden).orElse(List.of()));
+            encode(
+                sent,
+                talk.<List<String>>map(parley.proto.store.Talk::getHiddenList).orElse(List.of()));
         case NO_SUCH_POST ->
             submit(talks.find(call, talks.currentReader(call, author), id), text, more);
         case INVALID_USER -> explain(id == 0 ? UNREACHABLE : UNHEARD);
@@ -188,7 +191,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     }
 
     private Optional<ApiError> findObstacle() {
-      List<PublicProfile> found = call.profiles(reader, people, List.of(), reader.muting());
+      List<Profile> found = call.ask(reader, Queries.profiles(people, reader.muting()));
       return people.stream().flatMap(name -> obstacle(name, found).stream()).findFirst();
     }
 
@@ -208,19 +211,19 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
   }
 
   /** Returns why the author cannot write to a user, given the profiles that the author finds. */
-  private static Optional<ApiError> obstacle(String name, List<PublicProfile> found) {
+  private static Optional<ApiError> obstacle(String name, List<Profile> found) {
     NamedUser named = new NamedUser("people", name);
-    PublicProfile user =
-        found.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
-    if (user == null || user.standing() == Standing.WAITING) {
+    Profile user =
+        found.stream().filter(each -> each.getName().equals(name)).findAny().orElse(null);
+    if (user == null || Standing.of(user.getStandingValue()) == Standing.WAITING) {
       return Optional.of(CallError.noUser(named));
-    } else if (user.blockedByViewer()) {
+    } else if (user.getBlockedByViewer()) {
       return Optional.of(CallError.blocked(named));
     }
     String text =
         "{name} has no password, so anybody could read this. Ask an administrator for a link that"
             + " sets one.";
-    return user.isProtected()
+    return user.getHasPassword()
         ? Optional.empty()
         : Optional.of(CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
   }

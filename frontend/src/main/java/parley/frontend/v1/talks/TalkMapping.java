@@ -3,7 +3,6 @@ package parley.frontend.v1.talks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import parley.frontend.replicas.FoundTalks;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
@@ -50,16 +49,18 @@ public final class TalkMapping {
    *
    * @param messages by index; the talk takes its last message from here
    */
-  static Talk encode(FoundTalks.Talk talk, Map<Long, TalkMessage> messages) {
+  static Talk encode(parley.proto.store.Talk talk, Map<Long, TalkMessage> messages) {
     Talk.Builder encoded =
         Talk.newBuilder()
-            .setId(talk.id())
+            .setId(talk.getTalk())
             .addAllPeople(
-                talk.others().stream().filter(other -> !talk.hidden().contains(other)).toList())
-            .setHiddenPeople(talk.hidden().size())
-            .setUnread(talk.newsIndex() > talk.readIndex())
-            .setReadIndex(talk.readIndex());
-    Optional.ofNullable(messages.get(talk.newestIndex())).ifPresent(encoded::setLastMessage);
+                talk.getOthersList().stream()
+                    .filter(other -> !talk.getHiddenList().contains(other))
+                    .toList())
+            .setHiddenPeople(talk.getHiddenList().size())
+            .setUnread(talk.getNewsIndex() > talk.getReadIndex())
+            .setReadIndex(talk.getReadIndex());
+    Optional.ofNullable(messages.get(talk.getNewestIndex())).ifPresent(encoded::setLastMessage);
     return encoded.build();
   }
 }

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.replicas.FoundTalks;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -28,6 +28,7 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
+import parley.proto.store.LookupReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.HideTalkRequest;
 import parley.proto.v1.HideTalkResponse;
@@ -106,30 +107,33 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     Reader reader = talks.reader(call, user);
     Map<Long, Int64Value> hidden =
         request.getWithHidden() || !others.isEmpty() ? Map.of() : HIDDEN.open(call, user).all();
-    FoundTalks found =
+    Listed found =
         others.isEmpty()
             ? listed(call, reader, stretch, size + 1, hidden)
             : talkWith(call, reader, others);
-    TalkReader.Shown shown = talks.show(call, reader, found.talks(), found.commands());
+    TalkReader.Shown shown =
+        talks.show(call, reader, found.reply().getTalksList(), found.commands());
     return page(found, shown.messages(), stretch, others.isEmpty() ? size : 1);
   }
 
+  /** The talks of a page, with their newest messages by index. */
+  private record Listed(LookupReply reply, Map<Long, Command> commands) {}
+
   /** Reads until it has {@code count} talks that are not hidden, or there are no more. */
-  private FoundTalks listed(
+  private Listed listed(
       Call call, Reader reader, Stretch stretch, int count, Map<Long, Int64Value> hidden) {
-    List<FoundTalks.Talk> listed = new ArrayList<>();
+    List<parley.proto.store.Talk> listed = new ArrayList<>();
     NavigableMap<Long, Command> commands = new TreeMap<>();
     long behind = stretch.behind();
     long upTo = stretch.upTo();
     for (int limit = count; ; limit = AT_ONCE) {
-      FoundTalks found =
-          talks.read(
-              call, reader, talks.lookup().talks().part(behind, upTo, stretch.oldest(), limit));
-      for (FoundTalks.Talk talk : found.talks()) {
-        long newest = talk.newestIndex();
+      Lookup.Found found =
+          call.ask(reader, new Lookup().talks().part(behind, upTo, stretch.oldest(), limit));
+      for (parley.proto.store.Talk talk : found.reply().getTalksList()) {
+        long newest = talk.getNewestIndex();
         if (listed.size() < count
             && newest
-                > hidden.getOrDefault(talk.id(), Int64Value.getDefaultInstance()).getValue()) {
+                > hidden.getOrDefault(talk.getTalk(), Int64Value.getDefaultInstance()).getValue()) {
           listed.add(talk);
           commands.computeIfAbsent(newest, found.commands()::get);
         }
@@ -139,37 +143,44 @@ public record TalkMethods(TalkReader talks, Pages pages) {
           upTo = newest - 1;
         }
       }
-      if (listed.size() == count || found.talks().size() < limit) {
-        return new FoundTalks(listed, found.unread(), commands, found.isIncomplete());
+      if (listed.size() == count || found.reply().getTalksList().size() < limit) {
+        return new Listed(
+            found.reply().toBuilder().clearTalks().addAllTalks(listed).build(), commands);
       }
     }
   }
 
   /** Finds no talk by the name of a hidden person, who does not exist for the reader. */
-  private FoundTalks talkWith(Call call, Reader reader, List<String> others) {
-    FoundTalks one = talks.read(call, reader, talks.lookup().talkWith(others));
-    FoundTalks all = talks.read(call, reader, talks.lookup().unreadTalks());
-    List<FoundTalks.Talk> seen =
-        one.talks().stream().filter(talk -> talk.hidden().isEmpty()).toList();
-    return new FoundTalks(seen, all.unread(), one.commands(), false);
+  private Listed talkWith(Call call, Reader reader, List<String> others) {
+    Lookup.Found one = call.ask(reader, new Lookup().talkWith(others));
+    Lookup.Found all = call.ask(reader, new Lookup().unreadTalks());
+    List<parley.proto.store.Talk> seen =
+        one.reply().getTalksList().stream().filter(talk -> talk.getHiddenList().isEmpty()).toList();
+    return new Listed(
+        LookupReply.newBuilder()
+            .addAllTalks(seen)
+            .setUnreadTalks(all.reply().getUnreadTalks())
+            .build(),
+        one.commands());
   }
 
   private static ListTalksResponse page(
-      FoundTalks found, Map<Long, TalkMessage> messages, Stretch stretch, int size) {
+      Listed found, Map<Long, TalkMessage> messages, Stretch stretch, int size) {
     List<Talk> page = new ArrayList<>();
-    int most = Math.min(size, found.talks().size());
+    int most = Math.min(size, found.reply().getTalksList().size());
     for (int bytes = 0; page.size() < most && bytes < PageSize.BYTES_MAX; ) {
-      Talk talk = TalkMapping.encode(found.talks().get(page.size()), messages);
+      Talk talk = TalkMapping.encode(found.reply().getTalksList().get(page.size()), messages);
       page.add(talk);
       bytes += talk.getSerializedSize();
     }
-    boolean isLast = stretch.oldest() || page.size() == found.talks().size();
+    boolean isLast = stretch.oldest() || page.size() == found.reply().getTalksList().size();
     return ListTalksResponse.newBuilder()
         .addAllTalks(stretch.oldest() ? Lists.reverse(page) : page)
         .setNextPageToken(
-            stretch.token(isLast ? 0 : found.talks().get(page.size() - 1).newestIndex()))
-        .setUnreadTalks(found.unread())
-        .setIncomplete(found.isIncomplete())
+            stretch.token(
+                isLast ? 0 : found.reply().getTalksList().get(page.size() - 1).getNewestIndex()))
+        .setUnreadTalks(found.reply().getUnreadTalks())
+        .setIncomplete(found.reply().getTalksIncomplete())
         .build();
   }
 
@@ -181,17 +192,17 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     Stretch stretch =
         pages.range(call, ResumeToken.MESSAGES, request.getPageToken(), request.getRange());
     Reader reader = talks.reader(call, user);
-    FoundTalks found = talks.find(call, reader, request.getTalk());
-    long list = PostingKind.TALK.key(found.talks().get(0).id());
+    Lookup.Found found = talks.find(call, reader, request.getTalk());
+    long list = PostingKind.TALK.key(found.reply().getTalksList().get(0).getTalk());
     Pages.Postings page = pages.postings(call, reader.withoutMutedBy(""), list, stretch, size);
     List<Posting> postings = page.entries();
     Map<Long, Command> commands = new HashMap<>(found.commands());
     postings.forEach(posting -> commands.put(posting.index(), posting.command()));
-    TalkReader.Shown shown = talks.show(call, reader, found.talks(), commands);
+    TalkReader.Shown shown = talks.show(call, reader, found.reply().getTalksList(), commands);
     return ListMessagesResponse.newBuilder()
         .addAllMessages(postings.stream().map(Posting::index).map(shown.messages()::get).toList())
         .setNextPageToken(page.nextPageToken())
-        .setTalk(TalkMapping.encode(found.talks().get(0), shown.messages()))
+        .setTalk(TalkMapping.encode(found.reply().getTalksList().get(0), shown.messages()))
         .addAllDeletedPeople(shown.deletedPeople())
         .setHiddenPeople(shown.hiddenPeople())
         .build();
@@ -202,15 +213,16 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     NamedUser user = call.user("user", request.getUser());
     InputRules.checkIndex("talk", request.getTalk());
     Reader reader = talks.currentReader(call, user);
-    FoundTalks.Talk talk = talks.find(call, reader, request.getTalk()).talks().get(0);
-    if (talk.newestIndex() > talk.readIndex()) {
-      call.submit(new Command.MarkRead(user.name(), 0, 0, 0, talk.id(), talk.newestIndex()))
+    parley.proto.store.Talk talk =
+        talks.find(call, reader, request.getTalk()).reply().getTalksList().get(0);
+    if (talk.getNewestIndex() > talk.getReadIndex()) {
+      call.submit(new Command.MarkRead(user.name(), 0, 0, 0, talk.getTalk(), talk.getNewestIndex()))
           .failWith(CallError.noUser(user), Outcome.INVALID_USER)
           .check();
     }
     OwnRecords<Int64Value> hidden = HIDDEN.open(call, user);
-    hidden.makeRoom(talk.id(), all -> all.keySet().stream());
-    hidden.update(talk.id(), "talk", old -> Int64Value.of(talk.newestIndex()));
+    hidden.makeRoom(talk.getTalk(), all -> all.keySet().stream());
+    hidden.update(talk.getTalk(), "talk", old -> Int64Value.of(talk.getNewestIndex()));
     return HideTalkResponse.getDefaultInstance();
   }
 
@@ -219,11 +231,12 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     NamedUser user = call.user("user", request.getUser());
     InputRules.checkIndex("talk", request.getTalk());
     Reader reader = talks.currentReader(call, user);
-    FoundTalks.Talk talk = talks.find(call, reader, request.getTalk()).talks().get(0);
+    parley.proto.store.Talk talk =
+        talks.find(call, reader, request.getTalk()).reply().getTalksList().get(0);
     CommandResult sent =
-        call.submit(new Command.LeaveTalk(user.name(), talk.id(), talk.others(), 0));
+        call.submit(new Command.LeaveTalk(user.name(), talk.getTalk(), talk.getOthersList(), 0));
     return sent.failWith(CallError.noUser(user), Outcome.INVALID_USER).check(Outcome.NO_SUCH_POST)
         ? LeaveTalkResponse.getDefaultInstance()
-        : leave(call, request.toBuilder().setTalk(talk.id()).build());
+        : leave(call, request.toBuilder().setTalk(talk.getTalk()).build());
   }
 }

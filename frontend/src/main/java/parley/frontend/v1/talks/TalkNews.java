@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import parley.frontend.call.PendingCall;
-import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.proto.v1.TalkMessage;
@@ -56,25 +56,45 @@ public final class TalkNews {
     talks.ifProven(call, user, account, reader -> read(call, reader, stretch, size, then));
   }
 
+  /** Does the same without waiting, while the account is still being read. */
+  public Supplier<Page> begin(
+      Call call, NamedUser user, Supplier<PrivateAccount> account, Stretch stretch, int size) {
+    Supplier<Page> page =
+        call.caller().proves(user.name())
+            ? call.begin(
+                then ->
+                    read(
+                        call,
+                        TalkReader.withMessages(call.readerAs(user.name())),
+                        stretch,
+                        size,
+                        then))
+            : () -> Page.empty(size);
+    return () -> {
+      PrivateAccount known = account.get();
+      call.<Reader>await(then -> talks.ifProven(call, user, known, then));
+      return page.get();
+    };
+  }
+
   private void read(
       PendingCall call, Reader reader, Stretch stretch, int size, Consumer<Page> then) {
     int most = Math.min(size, TalkMethods.AT_ONCE);
     Lookup lookup =
-        talks
-            .lookup()
+        new Lookup()
             .talksWithNews()
             .part(stretch.behind(), stretch.upTo(), stretch.oldest(), most + 1);
-    Consumer<FoundTalks> answer =
+    Consumer<Lookup.Found> answer =
         found -> {
-          int room = found.talks().size() > most ? most : size;
+          int room = found.reply().getTalksList().size() > most ? most : size;
           talks.show(
               call,
               reader,
-              found.talks(),
+              found.reply().getTalksList(),
               found.commands(),
               shown -> then.accept(new Page(room, found.commands(), shown.messages())));
         };
-    talks.ask(reader, lookup, call.callback(answer));
+    talks.ask(reader, lookup, call::isPending, answer);
   }
 
   /**
@@ -88,15 +108,16 @@ public final class TalkNews {
       long after,
       long upTo,
       Consumer<List<Long>> then) {
-    Lookup lookup = talks.lookup().talksWithNews().part(after, upTo, false, TalkMethods.AT_ONCE);
-    Consumer<FoundTalks> answer =
+    Lookup lookup = new Lookup().talksWithNews().part(after, upTo, false, TalkMethods.AT_ONCE);
+    Consumer<Lookup.Found> answer =
         found ->
             then.accept(
-                found.talks().stream()
-                    .filter(talk -> talk.newsIndex() > talk.readIndex())
-                    .map(FoundTalks.Talk::id)
+                found.reply().getTalksList().stream()
+                    .filter(talk -> talk.getNewsIndex() > talk.getReadIndex())
+                    .map(parley.proto.store.Talk::getTalk)
                     .toList());
-    talks.ifProven(call, user, account, reader -> talks.ask(reader, lookup, call.callback(answer)));
+    talks.ifProven(
+        call, user, account, reader -> talks.ask(reader, lookup, call::isPending, answer));
   }
 
   /**
@@ -106,7 +127,8 @@ public final class TalkNews {
   public void countUnread(String user, BooleanSupplier isWanted, IntConsumer then) {
     talks.ask(
         TalkReader.withMessages(Reader.of(user, () -> {})),
-        talks.lookup().unreadTalks(),
-        new ReplicaCallback<>(isWanted, found -> then.accept(found.unread())));
+        new Lookup().unreadTalks(),
+        isWanted,
+        found -> then.accept(found.reply().getUnreadTalks()));
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
@@ -17,20 +18,18 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.StreamCall;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
-import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
-import parley.log.EntryCodec;
+import parley.log.Standing;
+import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.TalkMessage;
 
@@ -140,19 +139,15 @@ public final class TalkReader {
    * a suspension is secret.
    */
   List<String> unreachable(Call call, List<String> names) {
-    return call.profiles(Reader.HOST, names, List.of(), "").stream()
-        .filter(user -> !user.standing().isMember())
-        .map(PublicProfile::name)
+    return call.ask(Reader.HOST, Queries.profiles(names, "")).stream()
+        .filter(user -> !Standing.of(user.getStandingValue()).isMember())
+        .map(Profile::getName)
         .toList();
   }
 
   /** Reads the selected messages that the reader may read, by index. */
   Map<Long, Command.TalkMessage> messages(Call call, Reader reader, Lookup lookup) {
-    return only(Command.TalkMessage.class, read(call, reader, lookup).commands());
-  }
-
-  FoundTalks read(Call call, Reader reader, Lookup lookup) {
-    return call.await(then -> ask(reader, lookup, call.callback(then)));
+    return only(Command.TalkMessage.class, call.ask(reader, lookup).commands());
   }
 
   /** Returns the commands of one kind, by index. */
@@ -161,18 +156,9 @@ public final class TalkReader {
         Maps.transformValues(Maps.filterValues(commands, kind::isInstance), kind::cast));
   }
 
-  /** Begins a question about the newest state that this frontend has applied. */
-  Lookup lookup() {
-    return new Lookup(services.timeline().appliedIndex());
-  }
-
   /** Asks for talks and messages. There are none until all hosts know them. */
-  void ask(Reader reader, Lookup lookup, ReplicaCallback<FoundTalks> callback) {
-    if (services.knows(EntryCodec.TALK_FORMAT)) {
-      services.replicas().as(reader).talks(lookup, callback);
-    } else {
-      callback.onAnswer().accept(FoundTalks.NONE);
-    }
+  void ask(Reader reader, Lookup lookup, BooleanSupplier isWanted, Consumer<Lookup.Found> then) {
+    services.replicas().ask(reader, lookup, isWanted, then);
   }
 
   /**
@@ -181,14 +167,14 @@ public final class TalkReader {
    *
    * @param index the id of the talk, or the index of one of its commands
    */
-  FoundTalks find(Call call, Reader reader, long index) {
-    FoundTalks found = read(call, reader, lookup().talk(index).command(index));
-    if (found.talks().isEmpty()
+  Lookup.Found find(Call call, Reader reader, long index) {
+    Lookup.Found found = call.ask(reader, new Lookup().talk(index).command(index));
+    if (found.reply().getTalksList().isEmpty()
         && found.commands().get(index) instanceof Command.InTalk named
         && named.talkAt(index) != index) {
-      found = read(call, reader, lookup().talk(named.talk()));
+      found = call.ask(reader, new Lookup().talk(named.talk()));
     }
-    if (found.talks().isEmpty()) {
+    if (found.reply().getTalksList().isEmpty()) {
       throw new ApiError(
               ErrorReason.TALK_NOT_FOUND, "you have no conversation at index {index}", index)
           .at("talk");
@@ -201,11 +187,12 @@ public final class TalkReader {
    * index itself counts as the id, because the first message may be deleted.
    */
   public long findId(Call call, Reader reader, long index) {
-    Command found = read(call, reader, lookup().command(index)).commands().get(index);
+    Command found = call.ask(reader, new Lookup().command(index)).commands().get(index);
     return found instanceof Command.InTalk named ? named.talkAt(index) : index;
   }
 
-  Shown show(Call call, Reader reader, List<FoundTalks.Talk> talks, Map<Long, Command> commands) {
+  Shown show(
+      Call call, Reader reader, List<parley.proto.store.Talk> talks, Map<Long, Command> commands) {
     return call.await(then -> show(call, reader, talks, commands, then));
   }
 
@@ -216,7 +203,7 @@ public final class TalkReader {
   void show(
       PendingCall call,
       Reader reader,
-      List<FoundTalks.Talk> talks,
+      List<parley.proto.store.Talk> talks,
       Map<Long, Command> commands,
       Consumer<Shown> then) {
     Map<Long, Command.InTalk> inTalks = only(Command.InTalk.class, commands);
@@ -224,12 +211,12 @@ public final class TalkReader {
     inTalks.values().forEach(command -> gone.addAll(command.others()));
     gone.remove(reader.caller());
     Set<String> hidden = new HashSet<>();
-    for (FoundTalks.Talk talk : talks) {
-      talk.others().forEach(gone::remove);
-      hidden.addAll(talk.hidden());
+    for (parley.proto.store.Talk talk : talks) {
+      talk.getOthersList().forEach(gone::remove);
+      hidden.addAll(talk.getHiddenList());
     }
     hidden.addAll(gone);
-    List<String> asked = gone.stream().limit(ReplicaReader.PROFILES_MAX).toList();
+    List<String> asked = gone.stream().limit(Queries.PROFILES_MAX).toList();
     sortOut(
         call,
         reader,
@@ -260,12 +247,12 @@ public final class TalkReader {
       Reader reader,
       List<String> names,
       BiConsumer<List<String>, List<String>> then) {
-    BiConsumer<List<PublicProfile>, List<PublicProfile>> answer =
+    BiConsumer<List<Profile>, List<Profile>> answer =
         (known, existing) -> {
           List<String> deleted = new ArrayList<>(names);
-          existing.forEach(user -> deleted.remove(user.name()));
-          Stream<PublicProfile> seen = known.stream().filter(user -> !user.blockedByViewer());
-          then.accept(seen.map(PublicProfile::name).toList(), deleted);
+          existing.forEach(user -> deleted.remove(user.getName()));
+          Stream<Profile> seen = known.stream().filter(user -> !user.getBlockedByViewer());
+          then.accept(seen.map(Profile::getName).toList(), deleted);
         };
     profiles(
         call,
@@ -275,16 +262,7 @@ public final class TalkReader {
   }
 
   /** Reads those of some users who exist for the reader. */
-  void profiles(
-      PendingCall call, Reader reader, List<String> names, Consumer<List<PublicProfile>> then) {
-    if (names.isEmpty()) {
-      then.accept(List.of());
-      return;
-    }
-    long asOf = services.timeline().appliedIndex();
-    services
-        .replicas()
-        .as(reader)
-        .profiles(names, List.of(), reader.muting(), asOf, call.callback(then));
+  void profiles(PendingCall call, Reader reader, List<String> names, Consumer<List<Profile>> then) {
+    services.ask(call, reader, Queries.profiles(names, reader.muting()), then);
   }
 }

@@ -235,13 +235,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     if (editedPost == null || !isPending() || !canSend()) {
       return;
     }
-    if (editedPost != EditedPostReader.Absent.HIDDEN) {
+    if (editedPost instanceof EditedPostReader.Shown shown) {
       client()
           .send(
-              editedPost instanceof EditedPostReader.Shown shown
-                  ? HomeTimelineMessages.editWith(
-                      editNotice, filters.mark(shown.post(), shown.root()), shown.followsAuthor())
-                  : editNotice);
+              HomeTimelineMessages.editWith(
+                  editNotice, filters.mark(shown.post(), shown.root()), shown.followsAuthor()));
       sentLately = true;
     }
     editNotice = null;
@@ -266,11 +264,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void readSeat(long talk, Consumer<Boolean> then) {
-    Lookup lookup = new Lookup(services.timeline().appliedIndex()).talk(talk);
-    services
-        .replicas()
-        .as(ofTalks)
-        .talks(lookup, callback(found -> then.accept(!found.talks().isEmpty())));
+    services.ask(
+        this,
+        ofTalks,
+        new Lookup().talk(talk),
+        found -> then.accept(found.reply().getTalksCount() > 0));
   }
 
   @Override
@@ -371,7 +369,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   private void readFollowees(long index) {
     services.readFollowees(
-        readerAs(user.name()), user.callback(this, followees -> open(followees, index)));
+        readerAs(user.name()),
+        this::isPending,
+        followees -> open(followees, index),
+        () -> fail(CallError.noUser(user)));
   }
 
   private void open(Followees followees, long index) {

@@ -11,20 +11,19 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.PostPage;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.ResumeToken;
-import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.SearchQuery;
+import parley.proto.store.HistoryRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListTrendingTagsRequest;
 import parley.proto.v1.ListTrendingTagsResponse;
@@ -79,22 +78,24 @@ public record SearchMethods(FrontendServices services, Pages pages) {
 
           // A search in one user's posts also finds them if the viewer has muted this user.
           boolean isFor = all || viewer.reader(call).muting().equals(author.name());
-          pages.read(
+          HistoryRequest.Builder which =
+              HistoryRequest.newBuilder()
+                  .setWords(words)
+                  .setOperators(request.getOperators())
+                  .setListed(true);
+          pages.timeline(
               call,
-              author,
-              viewer,
               isFor ? viewer.reader(call) : call.reader(),
-              stretch.query(
-                  all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
-                  PostQuery.Filter.search(
-                      words, request.getOperators(), Pages.isResumable(request.getRange()))),
+              all ? which.setEverybody(true) : which.setAuthor(author.name()),
+              stretch,
               size,
-              false,
+              pages.details(call, viewer),
+              () -> CallError.noUser(author),
               page ->
                   call.reply(
                       SearchPostsResponse.newBuilder()
                           .addAllPosts(page.posts())
-                          .setNextPageToken(stretch.token(page.next()))
+                          .setNextPageToken(page.nextPageToken())
                           .setIncomplete(page.stoppedAt().isPresent())
                           .setResumeAfter(page.stoppedAt().orElse(0))
                           .build()));
@@ -111,14 +112,14 @@ public record SearchMethods(FrontendServices services, Pages pages) {
         "",
         Range.getDefaultInstance(),
         (stretch, viewer) ->
-            pages.read(
+            pages.timeline(
                 call,
-                NamedUser.NOBODY,
-                viewer,
                 viewer.reader(call),
-                stretch.query(new PostQuery.Everybody(), PostQuery.Filter.search("#", false, true)),
+                HistoryRequest.newBuilder().setEverybody(true).setWords("#").setListed(true),
+                stretch,
                 TRENDING_POSTS,
-                false,
+                pages.details(call, viewer),
+                () -> CallError.noUser(NamedUser.NOBODY),
                 page -> call.reply(trendingTags(page.posts(), size))));
   }
 
@@ -152,7 +153,7 @@ public record SearchMethods(FrontendServices services, Pages pages) {
           }
           String me = viewer.mayActAs() ? viewer.name() : call.reader().caller();
           Reader reader = wish.from(me).isEmpty() ? viewer.reader(call) : call.reader();
-          pages.read(
+          pages.posts(
               call,
               viewer,
               new PostingPage.Selection(
@@ -163,14 +164,13 @@ public record SearchMethods(FrontendServices services, Pages pages) {
                   size,
                   PageSize.BYTES_MAX),
               stretch,
-              reply(call, stretch));
+              page ->
+                  call.reply(
+                      SearchPostsResponse.newBuilder()
+                          .addAllPosts(page.posts())
+                          .setNextPageToken(page.nextPageToken())
+                          .build()));
         });
-  }
-
-  private static PostPage.Receiver reply(UnaryCall<?, SearchPostsResponse> call, Stretch stretch) {
-    SearchPostsResponse.Builder page = SearchPostsResponse.newBuilder();
-    return (posts, next) ->
-        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
   }
 
   /**

@@ -1,24 +1,18 @@
 package parley.frontend.v1.timelines;
 
-import com.google.common.primitives.Ints;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
-import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.PostQuery;
-import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.UserRecord;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
-import parley.frontend.v1.pages.TimelinePage;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -30,6 +24,8 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.ListPostsRequest;
@@ -69,51 +65,38 @@ public record TimelineMethods(
               TimelineMethods::markRead));
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {
-    long id = request.getAuthor().isEmpty() ? request.getAuthorId() : 0;
-    if (id < 0) {
-      throw new InvalidInput("author_id", "the author_id is %d; ids start at 1".formatted(id));
-    }
     NamedUser author =
-        id == 0
-            ? NamedUser.checked(services.rules(), "author", request.getAuthor())
-            : new NamedUser("author_id", "#" + id);
-    PostQuery.Whose whose =
-        id == 0
-            ? new PostQuery.Author(author.name())
-            : new PostQuery.AuthorId(Ints.saturatedCast(id - 1));
+        NamedUser.checked(services.rules(), "author", request.getAuthor(), request.getAuthorId());
     int size = PageSize.of(request.getPageSize());
-    // A reader of one user's posts wants to see them, even if that user is muted.
-    PostQuery.Filter filter =
-        PostQuery.Filter.of(request.getWithBoosts(), false, request.getWithoutReplies());
+    HistoryRequest.Builder which =
+        HistoryRequest.newBuilder()
+            .setAuthor(author.name())
+            .setWithBoosts(request.getWithBoosts())
+            .setFewerReplies(request.getWithoutReplies());
+    author.id().ifPresent(which::setAuthorId);
     pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.POSTS,
         request.getPageToken(),
         request.getRange(),
-        (stretch, viewer) -> {
-          PostQuery query = stretch.query(whose, filter);
-          pages.read(
-              call,
-              author,
-              viewer,
-              call.reader(),
-              query,
-              size,
-              request.getWithUsers(),
-              replyWithPosts(call, stretch));
-        });
-  }
-
-  private static Consumer<TimelinePage> replyWithPosts(
-      UnaryCall<?, ListPostsResponse> call, Stretch stretch) {
-    ListPostsResponse.Builder page = ListPostsResponse.newBuilder();
-    return found ->
-        call.reply(
-            page.addAllPosts(found.posts())
-                .addAllUsers(found.users())
-                .setNextPageToken(stretch.token(found.next()))
-                .build());
+        (stretch, viewer) ->
+            pages.timeline(
+                call,
+                // A reader of one user's posts wants to see them, even if that user is muted.
+                call.reader(),
+                which,
+                stretch,
+                size,
+                pages.details(call, viewer).withUsers(request.getWithUsers()),
+                () -> CallError.noUser(author),
+                page ->
+                    call.reply(
+                        ListPostsResponse.newBuilder()
+                            .addAllPosts(page.posts())
+                            .addAllUsers(page.users())
+                            .setNextPageToken(page.nextPageToken())
+                            .build())));
   }
 
   void listHomeTimeline(
@@ -150,7 +133,7 @@ public record TimelineMethods(
       then.run();
       return;
     }
-    Consumer<List<UserRecord>> check =
+    Consumer<List<RecordsReply.Record>> check =
         found -> {
           if (found.isEmpty()) {
             call.fail(UserListMethods.noList("list", id));
@@ -158,15 +141,11 @@ public record TimelineMethods(
             then.run();
           }
         };
-    services
-        .replicas()
-        .as(call.readerAs(request.getUser()))
-        .records(
-            request.getUser(),
-            List.of(RecordKind.LIST),
-            List.of(list),
-            services.timeline().appliedIndex(),
-            call.callback(check));
+    services.ask(
+        call,
+        call.readerAs(request.getUser()),
+        Queries.records(request.getUser(), List.of(RecordKind.LIST), List.of(list)),
+        check);
   }
 
   private void readHome(
@@ -177,41 +156,32 @@ public record TimelineMethods(
       int size,
       int userId,
       long list) {
-    PostQuery.Filter filter =
-        PostQuery.Filter.of(
-            request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies());
-    ListHomeTimelineResponse.Builder page =
-        ListHomeTimelineResponse.newBuilder()
-            .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()));
-    Viewer viewer = new Viewer(user.name(), userId, true);
-    pages.read(
+    pages.timeline(
         call,
-        user,
-        viewer,
         call.reader().withoutMutedBy(user.name()),
-        stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf(), list), filter),
+        HistoryRequest.newBuilder()
+            .setReader(user.name())
+            .setList(list)
+            .setWithBoosts(request.getWithBoosts())
+            .setWithOwn(request.getWithOwn())
+            .setFewerReplies(request.getFewerReplies()),
+        stretch,
         size,
-        request.getWithUsers(),
-        found -> {
-          page.addAllPosts(found.posts())
-              .addAllUsers(found.users())
-              .setNextPageToken(stretch.token(found.next()));
-          LongConsumer reply =
-              readIndex ->
-                  pages.parents(
-                      call,
-                      viewer,
-                      request.getWithParents() ? found.posts() : List.of(),
-                      parents ->
-                          call.reply(page.addAllParents(parents).setReadIndex(readIndex).build()));
-          found
-              .readIndex()
-              .ifPresentOrElse(
-                  reply,
-                  () ->
-                      readings.whenAdmitted(
-                          call, user, account -> reply.accept(account.readIndex())));
-        });
+        pages
+            .details(call, new Viewer(user.name(), userId, true))
+            .withUsers(request.getWithUsers())
+            .withParents(request.getWithParents()),
+        () -> CallError.noUser(user),
+        page ->
+            call.reply(
+                ListHomeTimelineResponse.newBuilder()
+                    .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), page.asOf()))
+                    .addAllPosts(page.posts())
+                    .addAllParents(page.parents())
+                    .addAllUsers(page.users())
+                    .setNextPageToken(page.nextPageToken())
+                    .setReadIndex(page.readIndex())
+                    .build()));
   }
 
   void listPublicTimeline(
@@ -223,30 +193,22 @@ public record TimelineMethods(
         ResumeToken.PUBLIC_TIMELINE,
         request.getPageToken(),
         request.getRange(),
-        (stretch, viewer) -> {
-          PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.LISTED);
-          Reader reader = viewer.reader(call);
-          pages.read(
-              call,
-              NamedUser.NOBODY,
-              viewer,
-              reader,
-              query,
-              size,
-              request.getWithUsers(),
-              replyWithAll(call, stretch));
-        });
-  }
-
-  private static Consumer<TimelinePage> replyWithAll(
-      UnaryCall<?, ListPublicTimelineResponse> call, Stretch stretch) {
-    ListPublicTimelineResponse.Builder page = ListPublicTimelineResponse.newBuilder();
-    return found ->
-        call.reply(
-            page.addAllPosts(found.posts())
-                .addAllUsers(found.users())
-                .setNextPageToken(stretch.token(found.next()))
-                .build());
+        (stretch, viewer) ->
+            pages.timeline(
+                call,
+                viewer.reader(call),
+                HistoryRequest.newBuilder().setEverybody(true).setListed(true),
+                stretch,
+                size,
+                pages.details(call, viewer).withUsers(request.getWithUsers()),
+                () -> CallError.noUser(NamedUser.NOBODY),
+                page ->
+                    call.reply(
+                        ListPublicTimelineResponse.newBuilder()
+                            .addAllPosts(page.posts())
+                            .addAllUsers(page.users())
+                            .setNextPageToken(page.nextPageToken())
+                            .build())));
   }
 
   private MarkReadResponse markRead(Call call, MarkReadRequest request) {

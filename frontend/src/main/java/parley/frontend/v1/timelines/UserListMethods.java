@@ -13,7 +13,9 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.delivery.Followees;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.FolloweesQuery;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -194,10 +196,8 @@ public record UserListMethods() {
    * Reads the follows as of an index or later. Older ones could lack a member who was just added.
    */
   private static Followees followees(Call call, NamedUser user, long index) {
-    return call.ask(
-        call.readerAs(user.name()),
-        user,
-        (replica, then) -> replica.followees(user.name(), Math.max(index, call.asOf()), then));
+    return call.ask(call.readerAs(user.name()), FolloweesQuery.of(user.name(), index))
+        .orElseThrow(() -> CallError.noUser(user));
   }
 
   /** Ids begin with 1 in this interface, and with 0 inside. */
@@ -231,7 +231,7 @@ public record UserListMethods() {
 
   private static ApiError notFollowed(Call call, long id) {
     List<GroupView> groups =
-        call.groups(call.reader(), List.of(), List.of(Ints.saturatedCast(id - 1)));
+        call.ask(Queries.groups(List.of(), List.of(Ints.saturatedCast(id - 1))));
     return groups.isEmpty()
         ? new ApiError(
             ErrorReason.MEMBER_NOT_FOLLOWED,

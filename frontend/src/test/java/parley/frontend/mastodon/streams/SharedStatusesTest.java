@@ -108,7 +108,7 @@ class SharedStatusesTest extends MastodonTest {
   @ValueSource(booleans = {false, true})
   void anEditShowsEachReaderTheirOwnReactions(boolean hasOlderReplicas) throws Exception {
     if (hasOlderReplicas) {
-      store.ignorePostReaders();
+      store.useRelease11(true);
     }
     json(tokens.get(0), "POST /api/v1/statuses/" + question + "/bookmark");
     openStreams();
@@ -157,8 +157,8 @@ class SharedStatusesTest extends MastodonTest {
     store.commit(edit(question, "Who comes today?"));
     settle();
 
-    // The post for all readers, its author's profile, and that author's last post.
-    assertThat(replicaCalls() - before).isEqualTo(3);
+    // The post for all readers, and its author's profile.
+    assertThat(replicaCalls() - before).isEqualTo(2);
     assertThat(received("status.update"))
         .map(status -> fields(status, "text"))
         .containsOnly("Who comes today?");

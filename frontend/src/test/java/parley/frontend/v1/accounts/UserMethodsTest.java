@@ -95,8 +95,6 @@ class UserMethodsTest {
     client.deletePost("ann", store.index());
     assertThat(get("ann").getPostCount()).isEqualTo(149);
     assertThat(list(0, "").getUsersList()).extracting(User::getPostCount).containsExactly(149, 0);
-    store.countNoPosts();
-    assertThat(get("ann").hasPostCount()).as("by a replica of an older release").isFalse();
   }
 
   @Test

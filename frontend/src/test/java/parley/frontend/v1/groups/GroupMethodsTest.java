@@ -106,7 +106,6 @@ class GroupMethodsTest {
       assertRefused(ErrorReason.UPGRADE_PENDING, () -> eve.post("early"));
       assertThat(eve.call(getListGroupsMethod(), "mine: true").getGroupsList()).isEmpty();
       eve.client().post("eve", "@class5b", "1");
-      assertThat(older.store().calls("Groups")).isZero();
     }
   }
 

@@ -253,8 +253,8 @@ class PollMethodsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void everyListHasCurrentResults(boolean withoutDetails) {
-    store.ignoreDetails(withoutDetails);
+  void everyListHasCurrentResults(boolean isRelease11) {
+    store.useRelease11(isRelease11);
     store.follow("bob", "ann");
     long post = ask("");
     long boost = store.react("bob", Command.React.Kind.BOOST, post);

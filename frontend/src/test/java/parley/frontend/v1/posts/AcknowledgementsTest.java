@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.LoggedPost;
 import parley.log.Command;
 import parley.log.GroupRef;
 
@@ -19,8 +19,8 @@ class AcknowledgementsTest {
         .toList();
   }
 
-  private static IndexedPost at(long index) {
-    return new IndexedPost(index, new Command.Post("a", "", 0, 0, false), GroupRef.NONE);
+  private static LoggedPost at(long index) {
+    return new LoggedPost(index, new Command.Post("a", "", 0, 0, false), GroupRef.NONE);
   }
 
   @Test

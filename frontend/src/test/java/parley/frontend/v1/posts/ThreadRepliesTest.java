@@ -3,47 +3,35 @@ package parley.frontend.v1.posts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import parley.frontend.replicas.Lookup;
-import parley.log.Command;
-import parley.log.More;
+import parley.proto.store.LookupReply;
+import parley.proto.store.Postings;
 import parley.proto.v1.Post;
 
 /** Which replies stand on one page, where that is not obvious. Post 1 is the one that is shown. */
 class ThreadRepliesTest {
   private static final String LONG = "x".repeat(100 << 10);
 
-  private final NavigableMap<Long, Command> commands = new TreeMap<>();
+  private final NavigableMap<Long, Post> commands = new TreeMap<>();
 
   private void reply(long index, long answered, String text) {
     commands.put(
-        index,
-        new Command.Post("ann", text, 0, 0, false).with(new More(answered, "ann", List.of(), "")));
+        index, Post.newBuilder().setIndex(index).setReplyTo(answered).setText(text).build());
+  }
+
+  private static LookupReply found(List<Long> order, long cutBehind) {
+    return LookupReply.newBuilder()
+        .addLists(Postings.newBuilder().addAllIndexes(order))
+        .setCutBehind(cutBehind)
+        .build();
   }
 
   private ThreadReplies page(List<Long> order, long cutBehind) {
-    return ThreadReplies.of(
-        1,
-        new Lookup.Found(
-            List.of(order),
-            Map.of(),
-            commands,
-            Map.of(),
-            Map.of(),
-            cutBehind,
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            Optional.empty(),
-            Map.of(),
-            List.of()),
-        Set.of());
+    return ThreadReplies.of(1, found(order, cutBehind), commands, Set.of());
   }
 
   private static List<Long> indexes(ThreadReplies page) {
@@ -75,24 +63,11 @@ class ThreadRepliesTest {
   @Test
   void aPageGoesOnBehindHiddenReplies() {
     List<Long> hidden = LongStream.range(2, 2 + ThreadReplies.LOOKED_UP).boxed().toList();
-    Lookup.Found found =
-        new Lookup.Found(
-            List.of(hidden),
-            Map.of(),
-            commands,
-            Map.of(),
-            Map.of(),
-            0,
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            Optional.empty(),
-            Map.of(),
-            List.of());
-    assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
+    LookupReply found = found(hidden, 0);
+    assertThat(ThreadReplies.of(1, found, commands, Set.copyOf(hidden)))
         .as("all are direct")
         .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1, 0));
-    assertThat(ThreadReplies.of(1, found, Set.of(2L)))
+    assertThat(ThreadReplies.of(1, found, commands, Set.of(2L)))
         .as("all are below the first")
         .isEqualTo(new ThreadReplies(List.of(), 2, hidden.size()));
   }

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.Verifications;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -26,6 +26,7 @@ import parley.log.Standing;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.Community;
 
 /**
@@ -51,13 +52,14 @@ public record EmailRecords(Call call, String user) {
   }
 
   /** Decodes the record under {@link Verifications#REQUESTS_KEY}. A missing one has no fields. */
-  public static MailRequests decode(Optional<UserRecord> stored) {
-    return REQUESTS.decode(stored.map(UserRecord::value).orElse(ByteString.EMPTY));
+  public static MailRequests decode(Optional<RecordsReply.Record> stored) {
+    return REQUESTS.decode(stored.map(RecordsReply.Record::getValue).orElse(ByteString.EMPTY));
   }
 
   /** Returns the command that replaces this record, unless it has changed since it was read. */
-  public static Command replace(String user, Optional<UserRecord> stored, MailRequests value) {
-    long replaces = stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW);
+  public static Command replace(
+      String user, Optional<RecordsReply.Record> stored, MailRequests value) {
+    long replaces = stored.map(RecordsReply.Record::getIndex).orElse(Command.RecordWrite.NEW);
     return RecordKind.MAIL_STATE.put(user, REQUESTS_KEY, value.toByteString(), replaces);
   }
 
@@ -69,7 +71,7 @@ public record EmailRecords(Call call, String user) {
    */
   public MailRequests update(UnaryOperator<MailRequests.Builder> change) {
     while (true) {
-      Optional<UserRecord> stored = read(RecordKind.MAIL_STATE, REQUESTS_KEY);
+      Optional<RecordsReply.Record> stored = read(RecordKind.MAIL_STATE, REQUESTS_KEY);
       MailRequests old = decode(stored);
       MailRequests value = change.apply(old.toBuilder()).build();
       if (value.equals(old) || write(replace(user, stored, value)).check(Outcome.OUT_OF_SEQUENCE)) {
@@ -86,7 +88,7 @@ public record EmailRecords(Call call, String user) {
   public void updateEmail(UnaryOperator<StoredEmail> change) {
     Command put;
     do {
-      Optional<UserRecord> stored = read(RecordKind.EMAIL, 0);
+      Optional<RecordsReply.Record> stored = read(RecordKind.EMAIL, 0);
       StoredEmail email =
           change.apply(stored.map(AddressBook::decode).orElse(StoredEmail.getDefaultInstance()));
       put =
@@ -94,7 +96,7 @@ public record EmailRecords(Call call, String user) {
               user,
               0,
               email.toByteString(),
-              stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW));
+              stored.map(RecordsReply.Record::getIndex).orElse(Command.RecordWrite.NEW));
     } while (!write(put).check(Outcome.OUT_OF_SEQUENCE));
   }
 
@@ -112,7 +114,10 @@ public record EmailRecords(Call call, String user) {
   public void notePasswordChange() {
     if (call.services().sendsMail()
         && call.profile(Reader.HOST, user, "")
-            .filter(found -> found.staff() || found.standing() == Standing.ADMINISTRATOR)
+            .filter(
+                found ->
+                    found.getStaff()
+                        || Standing.of(found.getStandingValue()) == Standing.ADMINISTRATOR)
             .isPresent()) {
       update(requests -> requests.setPasswordChangedMs(call.services().time().nowMs()));
     }
@@ -179,12 +184,9 @@ public record EmailRecords(Call call, String user) {
     return Optional.of(changes.build()).filter(it -> it.hasAddressTime() || it.hasPasswordTime());
   }
 
-  private Optional<UserRecord> read(RecordKind kind, long key) {
-    List<UserRecord> found =
-        call.ask(
-            Reader.HOST,
-            (replica, then) ->
-                replica.records(user, List.of(kind), List.of(key), call.asOf(), then));
+  private Optional<RecordsReply.Record> read(RecordKind kind, long key) {
+    List<RecordsReply.Record> found =
+        call.ask(Reader.HOST, Queries.records(user, List.of(kind), List.of(key)));
     return found.stream().findFirst();
   }
 }

@@ -1,0 +1,75 @@
+package parley.timelineservice.query;
+
+import com.google.common.primitives.Ints;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeSet;
+import parley.log.PostingKind;
+import parley.proto.store.Profile;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
+/**
+ * Reads the profiles of users whom the caller knows, with their relations to a viewer. For one
+ * thread and one request.
+ *
+ * @param viewerName empty for nobody
+ */
+record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerName) {
+  List<Profile> profiles(List<Integer> ids, boolean withLastPosts) {
+    int named = reads.graph().id(viewerName);
+    int viewer = visibility.knows(named) ? named : SocialGraph.UNKNOWN;
+    long[] lastPosts =
+        withLastPosts ? lastPosts(reads, Ints.toArray(ids), reads.appliedIndex()) : null;
+    List<Profile> profiles = new ArrayList<>(ids.size());
+    for (int id : ids) {
+      Profile.Builder profile = profile(id, viewer);
+      if (withLastPosts) {
+        profile.setLastPostMs(
+            visibility.mayRead(profile.getName()) ? timeMs(reads, lastPosts[profiles.size()]) : 0);
+      }
+      profiles.add(profile.build());
+    }
+    return profiles;
+  }
+
+  /** Returns the index of each user's newest public post; 0 for none. */
+  static long[] lastPosts(TimelineReads reads, int[] users, long upToIndex) {
+    long[] keys = new long[users.length];
+    Arrays.setAll(keys, i -> PostingKind.POSTS.key(users[i]));
+    List<List<Long>> lists = reads.lists(new TimelineReads.Lists(keys, 0, upToIndex, 1, false));
+    long[] indexes = new long[users.length];
+    Arrays.setAll(indexes, i -> lists.get(i).isEmpty() ? 0 : lists.get(i).get(0));
+    return indexes;
+  }
+
+  /** Returns the cluster time of the command at an index; 0 if there is none. */
+  static long timeMs(TimelineReads reads, long index) {
+    List<TimelineReads.IndexedEntry> found =
+        index == 0 ? List.of() : reads.commands(new TreeSet<>(List.of(index)));
+    return found.isEmpty() ? 0 : found.get(0).entry().command().timeMs();
+  }
+
+  private Profile.Builder profile(int id, int viewer) {
+    SocialGraph graph = reads.graph();
+    SocialGraph.User user = graph.user(id);
+    return ReplyCodec.toProto(id, user, graph.account(id))
+        .setPosts(graph.posts(id))
+        .setStaff(graph.community().isStaff(user.name()))
+        .setFollowedByViewer(graph.follows(viewer, id))
+        .setFollowsViewer(graph.follows(id, viewer))
+        .setLocked(graph.community().locks().isLocked(user.name()))
+        .setRequestedByViewer(visibility.isRequested(id))
+        .setRequestsViewer(visibility.isRequesting(id))
+        .setFollowRequests(visibility.followRequests(id))
+        .setMembershipEnded(visibility.membershipEnded(id))
+        .setMutedByViewer(visibility.isMuted(id))
+        .setMutedUntilMs(visibility.mutedUntilMs(id))
+        .setBlockedByViewer(visibility.isBlocked(id))
+        .setStanding(visibility.standing(id).message())
+        .setHasSecondFactor(visibility.hasSecondFactor(id))
+        .setJoinReason(visibility.joinReason(id));
+  }
+}
