@@ -186,9 +186,12 @@ public final class Queries {
   /** Reads as much of the community as the reader may know. No reader is refused. */
   public static Query<CommunityView> community(CommunityRequest.Builder request) {
     // Replicas list all invitations and reports unless the request has these fields.
-    request
-        .setWithInvitations(request.getWithInvitations())
-        .setReportsLimit(request.getReportsLimit());
+    if (!request.hasWithInvitations()) {
+      request.setWithInvitations(false);
+    }
+    if (!request.hasReportsLimit()) {
+      request.setReportsLimit(0);
+    }
     return call(
             StoreGrpc.getCommunityMethod(),
             request.getWithInvitations() ? NAMES_WEIGHT : 1,
