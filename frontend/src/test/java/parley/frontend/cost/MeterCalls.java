@@ -34,6 +34,34 @@ final class MeterCalls {
     return rewrite(file, (method, next) -> new Counting(simpleName + "." + method, next));
   }
 
+  /**
+   * Lets caches admit every key. The real {@code Doorkeeper} forgets keys by their hash codes, and
+   * those of protobuf messages differ between JVMs.
+   */
+  static byte[] inDoorkeeper(byte[] file) {
+    ClassWriter writer = new ClassWriter(0);
+    ClassVisitor admitting =
+        new ClassVisitor(Opcodes.ASM9, writer) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor method =
+                super.visitMethod(access, name, descriptor, signature, exceptions);
+            if (!name.equals("admits")) {
+              return method;
+            }
+            method.visitCode();
+            method.visitInsn(Opcodes.ICONST_1);
+            method.visitInsn(Opcodes.IRETURN);
+            method.visitMaxs(1, 2);
+            method.visitEnd();
+            return null;
+          }
+        };
+    new ClassReader(file).accept(admitting, 0);
+    return writer.toByteArray();
+  }
+
   /** Excludes the scans with which {@code MemoryTimeline} replaces the storage's indexes. */
   static byte[] inMemoryTimeline(byte[] file) {
     return rewrite(

@@ -12,6 +12,7 @@ import java.net.URL;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import parley.common.Doorkeeper;
 import parley.timelineservice.query.MemoryTimeline;
 
 /**
@@ -81,6 +82,8 @@ final class MeteredLoader extends ClassLoader {
       byte[] file = Resources.toByteArray(source);
       if (name.equals(MemoryTimeline.class.getName())) {
         file = MeterCalls.inMemoryTimeline(file);
+      } else if (name.equals(Doorkeeper.class.getName())) {
+        file = MeterCalls.inDoorkeeper(file);
       } else if (!TEST_CODE.matcher(source.toString()).find()
           || alsoMetered.stream().map(Class::getName).anyMatch(name::equals)) {
         file = MeterCalls.inProductionClass(name.substring(name.lastIndexOf('.') + 1), file);
