@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What to ask a replica, typed by its answer. {@link Queries} and {@link Lookup} create queries,
+ * A read from a replica, typed by its answer. {@link Queries} and {@link Lookup} create queries,
  * and {@link ReplicaReader#ask} runs one for a {@link Reader}. Functions that are passed here run
  * on the loop.
  */

@@ -120,8 +120,9 @@ class NotificationsTest extends MastodonTest {
     assertThat(as(bob, GROUPED + "/" + likesKey).statusCode()).isEqualTo(404);
     assertThat(ids(bob, GROUPED + "/" + likesKey + "/accounts")).isEmpty();
 
+    JsonElement current = json(alice, GROUPED);
     store.useRelease11(true);
-    assertThat(groups(json(alice, GROUPED))).isNotEmpty().doesNotHaveDuplicates();
+    assertThat(json(alice, GROUPED)).isEqualTo(current);
   }
 
   @Test
