@@ -148,7 +148,9 @@ final class HostData {
   /** Moves the old data aside. Any other file on the disk stays where it is. */
   private void moveFiles(Path aside) throws IOException {
     Files.createDirectory(aside);
-    for (Path file : new DatabaseFile(folder).all()) {
+    DatabaseFile old = new DatabaseFile(folder);
+    old.deleteDerived();
+    for (Path file : old.all()) {
       if (Files.exists(file)) {
         Files.move(file, aside.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
       }

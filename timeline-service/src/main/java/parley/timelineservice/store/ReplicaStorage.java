@@ -412,14 +412,17 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     long eraseIn = wal.holdsAnything() ? eraseInNanos() : Long.MAX_VALUE;
     lock.lock();
     try {
-      while (unflushedRecords.isEmpty() && !closing && !database.isErasing() && eraseIn > 0) {
+      while (unflushedRecords.isEmpty()
+          && !closing
+          && !database.hasBackgroundWork()
+          && eraseIn > 0) {
         eraseIn = changed.awaitNanos(eraseIn);
       }
       long left = unflushedSinceNanos + FLUSH_NANOS - System.nanoTime();
       while (left > 0
           && unflushedBytes < sizes.transactionBytes()
           && !closing
-          && !database.isErasing()) {
+          && !database.hasBackgroundWork()) {
         left = changed.awaitNanos(left);
       }
       return !unflushedRecords.isEmpty() || !closing;

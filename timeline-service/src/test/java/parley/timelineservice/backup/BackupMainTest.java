@@ -430,6 +430,7 @@ class BackupMainTest {
     for (Path each : new DatabaseFile(disk.resolve("old")).all()) {
       Files.move(each, disk.resolve(each.getFileName()));
     }
+    Path checksums = Files.writeString(disk.resolve("timeline.commands"), "");
     Files.createSymbolicLink(timeline(1), disk);
 
     StringWriter out = new StringWriter();
@@ -440,6 +441,7 @@ class BackupMainTest {
     assertThat(timeline(1).toRealPath()).isEqualTo(disk.resolve("timeline-1").toRealPath());
     assertThat(stateOf(1).backup()).isNotZero();
     assertThat(others).exists();
+    assertThat(checksums).doesNotExist();
     try (ReplicaStorage old = ReplicaStorage.open(aside, () -> 0)) {
       assertThat(old.durableState().incarnation()).isEqualTo(11);
     }

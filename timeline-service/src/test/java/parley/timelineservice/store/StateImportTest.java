@@ -191,7 +191,7 @@ class StateImportTest {
           List.of(),
           List.of(state.apply(removal.slot(), EntryCodec.decode(removal.batch().bytes()))),
           from.stored().flushedRecord());
-      assertThat(from.isErasing()).isTrue();
+      assertThat(from.hasBackgroundWork()).isTrue();
       copy(from.newExport());
     }
 

@@ -8,10 +8,15 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.h2.engine.Database;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -23,6 +28,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.store.faults.LossyDisk;
 import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.tables.DatabaseFile;
 
@@ -38,7 +44,7 @@ public final class TestReplica implements AutoCloseable {
   public final ReplicaStorage storage;
   public final StateMachine timeline;
   public final StoredTimeline reads;
-  private final Path folder;
+  private final DatabaseFile file;
   private final List<AppliedSlot> effects = new ArrayList<>();
   private long lastSlot;
   private long written;
@@ -56,12 +62,18 @@ public final class TestReplica implements AutoCloseable {
   }
 
   public TestReplica(Path folder, PostingIndex.Sizes postings) {
-    this.folder = folder;
+    this(new DatabaseFile(folder), postings);
+  }
+
+  /** A replica of usual sizes on a simulated disk. */
+  public TestReplica(LossyDisk disk) {
+    this(StorageScript.file(disk), PostingIndex.Sizes.USUAL);
+  }
+
+  private TestReplica(DatabaseFile file, PostingIndex.Sizes postings) {
+    this.file = file;
     storage =
-        ReplicaStorage.open(
-            new DatabaseFile(folder),
-            () -> 11,
-            new ReplicaStorage.Sizes(postings, 64 << 10, 0, 100));
+        ReplicaStorage.open(file, () -> 11, new ReplicaStorage.Sizes(postings, 64 << 10, 0, 100));
     timeline = storage.timeline();
     reads = storage.reads();
     lastSlot = storage.durableState().committedSlot();
@@ -123,7 +135,29 @@ public final class TestReplica implements AutoCloseable {
 
   /** Lets the log use the newest format. */
   public void raiseFormat() {
-    commit(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FORMAT))));
+    raiseFormat(EntryCodec.FORMAT);
+  }
+
+  public void raiseFormat(int format) {
+    commit(List.of(new Entry(0, 0, new Command.RaiseFormat(format))));
+  }
+
+  /** Returns how many SQL queries for slots run during a read. The storage must be idle. */
+  public int slotQueries(Runnable read) throws SQLException {
+    // Closing a connection would write the file. The storage closes this one with all others.
+    Connection connection = file.open();
+    Database database =
+        ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase();
+    database.setQueryStatistics(true);
+    try {
+      read.run();
+      return database.getQueryStatisticsData().getQueries().stream()
+          .filter(query -> query.sqlStatement.contains("FROM slots"))
+          .mapToInt(query -> query.count)
+          .sum();
+    } finally {
+      database.setQueryStatistics(false);
+    }
   }
 
   /** Copies and applies further slots of another replica, as far as it has them. */
@@ -139,9 +173,9 @@ public final class TestReplica implements AutoCloseable {
   /** Returns the bytes of all files as one text. Reads again if one was renamed meanwhile. */
   public String files() throws IOException {
     StringBuilder all = new StringBuilder();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        all.append(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
+    try (Stream<Path> files = Files.list(file.path().getParent())) {
+      for (Path each : files.filter(Files::isRegularFile).toList()) {
+        all.append(new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1));
       }
     } catch (NoSuchFileException e) {
       return files();

@@ -34,6 +34,10 @@ final class BatchFile implements AutoCloseable {
       return new Extent(at, Math.toIntExact(end - at - SUM));
     }
 
+    long entriesAt() {
+      return at + SUM;
+    }
+
     long end() {
       return at + SUM + length;
     }
@@ -121,23 +125,6 @@ final class BatchFile implements AutoCloseable {
 
   byte[] read(Extent extent) {
     return new Reader().read(extent);
-  }
-
-  /**
-   * Reads the entries' bytes between two offsets. The caller must verify them, because an erasure
-   * may be under way.
-   */
-  byte[] readUnchecked(Extent extent, int from, int to) {
-    Folder.refuseInterrupted();
-    ByteBuffer bytes = ByteBuffer.allocate(to - from);
-    try {
-      if (!Folder.readAll(file, bytes, extent.at() + SUM + from)) {
-        throw lostEnd();
-      }
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
-    return bytes.array();
   }
 
   /**

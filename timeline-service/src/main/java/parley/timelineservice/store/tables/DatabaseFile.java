@@ -19,6 +19,7 @@ import parley.timelineservice.store.files.LocalFolder;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.h2.H2ChecksumPath;
 import parley.timelineservice.store.h2.H2SingleWriter;
+import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.wal.RollbackGuard;
 import parley.timelineservice.store.wal.WriteAheadLog;
 
@@ -264,6 +265,12 @@ public final class DatabaseFile {
       files.rename(name, name + DAMAGED);
       files.sync();
     }
+  }
+
+  /** Deletes the files of a closed replica that derive from its log. A start rebuilds them. */
+  public void deleteDerived() throws IOException {
+    files.delete(CommandFile.NAME);
+    PostingIndex.delete(files);
   }
 
   /** Deletes the files that a repair has kept. They may hold texts that users delete later. */

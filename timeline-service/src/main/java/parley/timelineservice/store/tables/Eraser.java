@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
@@ -50,6 +52,7 @@ final class Eraser {
   private final PreparedStatement putText;
   private final PreparedStatement putUser;
   private final Deque<Unfinished> unfinished = new ArrayDeque<>();
+  private final SortedSet<Long> erased = new TreeSet<>();
 
   Eraser(
       Connection connection,
@@ -74,6 +77,11 @@ final class Eraser {
         connection,
         "SELECT * FROM removed_users WHERE posts_below > 0",
         row -> new Unfinished(row.getInt(1), row.getLong(2)));
+  }
+
+  /** Returns the indexes whose texts the last call of {@link #erase} has planned to erase. */
+  SortedSet<Long> erased() {
+    return erased;
   }
 
   Collection<Unfinished> unfinished() {
@@ -113,6 +121,7 @@ final class Eraser {
    * @param appliedIndex the applied index after these slots
    */
   void erase(List<AppliedSlot> applied, long appliedIndex) throws SQLException {
+    erased.clear();
     Map<Long, Set<Integer>> positions = new TreeMap<>();
     Set<Long> removed = new HashSet<>();
     for (AppliedSlot slot : applied) {
@@ -222,6 +231,7 @@ final class Eraser {
 
   private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions)
       throws SQLException {
+    erased.add(index);
     SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
     positions
         .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())

@@ -52,7 +52,7 @@ public final class ReplicaDatabase implements AutoCloseable {
   private final Connection connection;
   private final ReplicaTable replicaTable;
   private final BatchFile entries;
-  private final SlotPieces pieces;
+  private final CommandFile commands;
   private final LogTable logTable;
   private final StateTables stateTables;
   private final PreparedStatement sync;
@@ -112,7 +112,6 @@ public final class ReplicaDatabase implements AutoCloseable {
       UpgradeCheck.requireWholeRows(connection, stored);
     }
     entries = BatchFile.open(file.files(), stored.entriesEnd());
-    pieces = new SlotPieces(entries);
     logTable = new LogTable(connection, entries);
     stateTables = new StateTables(connection);
     commit();
@@ -147,6 +146,7 @@ public final class ReplicaDatabase implements AutoCloseable {
       writeChecksums(stored);
       commit();
     }
+    commands = new CommandFile(file.files(), entries, connection, stored);
     postings.start();
   }
 
@@ -163,7 +163,7 @@ public final class ReplicaDatabase implements AutoCloseable {
    * Opens the file, and creates the files that are missing.
    *
    * @param incarnations draws a new data folder's incarnation at random; not 0
-   * @param onPostingsComplete called when {@link #isErasing} may have changed by itself
+   * @param onPostingsComplete called when {@link #hasBackgroundWork} may have changed by itself
    * @param onFailure hears why the posting index can no longer be written; the process must halt
    * @throws StorageFailure with one line for people: damaged, locked, disk full, ...
    */
@@ -267,8 +267,11 @@ public final class ReplicaDatabase implements AutoCloseable {
       replicaTable.write(row);
       logTable.beforeCommit();
       writeChecksums(row);
+      commands.forget(eraser.erased());
       commit();
       logTable.afterCommit();
+      commands.renew(eraser.erased());
+      commands.catchUp(row.progress());
       stored = row;
       writes.forEach(unflushedSlots::flushed);
       tellOfPictures();
@@ -299,9 +302,9 @@ public final class ReplicaDatabase implements AutoCloseable {
     unusedPictures.ask(names);
   }
 
-  /** Returns whether further calls of {@link #write} have more to erase. */
-  public boolean isErasing() {
-    return eraser.isUnfinished();
+  /** Returns whether further calls of {@link #write} have more to erase or to derive. */
+  public boolean hasBackgroundWork() {
+    return eraser.isUnfinished() || commands.isBehind(stored.progress());
   }
 
   private HardState putWrites(List<Write> writes) throws SQLException, IOException {
@@ -362,11 +365,9 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
   }
 
-  /** Returns the stored command at an index, with some or all others of its slot. */
+  /** Returns the stored command at an index, alone or with the others of its slot. */
   public EffectiveSlot around(long index) {
-    return pieces
-        .read(index)
-        .orElseGet(() -> readConnections.read(c -> SlotsTable.readOne(c, entries, index, pieces)));
+    return commands.read(index).orElseGet(() -> effectiveSlots(index, false, 0).get(0));
   }
 
   /** Returns the newest stored edit of a post. It has no text if the post was removed. */
@@ -400,7 +401,8 @@ public final class ReplicaDatabase implements AutoCloseable {
   @Override
   public void close() throws SQLException, IOException {
     singleWriter.claim();
-    try (entries) {
+    try (entries;
+        commands) {
       postings.close();
       readConnections.close();
     } finally {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 
 /**
  * Reads the commands that took effect by their indexes, from tables {@code slots} and {@code log}.
@@ -70,10 +69,17 @@ final class SlotsTable {
     }
   }
 
-  /** Returns the slot that holds a stored index, and remembers its pieces. */
-  static EffectiveSlot readOne(Connection connection, BatchFile file, long index, SlotPieces pieces)
-      throws SQLException {
-    return page(connection, file, index, false, 1, pieces::remember).get(0);
+  /**
+   * A row of table {@code slots}, with the place of its batch.
+   *
+   * @param count of the commands that took effect
+   * @param ineffective the positions of the others, ascending
+   */
+  record Row(
+      long slot, long firstIndex, int count, List<Integer> ineffective, BatchFile.Extent extent) {
+    EffectiveSlot read(BatchFile.Reader reader) {
+      return EffectiveSlot.of(slot, firstIndex, count, reader.read(extent), ineffective);
+    }
   }
 
   /** The place of an entry in the log. */
@@ -127,38 +133,26 @@ final class SlotsTable {
   private static List<EffectiveSlot> page(
       Connection connection, BatchFile file, long fromIndex, boolean up, int limit)
       throws SQLException {
-    return page(connection, file, fromIndex, up, limit, (slot, extent) -> {});
+    List<Row> rows = rows(connection, fromIndex, up, limit);
+    BatchFile.Reader reader = file.new Reader();
+    return rows.stream().map(row -> row.read(reader)).toList();
   }
 
-  private static List<EffectiveSlot> page(
-      Connection connection,
-      BatchFile file,
-      long fromIndex,
-      boolean up,
-      int limit,
-      BiConsumer<EffectiveSlot, BatchFile.Extent> onRead)
+  /** Returns the slots that begin at this index or later; or at it or earlier, newest first. */
+  static List<Row> rows(Connection connection, long fromIndex, boolean up, int limit)
       throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(up ? PAGE_UP : PAGE_DOWN)) {
-      select.setLong(1, fromIndex);
-      select.setInt(2, limit);
-      List<EffectiveSlot> page = new ArrayList<>();
-      try (ResultSet rows = select.executeQuery()) {
-        BatchFile.Reader reader = file.new Reader();
-        while (rows.next()) {
-          BatchFile.Extent extent = new BatchFile.Extent(rows.getLong(5), rows.getInt(6));
-          EffectiveSlot slot =
-              EffectiveSlot.of(
-                  rows.getLong(1),
-                  rows.getLong(2),
-                  rows.getInt(3),
-                  reader.read(extent),
-                  positions(rows.getArray(4)));
-          onRead.accept(slot, extent);
-          page.add(slot);
-        }
-      }
-      return page;
-    }
+    return Sql.list(
+        connection,
+        up ? PAGE_UP : PAGE_DOWN,
+        row ->
+            new Row(
+                row.getLong(1),
+                row.getLong(2),
+                row.getInt(3),
+                positions(row.getArray(4)),
+                new BatchFile.Extent(row.getLong(5), row.getInt(6))),
+        fromIndex,
+        limit);
   }
 
   static List<Integer> positions(Array array) throws SQLException {

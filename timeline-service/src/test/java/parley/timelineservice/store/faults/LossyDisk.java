@@ -181,6 +181,11 @@ public final class LossyDisk implements Folder, AutoCloseable {
     honest = false;
   }
 
+  /** How many bytes were read from a file. */
+  public synchronized long bytesRead(String name) {
+    return files.get(name).bytesRead();
+  }
+
   public synchronized long used() {
     return files.values().stream().mapToLong(LossyFile::length).sum();
   }

@@ -11,6 +11,7 @@ final class LossyFile {
   private final String name;
   private byte[] bytes;
   private int length;
+  private long bytesRead;
 
   LossyFile(LossyDisk disk, String name, byte[] found) {
     this.disk = disk;
@@ -28,6 +29,10 @@ final class LossyFile {
     return length;
   }
 
+  long bytesRead() {
+    return bytesRead;
+  }
+
   byte[] bytes() {
     return Arrays.copyOf(bytes, length);
   }
@@ -40,6 +45,7 @@ final class LossyFile {
       }
       int count = Math.min(into.remaining(), length - (int) position);
       into.put(bytes, (int) position, count);
+      bytesRead += count;
       return count;
     }
   }
