@@ -120,7 +120,7 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
-evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening or million with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities
+evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities
 	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(EXPERIMENTS))$(findstring pages,$(or $(EXPERIMENTS),pages)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(EXPERIMENTS)),scripts/install_tools.sh opening)

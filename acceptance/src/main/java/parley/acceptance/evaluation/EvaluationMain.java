@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
       "  streams    15,000 live streams at one frontend, which is then killed",
       "  opening    how fast the web UI opens on a phone's link",
       "  million    a million members, against a hundredth of them",
+      "  requests   the CPU time of common requests, in turn with the baseline",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -51,7 +52,10 @@ import picocli.CommandLine.Spec;
 final class EvaluationMain implements Callable<Integer> {
   private static final String OPENING = "opening";
   private static final String MILLION = "million";
+  private static final String REQUESTS = "requests";
   private static final String FAULTS = "faults";
+  private static final int MILLION_PEOPLE = 1_000_000;
+  private static final int REQUESTS_PEOPLE = 100_000;
   private static final long REPLAYED_BEFORE_KILL = 30_000;
 
   private static final ProgressWait PATIENCE =
@@ -101,15 +105,15 @@ final class EvaluationMain implements Callable<Integer> {
       paramLabel = "N",
       description =
           "How many people read (12,000, or a tenth of --posts if that is less). A frontend caches"
-              + " 10,000. For million, the members (1,000,000).")
+              + " 10,000. For million and requests, the members (1,000,000 and 100,000).")
   private Integer people;
 
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary, cold, million and the faults"
-              + " clients-* also measure.")
+          "Another built Parley, which reading, pages, ordinary, cold, million, requests and"
+              + " the faults clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -119,7 +123,7 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--communities",
       defaultValue = "target/communities",
       paramLabel = "DIR",
-      description = "Where million keeps the data that it generates (${DEFAULT-VALUE}).")
+      description = "Where million and requests keep their data (${DEFAULT-VALUE}).")
   private Path communities;
 
   @Mixin private FaultCosts faults;
@@ -173,6 +177,7 @@ final class EvaluationMain implements Callable<Integer> {
     List<String> names = new ArrayList<>(experiments.keySet());
     names.add(OPENING);
     names.add(MILLION);
+    names.add(REQUESTS);
     names.add(FAULTS);
     if (!names.containsAll(chosen)
         || chosen.contains("growth") && largest < Writes.SMALLEST
@@ -187,7 +192,14 @@ final class EvaluationMain implements Callable<Integer> {
       readingPlan(); // Refuses wrong options before any experiment runs.
     }
     if (chosen.contains(MILLION)) {
-      millionPlan();
+      millionPlan(MILLION_PEOPLE);
+    }
+    if (chosen.contains(REQUESTS)) {
+      millionPlan(REQUESTS_PEOPLE);
+      if (baseline == null) {
+        throw new CommandLine.ParameterException(
+            spec.commandLine(), "requests compares two builds: name the other with --baseline");
+      }
     }
     Report report = new Report(folder, new Progress());
     boolean good = true;
@@ -199,6 +211,11 @@ final class EvaluationMain implements Callable<Integer> {
       }
       if (name.equals(MILLION)) {
         good &= million(report);
+        continue;
+      }
+      if (name.equals(REQUESTS)) {
+        report.add(
+            REQUESTS, millionPlan(REQUESTS_PEOPLE).compare(home, baseline, report.progress()));
         continue;
       }
       if (name.equals(FAULTS)) {
@@ -230,11 +247,11 @@ final class EvaluationMain implements Callable<Integer> {
     }
   }
 
-  private Million millionPlan() {
+  private Million millionPlan(int defaultPeople) {
     try {
       return new Million(
           communities,
-          people == null ? 1_000_000 : people,
+          people == null ? defaultPeople : people,
           spec.findOption("--cells").getValue(),
           seconds);
     } catch (IllegalArgumentException e) {
@@ -244,10 +261,12 @@ final class EvaluationMain implements Callable<Integer> {
 
   /** Returns whether all rows were measured and right. Those of the baseline need not be. */
   private boolean million(Report report) throws IOException, InterruptedException {
-    Million.Result result = millionPlan().run(home, report.progress());
+    Million.Result result = millionPlan(MILLION_PEOPLE).run(home, report.progress());
     report.add(MILLION, result.table());
     if (baseline != null) {
-      report.add(MILLION + "-baseline", millionPlan().run(baseline, report.progress()).table());
+      report.add(
+          MILLION + "-baseline",
+          millionPlan(MILLION_PEOPLE).run(baseline, report.progress()).table());
     }
     return result.isComplete();
   }

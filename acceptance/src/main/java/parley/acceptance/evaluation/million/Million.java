@@ -3,6 +3,7 @@ package parley.acceptance.evaluation.million;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,11 @@ public final class Million {
   /** The running hosts of one size. */
   private record Subject(Testbed testbed, Disruptions disruptions) {}
 
+  /**
+   * @param isBrief whether the measurements are too short for the compiler C2
+   */
+  private record Setup(MockPushService push, MockMailServer mail, boolean isBrief) {}
+
   private interface Use {
     void of(Subject subject) throws IOException, InterruptedException;
   }
@@ -98,27 +104,49 @@ public final class Million {
     return new Result(whole.against(yardstick), whole.isComplete() && yardstick.isComplete());
   }
 
+  /**
+   * Compares the costs of common requests in two builds, with an installation's compilers. The
+   * baseline generates the community, unless an earlier run has kept it.
+   */
+  public Table compare(Path build, Path baseline, Progress progress)
+      throws IOException, InterruptedException {
+    Figures figures = new Figures(population.people(), progress);
+    List<Table> result = new ArrayList<>();
+    try (MockPushService push = new MockPushService();
+        MockMailServer mail = new MockMailServer()) {
+      Setup setup = new Setup(push, mail, false);
+      withHosts(
+          baseline,
+          population,
+          figures,
+          setup,
+          older ->
+              withHosts(
+                  build,
+                  population,
+                  figures,
+                  setup,
+                  newer -> result.add(new CostComparison(older.testbed, newer.testbed).run())));
+    }
+    return result.get(0);
+  }
+
   private void measureOnThreeHosts(Path build, Figures whole, Figures yardstick)
       throws IOException, InterruptedException {
     Population small = population.yardstick();
     boolean compares = !small.equals(population) && !Collections.disjoint(rows, WITH_YARDSTICK);
     try (MockPushService push = new MockPushService();
         MockMailServer mail = new MockMailServer()) {
+      Setup setup = new Setup(push, mail, true);
       withHosts(
           build,
           population,
           whole,
-          push,
-          mail,
+          setup,
           large -> {
             if (compares) {
               withHosts(
-                  build,
-                  small,
-                  yardstick,
-                  push,
-                  mail,
-                  other -> inTurn(large, List.of(other, large)));
+                  build, small, yardstick, setup, other -> inTurn(large, List.of(other, large)));
             } else {
               inTurn(large, List.of(large));
             }
@@ -126,24 +154,18 @@ public final class Million {
     }
   }
 
-  private void withHosts(
-      Path build,
-      Population size,
-      Figures figures,
-      MockPushService push,
-      MockMailServer mail,
-      Use use)
+  private void withHosts(Path build, Population size, Figures figures, Setup setup, Use use)
       throws IOException, InterruptedException {
     KeptCommunity kept = kept(build, size);
     Manifest manifest = kept.generateIfMissing(size);
     try (LocalCluster hosts = LocalCluster.create(build);
         Members members = new Members(hosts)) {
       kept.copyTo(hosts);
-      configure(hosts, mail);
+      configure(hosts, setup.mail, setup.isBrief);
       Testbed testbed = new Testbed(hosts, size, manifest, members, figures, seconds);
       try {
         testbed.start();
-        use.of(new Subject(testbed, new Disruptions(testbed, push, mail)));
+        use.of(new Subject(testbed, new Disruptions(testbed, setup.push, setup.mail)));
       } finally {
         kept.saveLogs(hosts);
       }
@@ -168,7 +190,7 @@ public final class Million {
     try (MockMailServer mail = new MockMailServer();
         LocalCluster hosts = LocalCluster.create(build)) {
       kept.copyTo(hosts, 1);
-      configure(hosts, mail);
+      configure(hosts, mail, true);
       new BackupCosts(hosts, figures).measure();
     }
   }
@@ -201,10 +223,11 @@ public final class Million {
    * Gives the yardstick the heaps of the whole community, so that only the data differs. Raises the
    * shares, because all clients have one address.
    */
-  private void configure(LocalCluster hosts, MockMailServer mail) throws IOException {
+  private void configure(LocalCluster hosts, MockMailServer mail, boolean isBrief)
+      throws IOException {
     Path file = hosts.conf().resolve("parley.conf");
-    // The cells are too short for C2. Only a build that knows the setting has this line.
-    String compiler = Files.readString(file).contains(C1) ? C1 : "";
+    // Only a build that knows the setting has this line.
+    String compiler = isBrief && Files.readString(file).contains(C1) ? C1 : "";
     Files.write(
         file,
         List.of(

@@ -20,10 +20,10 @@ record ReadCosts(Testbed testbed) {
   static final String HOME = "/api/v1/timelines/home?limit=20";
 
   /** As many as the yardstick of a million has, so that the token cache serves both sizes alike. */
-  private static final int READERS = 1_000;
+  static final int READERS = 1_000;
 
   /** These members have full pages of posts, followers and notifications in that yardstick, too. */
-  private static final int POPULAR = 30;
+  static final int POPULAR = 30;
 
   private static final int PAGE_CLIENTS = 2;
   private static final int ISOLATION_CLIENTS = 16;
@@ -40,11 +40,11 @@ record ReadCosts(Testbed testbed) {
     return new Read(name, n -> testbed.population().reader(n % READERS), path);
   }
 
-  private static int popular(int n) {
+  static int popular(int n) {
     return Population.FIRST_POPULAR + n % POPULAR;
   }
 
-  private static String people(String query, int limit) {
+  static String people(String query, int limit) {
     return "/api/v1/accounts/search?limit="
         + limit
         + "&q="

@@ -1,0 +1,135 @@
+package parley.acceptance.evaluation.million;
+
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import parley.acceptance.cluster.Table;
+import parley.acceptance.cluster.WarmUp;
+import parley.acceptance.evaluation.million.generator.Population;
+import parley.acceptance.evaluation.reading.ProcessorTime;
+import parley.common.config.ProcessKind;
+
+/**
+ * Compares the CPU time of common requests in two builds that hold the same community. The builds
+ * take short alternating turns, because a shared machine's speed drifts. For one thread.
+ */
+final class CostComparison {
+  private static final int CLIENTS = 4;
+  private static final int TURNS = 5;
+  private static final double TURN_UNITS = 0.5;
+
+  /** A prime, so that consecutive pages begin far apart. */
+  private static final long STRIDE = 7_919;
+
+  private interface Request {
+    void send(Members members, int n) throws IOException;
+  }
+
+  /** One build's hosts. Its requests are numbered across turns, so that no turn repeats another. */
+  private record Side(Testbed testbed, AtomicInteger sent) {
+    double cpuMs(Request request, double units) throws IOException, InterruptedException {
+      ProcessorTime before = ProcessorTime.of(testbed.hosts());
+      try (Clients clients =
+          Clients.repeating(
+              CLIENTS, n -> request.send(testbed.members(), sent.getAndIncrement()))) {
+        testbed.pass(units);
+        double calls = (double) clients.stop().requireSuccess().successes();
+        return ProcessorTime.of(testbed.hosts())
+                .msSince(before, process -> process.processKind() != ProcessKind.COORDINATOR)
+            / calls;
+      }
+    }
+  }
+
+  private final Side baseline;
+  private final Side build;
+  private final Population population;
+
+  CostComparison(Testbed baseline, Testbed build) {
+    this.baseline = new Side(baseline, new AtomicInteger());
+    this.build = new Side(build, new AtomicInteger());
+    population = build.population();
+  }
+
+  Table run() throws IOException, InterruptedException {
+    Table table = new Table("CPU time per request, ms", "baseline", "this build", "ratio");
+    for (Map.Entry<String, Request> row : requests().entrySet()) {
+      Request request = row.getValue();
+      for (Side side : List.of(baseline, build)) {
+        double round = WarmUp.ROUND_SECONDS / side.testbed.unitSeconds();
+        WarmUp.run(side.testbed.hosts(), () -> side.cpuMs(request, round));
+      }
+      List<Double> before = new ArrayList<>();
+      List<Double> after = new ArrayList<>();
+      List<Double> ratios = new ArrayList<>();
+      for (int turn = 0; turn < TURNS; turn++) {
+        before.add(baseline.cpuMs(request, TURN_UNITS));
+        after.add(build.cpuMs(request, TURN_UNITS));
+        ratios.add(after.get(turn) / before.get(turn));
+      }
+      table.row(
+          row.getKey(),
+          new Table.Spread(before),
+          new Table.Spread(after),
+          new Table.Spread(ratios));
+      build.testbed.figures().note(row.getKey() + " ÷ baseline", new Table.Spread(ratios));
+    }
+    return table;
+  }
+
+  /** Posts come last, because they change the pages. */
+  private Map<String, Request> requests() throws IOException {
+    IntUnaryOperator reader = n -> population.reader(n % ReadCosts.READERS);
+    long lastIndex = build.testbed.manifest().lastIndex();
+    int people = population.people();
+    List<String> posts = postIds();
+    Map<String, Request> requests = new LinkedHashMap<>();
+    requests.put("home", get(reader, n -> ReadCosts.HOME));
+    // Four tenths of the members take turns, which is more than a frontend's caches hold.
+    requests.put(
+        "a reader's first home page",
+        get(
+            n -> population.reader(n % (people / 10)) - n / (people / 10) % 4,
+            n -> ReadCosts.HOME));
+    requests.put(
+        "an older home page",
+        get(
+            reader,
+            n ->
+                ReadCosts.HOME
+                    + "&max_id="
+                    + (lastIndex - people / 2 - n * STRIDE % (people * 3L / 2))));
+    requests.put("one post", get(reader, n -> "/api/v1/statuses/" + posts.get(n % posts.size())));
+    requests.put(
+        "200 replies of a thread",
+        get(reader, n -> "/api/v1/statuses/" + build.testbed.manifest().viralPost() + "/context"));
+    requests.put("notifications", get(ReadCosts::popular, n -> "/api/v1/notifications?limit=20"));
+    requests.put(
+        "followers", get(reader, n -> Members.account(Population.STAR) + "/followers?limit=40"));
+    requests.put("people search", get(reader, n -> ReadCosts.people(Population.givenName(n), 20)));
+    requests.put("writing a post", (members, n) -> members.post(1));
+    return requests;
+  }
+
+  private static Request get(IntUnaryOperator member, IntFunction<String> path) {
+    return (members, n) -> members.http(1, member.applyAsInt(n), "GET", path.apply(n));
+  }
+
+  private List<String> postIds() throws IOException {
+    List<String> ids = new ArrayList<>();
+    for (int n = 0; n < ReadCosts.POPULAR; n++) {
+      String profile = Members.account(ReadCosts.popular(n)) + "/statuses?limit=40";
+      for (JsonElement post :
+          build.testbed.members().json(Population.STAR, profile).getAsJsonArray()) {
+        ids.add(post.getAsJsonObject().get("id").getAsString());
+      }
+    }
+    return ids;
+  }
+}
