@@ -127,6 +127,8 @@ record Release11(HistoryRequest.Details details) {
             done -> addRelated(details.getWithParents() ? posts : List.of(), More::replyTo, page))
         .flatMap(parents -> addRelated(posts, More::quoteOf, page).map(quoted -> parents))
         .flatMap(parents -> addRelated(parents, More::quoteOf, page))
+        // A page has the profiles of all its posts, or none.
+        .map(done -> page.getRelatedPostsCount() > 0 ? page.clearProfiles() : page)
         .flatMap(
             done -> reply.getHasDetails() ? Query.answered(page.build()) : withReadIndex(page));
   }

@@ -55,7 +55,7 @@ public final class Router {
       boolean fits = asked.length == path.length;
       // Routes differ most at their ends.
       for (int i = path.length - 1; fits && i >= 0; i--) {
-        int brace = path[i].indexOf('{');
+        int brace = path[i].endsWith("}") ? path[i].indexOf('{') : -1;
         fits =
             brace < 0
                 ? path[i].equals(asked[i])

@@ -337,16 +337,18 @@ final class TimelineEndpoints {
   }
 
   /**
-   * @param users those of the posts' users who came with them
+   * @param users all users whom the posts name; none if they did not come with the posts
    */
   private static CompletionStage<Response> render(
       PageLinks pageLinks, List<Post> posts, List<User> users, boolean more) {
-    return pageLinks
-        .request()
-        .namingAsync(Entities.names(posts), users)
-        .thenApply(
-            entities ->
-                pageLinks.answer(
-                    Lists.transform(posts, Entities::index), entities.statuses(posts), more));
+    AppRequest request = pageLinks.request();
+    CompletionStage<Entities> named =
+        users.isEmpty()
+            ? request.namingAsync(Entities.names(posts))
+            : CompletableFuture.completedStage(request.entities(users));
+    return named.thenApply(
+        entities ->
+            pageLinks.answer(
+                Lists.transform(posts, Entities::index), entities.statuses(posts), more));
   }
 }

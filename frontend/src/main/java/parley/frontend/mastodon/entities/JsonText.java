@@ -41,7 +41,7 @@ public final class JsonText {
 
   /** Returns an object with one field, whose name needs no escaping. */
   public static JsonText of(String name, JsonText value) {
-    return new JsonText(END_OBJECT).append('{', name, value);
+    return new JsonText(END_OBJECT).append(ascii("{\"" + name + "\":"), value);
   }
 
   /** Renders a tree that has at least one field. */
@@ -67,13 +67,18 @@ public final class JsonText {
 
   /** Returns this object with a further field, whose name needs no escaping. */
   public JsonText with(String name, JsonText value) {
-    return append(',', name, value);
+    return append(prefix(name), value);
   }
 
-  private JsonText append(char separator, String name, JsonText value) {
+  /** Returns what precedes a further field's value, for {@link #append}. */
+  static byte[] prefix(String name) {
+    return ascii(",\"" + name + "\":");
+  }
+
+  JsonText append(byte[] prefix, JsonText value) {
     int kept = fragments.length - 1;
     byte[][] all = Arrays.copyOf(fragments, kept + value.fragments.length + 2);
-    all[kept] = ascii(separator + "\"" + name + "\":");
+    all[kept] = prefix;
     System.arraycopy(value.fragments, 0, all, kept + 1, value.fragments.length);
     all[all.length - 1] = END_OBJECT;
     return new JsonText(all);

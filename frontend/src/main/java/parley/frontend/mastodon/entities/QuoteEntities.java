@@ -1,9 +1,7 @@
 package parley.frontend.mastodon.entities;
 
 import static parley.frontend.mastodon.entities.Json.id;
-import static parley.frontend.mastodon.entities.Json.object;
 
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import parley.proto.v1.Post;
@@ -14,15 +12,15 @@ public record QuoteEntities(Entities entities, Post post) {
   /** The only quote policy: anybody who may read a public post may quote it. */
   public static final String POLICY = "public";
 
+  private static final JsonText QUOTABLE =
+      JsonText.object(
+          "automatic", List.of(POLICY), "manual", List.of(), "current_user", "automatic");
+  private static final JsonText NOT_QUOTABLE =
+      JsonText.object("automatic", List.of(), "manual", List.of(), "current_user", "denied");
+
   /** Returns a QuoteApproval. */
-  static JsonObject approval(boolean isQuotable) {
-    return object(
-        "automatic",
-        isQuotable ? List.of(POLICY) : List.of(),
-        "manual",
-        List.of(),
-        "current_user",
-        isQuotable ? "automatic" : "denied");
+  static JsonText approval(boolean isQuotable) {
+    return isQuotable ? QUOTABLE : NOT_QUOTABLE;
   }
 
   /**

@@ -16,6 +16,9 @@ import parley.proto.v1.User;
  * nothing needs invalidation. Any thread may call.
  */
 public final class StatusRenderer {
+  private static final byte[] ACCOUNT = JsonText.prefix("account");
+  private static final byte[] REBLOG = JsonText.prefix("reblog");
+
   /**
    * @param named the ids of the users whom a post answers and mentions; 0 for a hidden one
    */
@@ -52,8 +55,8 @@ public final class StatusRenderer {
                 new Key(entities.origin(), post, named(entities, post), !entities.knowsBlur()),
                 key -> JsonText.object(entities.statusFields(post)));
     return fields
-        .with("account", account(entities.accounts(), entities.users().get(post.getAuthor())))
-        .with("reblog", boosted);
+        .append(ACCOUNT, account(entities.accounts(), entities.users().get(post.getAuthor())))
+        .append(REBLOG, boosted);
   }
 
   /**
