@@ -45,8 +45,33 @@ final class ReverseIndex {
     return of(target) instanceof RoaringBitmap many ? many.toArray() : (int[]) of(target);
   }
 
+  /**
+   * Sets the sources of a block of targets, from a range of pairs that descends by source.
+   *
+   * @param bits so many lower bits of a pair are the target's position in the block. The others are
+   *     the source
+   */
+  void setBlock(int firstTarget, int bits, int[] pairs, int from, int to) {
+    int mask = (1 << bits) - 1;
+    int[] counts = new int[mask + 1];
+    for (int i = from; i < to; i++) {
+      counts[pairs[i] & mask]++;
+    }
+    int[][] lists = new int[mask + 1][];
+    Arrays.setAll(lists, position -> counts[position] == 0 ? NOBODY : new int[counts[position]]);
+    for (int i = from; i < to; i++) {
+      int position = pairs[i] & mask;
+      lists[position][--counts[position]] = pairs[i] >>> bits;
+    }
+    for (int position = 0; position <= mask; position++) {
+      if (lists[position].length > 0) {
+        set(firstTarget + position, lists[position]);
+      }
+    }
+  }
+
   /** Replaces a target's sources, and takes ownership of the array. */
-  void set(int target, int[] ascending) {
+  private void set(int target, int[] ascending) {
     if (target >= sources.length) {
       sources = Arrays.copyOf(sources, target + target / 4 + 1);
     }

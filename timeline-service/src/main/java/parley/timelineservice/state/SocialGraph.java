@@ -29,6 +29,8 @@ public final class SocialGraph {
   /** The id of a name that no user has. */
   public static final int UNKNOWN = -1;
 
+  private static final int BLOCK_BITS_MAX = 11;
+
   private static final int[] NOBODY = {};
   private static final long[] NEVER = {};
 
@@ -433,29 +435,33 @@ public final class SocialGraph {
     return followers;
   }
 
-  /** Uses a counting sort, which is many times faster than adding follows one by one. */
+  /**
+   * Uses a radix sort, which is many times faster than adding follows one by one. It first groups
+   * the follows by blocks of followees, so that the second pass stays in the processor's cache.
+   */
   private ReverseIndex sortByFollowee() {
-    int[] bounds = new int[users.size() + 1];
+    // One int holds a follower, and the followee's position in its block.
+    int bits = Math.min(BLOCK_BITS_MAX, Integer.numberOfLeadingZeros(users.size()));
+    int[] bounds = new int[(users.size() >> bits) + 2];
     for (Member user : users) {
       for (int i = 0; i < user.follows; i++) {
-        bounds[user.followees[i]]++;
+        bounds[user.followees[i] >> bits]++;
       }
     }
-    for (int id = 1; id < bounds.length; id++) {
-      bounds[id] += bounds[id - 1];
+    for (int block = 1; block < bounds.length; block++) {
+      bounds[block] += bounds[block - 1];
     }
-    int[] sorted = new int[bounds[users.size()]];
-    for (int id = users.size() - 1; id >= 0; id--) {
+    int[] follows = new int[bounds[bounds.length - 1]];
+    for (int id = 0; id < users.size(); id++) {
       Member user = users.get(id);
       for (int i = 0; i < user.follows; i++) {
-        sorted[--bounds[user.followees[i]]] = id;
+        int followee = user.followees[i];
+        follows[--bounds[followee >> bits]] = id << bits | followee & (1 << bits) - 1;
       }
     }
     ReverseIndex index = new ReverseIndex();
-    for (int id = 0; id < users.size(); id++) {
-      if (bounds[id] < bounds[id + 1]) {
-        index.set(id, Arrays.copyOfRange(sorted, bounds[id], bounds[id + 1]));
-      }
+    for (int block = 0; block < bounds.length - 1; block++) {
+      index.setBlock(block << bits, bits, follows, bounds[block], bounds[block + 1]);
     }
     return index;
   }

@@ -30,10 +30,12 @@ class SocialGraphTest {
   void followersMatchTheFollowsAlsoAfterARestore() {
     int users = 3 * ReverseIndex.ARRAY_MAX;
     create(users);
+    // The sort has blocks of 2,048 followees.
+    int[] followees = {0, 1, 9, 2_047, 2_048, users - 1};
     Random random = new Random(1);
     for (long index = 1; index <= 6L * users; index++) {
       int follower = 10 + random.nextInt(users - 10);
-      int followee = random.nextBoolean() ? 0 : random.nextInt(10);
+      int followee = random.nextBoolean() ? 0 : followees[random.nextInt(followees.length)];
       long since = graph.followsSince(follower, followee);
       if (since == 0) {
         graph.make(new Change.Followed(follower, followee, index));
@@ -47,7 +49,7 @@ class SocialGraphTest {
     IntStream.range(0, users).forEach(id -> graph.restore(id, applied.followees(id, 0, users)));
 
     assertThat(graph.user(0).followers()).isGreaterThan(ReverseIndex.ARRAY_MAX);
-    for (int followee : new int[] {0, 1, 9, users - 1}) {
+    for (int followee : new int[] {0, 1, 2, 9, 2_047, 2_048, users - 1}) {
       int[] scanned =
           IntStream.range(0, users)
               .filter(

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -32,6 +31,7 @@ final class H2ChecksumFile extends FileBaseDefault {
 
   private static final int BLOCK = 4096;
   private static final int FOOTER = 128;
+  private static final int PIECE = 64 << 10;
 
   /** H2's part of a footer: at most 70 bytes, followed by spaces. */
   private static final Pattern FOOTER_TEXT =
@@ -125,7 +125,7 @@ final class H2ChecksumFile extends FileBaseDefault {
       force(false);
     }
     int start = from.position();
-    from.put(start + footer.sumAt(), sum(from.slice(start, length), footer.sumAt()));
+    from.put(start + footer.sumAt(), sum(new CRC32C(), from.slice(start, length), footer.sumAt()));
     Folder.writeAll(file, from, position);
     header.name(footer.named(position));
     unsynced = true;
@@ -147,20 +147,29 @@ final class H2ChecksumFile extends FileBaseDefault {
             text.group(1), Long.parseLong(text.group(3), 16), length, length - FOOTER + text.end());
   }
 
+  /** Reads in pieces, because a start checks all chunks, and some have many megabytes. */
   private boolean isWhole(long position, Footer footer) throws IOException {
-    ByteBuffer chunk = ByteBuffer.allocate(footer.length());
-    if (position < 0 || !Folder.readAll(file, chunk, position)) {
+    if (position < 0) {
       return false;
     }
-    chunk.flip();
-    byte[] written = new byte[SUM_LENGTH];
-    chunk.get(footer.sumAt(), written);
-    return Arrays.equals(written, sum(chunk, footer.sumAt()));
+    CRC32C crc = new CRC32C();
+    ByteBuffer piece = ByteBuffer.allocate(Math.min(PIECE, footer.length()));
+    int last = footer.length() - BLOCK;
+    for (int at = 0; at < last; at += piece.limit()) {
+      if (!Folder.readAll(file, piece.clear().limit(Math.min(PIECE, last - at)), position + at)) {
+        return false;
+      }
+      crc.update(piece.flip());
+    }
+    if (!Folder.readAll(file, piece.clear().limit(BLOCK), position + last)) {
+      return false;
+    }
+    int sumAt = footer.sumAt() - last;
+    return piece.slice(sumAt, SUM_LENGTH).equals(ByteBuffer.wrap(sum(crc, piece.flip(), sumAt)));
   }
 
-  /** Returns the checksum of a chunk, leaving out the place of the checksum itself. */
-  private static byte[] sum(ByteBuffer chunk, int sumAt) {
-    CRC32C crc = new CRC32C();
+  /** Completes a chunk's checksum with its last bytes, leaving out the place of the checksum. */
+  private static byte[] sum(CRC32C crc, ByteBuffer chunk, int sumAt) {
     crc.update(chunk.slice(0, sumAt));
     int behind = sumAt + SUM_LENGTH;
     crc.update(chunk.slice(behind, chunk.limit() - behind));

@@ -6,9 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Identity;
@@ -39,15 +41,28 @@ final class AccountsTable {
   record Row(int user, long profile, long password, long[] tokens, Account.ReadMarks read) {
     /** Returns the account with empty texts, which has the same hash. */
     Change.AccountStands withoutTexts() {
-      return with(index -> Texts.NONE);
+      return with(() -> Texts.NONE);
     }
 
-    private Change.AccountStands with(LongFunction<Texts> texts) {
-      Texts ofProfile = texts.apply(profile);
-      Texts ofPassword = password == profile ? ofProfile : texts.apply(password);
+    private void forEachSource(LongConsumer source) {
+      if (profile != 0) {
+        source.accept(profile);
+      }
+      if (password != 0 && password != profile) {
+        source.accept(password);
+      }
+      for (long token : tokens) {
+        source.accept(token);
+      }
+    }
+
+    /** Takes the texts in the order of {@link #forEachSource}. */
+    private Change.AccountStands with(Supplier<Texts> texts) {
+      Texts ofProfile = profile == 0 ? Texts.NONE : texts.get();
+      Texts ofPassword = password == profile ? ofProfile : password == 0 ? Texts.NONE : texts.get();
       List<Account.GivenToken> given = new ArrayList<>(tokens.length);
       for (long index : tokens) {
-        Texts of = texts.apply(index);
+        Texts of = texts.get();
         given.add(
             of.renewedUntilMs() == 0
                 ? new Account.GivenToken(of.token(), index, 0)
@@ -76,6 +91,21 @@ final class AccountsTable {
     static final Texts NONE =
         new Texts(Command.Profile.EMPTY, "", Identity.NONE, Command.Token.NONE, 0);
 
+    Texts {
+      identity = identity.isNone() ? Identity.NONE : identity;
+    }
+
+    /** Most tokens name one of a few apps, and the garbage collector would copy each name. */
+    private static Command.Token withSharedDevice(Command.Token token) {
+      return new Command.Token(
+          token.digest(),
+          token.device().intern(),
+          token.createdMs(),
+          token.expiresMs(),
+          token.session(),
+          token.secondFactor());
+    }
+
     static Texts of(Command command) {
       if (command instanceof Command.CreateUser create) {
         return new Texts(create.profile(), create.password(), create.identity(), NONE.token, 0);
@@ -84,7 +114,7 @@ final class AccountsTable {
       } else if (command instanceof Command.SetPassword set) {
         return new Texts(NONE.profile, set.password(), set.identity(), NONE.token, 0);
       } else if (command instanceof Command.AddToken add) {
-        return new Texts(NONE.profile, "", Identity.NONE, add.token(), 0);
+        return new Texts(NONE.profile, "", Identity.NONE, withSharedDevice(add.token()), 0);
       } else if (command instanceof Command.RenewToken renew) {
         return new Texts(NONE.profile, "", Identity.NONE, NONE.token, renew.expiresMs());
       }
@@ -147,7 +177,7 @@ final class AccountsTable {
     List<Row> rows =
         Sql.list(connection, range, AccountsTable::row, firstUser, firstUser + users - 1L);
     List<Change.AccountStands> accounts = new ArrayList<>();
-    addTexts(rows, new LogScan(connection, file), accounts::add);
+    addTexts(rows, new LogScan(connection, file, LogScan.Shortcut.NONE), accounts::add);
     return accounts;
   }
 
@@ -168,29 +198,10 @@ final class AccountsTable {
   /** Reads the texts of all rows in log order, then passes on their accounts in the rows' order. */
   static void addTexts(List<Row> rows, LogScan log, Consumer<Change.AccountStands> to)
       throws SQLException {
-    long[] indexes = sources(rows);
-    Texts[] texts = new Texts[indexes.length];
-    log.read(indexes, (entry, i) -> texts[i] = Texts.of(entry.command()));
-    LongFunction<Texts> byIndex =
-        index -> index == 0 ? Texts.NONE : texts[Arrays.binarySearch(indexes, index)];
-    rows.forEach(row -> to.accept(row.with(byIndex)));
-  }
-
-  private static long[] sources(List<Row> rows) {
-    LongArrayList all = new LongArrayList();
-    for (Row row : rows) {
-      if (row.profile() != 0) {
-        all.addLong(row.profile());
-      }
-      if (row.password() != 0 && row.password() != row.profile()) {
-        all.addLong(row.password());
-      }
-      for (long token : row.tokens()) {
-        all.addLong(token);
-      }
-    }
-    long[] sorted = all.toLongArray();
-    Arrays.sort(sorted);
-    return sorted;
+    LongArrayList sources = new LongArrayList();
+    rows.forEach(row -> row.forEachSource(sources::addLong));
+    Iterator<Texts> texts =
+        log.readAll(sources.toLongArray(), entry -> Texts.of(entry.command())).iterator();
+    rows.forEach(row -> to.accept(row.with(texts::next)));
   }
 }

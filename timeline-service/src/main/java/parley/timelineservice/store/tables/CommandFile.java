@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -45,6 +45,8 @@ final class CommandFile implements AutoCloseable {
   private static final int STEP_BYTES = 8 << 20;
 
   private static final int SLOTS_AT_ONCE = 256;
+  private static final int RUN_RECORDS_MAX = 256;
+  private static final int RUN_BYTES_MAX = 64 << 10;
 
   private final Folder folder;
   private final BatchFile entries;
@@ -102,23 +104,58 @@ final class CommandFile implements AutoCloseable {
     return HEADER_BYTES + RECORD_BYTES * (index - 1);
   }
 
-  /** Returns the command at an index as a slot without a number; empty if only SQL can find it. */
-  Optional<EffectiveSlot> read(long index) {
-    if (index > lastIndex) {
-      return Optional.empty();
+  /**
+   * Returns the encoded commands at ascending indexes, from a position in that array on, as far as
+   * one read of each file reaches. Returns none if only SQL can find the first one.
+   */
+  byte[] read(long[] indexes, int from) {
+    long first = indexes[from];
+    long reach = Math.min(lastIndex, first + RUN_RECORDS_MAX - 1);
+    int end = from;
+    while (end < indexes.length && indexes[end] <= reach) {
+      end++;
     }
-    Folder.refuseInterrupted();
     try {
-      ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
-      long place = Folder.readAll(file, record, position(index)) ? record.getLong(0) : 0;
-      byte[] entry = entries.readRaw(place >>> LENGTH_BITS, (int) place & ((1 << LENGTH_BITS) - 1));
-      return entry.length > 0 && sum(index, entry, 0, entry.length) == record.getInt(Long.BYTES)
-          ? Optional.of(new EffectiveSlot(0, index, 1, entry))
-          : Optional.empty();
+      return end == from ? new byte[0] : readRun(Arrays.copyOfRange(indexes, from, end));
     } catch (IOException e) {
       throw new StorageFailure(
           "%s or %s cannot be read: %s".formatted(NAME, BatchFile.NAME, e.getMessage()), e);
     }
+  }
+
+  private byte[] readRun(long[] indexes) throws IOException {
+    Folder.refuseInterrupted();
+    int last = RECORD_BYTES * (int) (indexes[indexes.length - 1] - indexes[0]);
+    ByteBuffer records = ByteBuffer.allocate(last + RECORD_BYTES);
+    Folder.readAll(file, records, position(indexes[0])); // What is missing stays empty.
+    long start = offset(records, 0);
+    long span = Math.min(offset(records, last) + length(records, last) - start, RUN_BYTES_MAX);
+    byte[] bytes = entries.readRaw(start, (int) Math.max(span, length(records, 0)));
+    // The wanted commands move to the front, over the others.
+    int kept = 0;
+    for (long index : indexes) {
+      int record = RECORD_BYTES * (int) (index - indexes[0]);
+      long at = offset(records, record) - start;
+      int length = length(records, record);
+      if (length == 0
+          || at < kept
+          || at + length > bytes.length
+          || sum(index, bytes, (int) at, (int) at + length)
+              != records.getInt(record + Long.BYTES)) {
+        break;
+      }
+      System.arraycopy(bytes, (int) at, bytes, kept, length);
+      kept += length;
+    }
+    return kept == bytes.length ? bytes : Arrays.copyOf(bytes, kept);
+  }
+
+  private static long offset(ByteBuffer records, int record) {
+    return records.getLong(record) >>> LENGTH_BITS;
+  }
+
+  private static int length(ByteBuffer records, int record) {
+    return (int) records.getLong(record) & ((1 << LENGTH_BITS) - 1);
   }
 
   /** Covers the index too, so that a record in a wrong place finds nothing. */

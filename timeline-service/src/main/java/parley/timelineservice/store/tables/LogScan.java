@@ -1,9 +1,14 @@
 package parley.timelineservice.store.tables;
 
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -11,21 +16,30 @@ import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Reads many scattered entries as they are stored, in one pass over the log. It reads only the
- * batches that contain them, and decodes no other entry. For one thread.
+ * parts that contain them, and decodes no other entry. For one thread.
  */
 final class LogScan {
   interface Slots {
     EffectiveSlot containing(long index) throws SQLException;
   }
 
-  private final Slots slots;
+  /** Finds some entries without their slots, as {@link CommandFile#read} does. */
+  interface Shortcut {
+    Shortcut NONE = (indexes, from) -> new byte[0];
 
-  LogScan(Connection connection, BatchFile file) {
-    this(index -> slotAt(connection, file, index));
+    byte[] read(long[] indexes, int from);
   }
 
-  LogScan(Slots slots) {
+  private final Slots slots;
+  private final Shortcut shortcut;
+
+  LogScan(Connection connection, BatchFile file, Shortcut shortcut) {
+    this(index -> slotAt(connection, file, index), shortcut);
+  }
+
+  LogScan(Slots slots, Shortcut shortcut) {
     this.slots = slots;
+    this.shortcut = shortcut;
   }
 
   private static EffectiveSlot slotAt(Connection connection, BatchFile file, long index)
@@ -39,19 +53,40 @@ final class LogScan {
 
   /** Passes on the entry at each of the ascending indexes, with its position in that array. */
   void read(long[] indexes, ObjIntConsumer<Entry> to) throws SQLException {
-    ByteArrayOutputStream wanted = new ByteArrayOutputStream();
     int done = 0;
     while (done < indexes.length) {
-      EffectiveSlot slot = slots.containing(indexes[done]);
-      int[] bounds = EntryCodec.bounds(slot.entries());
-      wanted.reset();
-      for (int i = done; i < indexes.length && indexes[i] <= slot.lastIndex(); i++) {
-        int at = Math.toIntExact(indexes[i] - slot.firstIndex());
-        wanted.write(slot.entries(), bounds[at], bounds[at + 1] - bounds[at]);
-      }
-      for (Entry entry : EntryCodec.decode(wanted.toByteArray())) {
+      byte[] found = shortcut.read(indexes, done);
+      for (Entry entry : EntryCodec.decode(found.length > 0 ? found : fromSlot(indexes, done))) {
         to.accept(entry, done++);
       }
     }
+  }
+
+  /** Converts the entries at indexes in any order, and returns the results in that order. */
+  <T> List<T> readAll(long[] indexes, Function<Entry, T> convert) throws SQLException {
+    // Each position is sorted along with its index, which saves a search for it afterwards.
+    int bits = Integer.SIZE - Integer.numberOfLeadingZeros(indexes.length);
+    long[] sorted = new long[indexes.length];
+    Arrays.setAll(sorted, i -> indexes[i] << bits | i);
+    Arrays.sort(sorted);
+    int[] ranks = new int[sorted.length];
+    for (int rank = 0; rank < sorted.length; rank++) {
+      ranks[(int) (sorted[rank] & (1L << bits) - 1)] = rank;
+      sorted[rank] >>>= bits;
+    }
+    List<T> results = new ArrayList<>(sorted.length);
+    read(sorted, (entry, rank) -> results.add(convert.apply(entry)));
+    return Lists.transform(Ints.asList(ranks), results::get);
+  }
+
+  private byte[] fromSlot(long[] indexes, int from) throws SQLException {
+    EffectiveSlot slot = slots.containing(indexes[from]);
+    int[] bounds = EntryCodec.bounds(slot.entries());
+    ByteArrayOutputStream wanted = new ByteArrayOutputStream(slot.entries().length);
+    for (int i = from; i < indexes.length && indexes[i] <= slot.lastIndex(); i++) {
+      int at = Math.toIntExact(indexes[i] - slot.firstIndex());
+      wanted.write(slot.entries(), bounds[at], bounds[at + 1] - bounds[at]);
+    }
+    return wanted.toByteArray();
   }
 }

@@ -124,7 +124,9 @@ public final class ReplicaDatabase implements AutoCloseable {
     readConnections = new ReadConnections(file::connect);
     checkConnection = connectForSnapshots(file);
     exportConnection = connectForSnapshots(file);
-    StateReader.restore(checkConnection, entries, timeline);
+    commands = new CommandFile(file.files(), entries, connection, stored);
+    StateReader.restore(
+        checkConnection, new LogScan(checkConnection, entries, commands::read), timeline);
     checkConnection.commit();
     Checksums.requireState(timeline, stateHash);
     timeline.finishRestore();
@@ -146,7 +148,6 @@ public final class ReplicaDatabase implements AutoCloseable {
       writeChecksums(stored);
       commit();
     }
-    commands = new CommandFile(file.files(), entries, connection, stored);
     postings.start();
   }
 
@@ -365,9 +366,15 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
   }
 
-  /** Returns the stored command at an index, alone or with the others of its slot. */
+  /**
+   * Returns the stored command at an index, with the others of its slot, or alone without a slot
+   * number.
+   */
   public EffectiveSlot around(long index) {
-    return commands.read(index).orElseGet(() -> effectiveSlots(index, false, 0).get(0));
+    byte[] command = commands.read(new long[] {index}, 0);
+    return command.length > 0
+        ? new EffectiveSlot(0, index, 1, command)
+        : effectiveSlots(index, false, 0).get(0);
   }
 
   /** Returns the newest stored edit of a post. It has no text if the post was removed. */

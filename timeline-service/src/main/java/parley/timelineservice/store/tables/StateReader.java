@@ -60,10 +60,8 @@ final class StateReader implements AutoCloseable {
   }
 
   /** Restores the whole state, with the texts that only the log has. */
-  static void restore(Connection connection, BatchFile entries, StateSink sink)
-      throws SQLException {
-    try (StateReader reader =
-        new StateReader(connection, Optional.of(new LogScan(connection, entries)), sink)) {
+  static void restore(Connection connection, LogScan log, StateSink sink) throws SQLException {
+    try (StateReader reader = new StateReader(connection, Optional.of(log), sink)) {
       H2ScanCache.during(connection, () -> reader.read(Long.MAX_VALUE));
     }
   }

@@ -85,7 +85,7 @@ public final class UpgradeCheck {
     }
     requireWholeRows(connection, replica);
     StateMachine state = replica.progress().newStateMachine();
-    StateReader.restore(connection, entries, state);
+    StateReader.restore(connection, new LogScan(connection, entries, LogScan.Shortcut.NONE), state);
     Checksums.of(
             connection,
             replica,

@@ -46,7 +46,9 @@ class AccountsTableTest {
   private void assertTexts(List<AccountsTable.Row> rows) throws SQLException {
     List<Account> accounts = new ArrayList<>();
     AccountsTable.addTexts(
-        rows, new LogScan(this::slotContaining), stands -> accounts.add(stands.account()));
+        rows,
+        new LogScan(this::slotContaining, LogScan.Shortcut.NONE),
+        stands -> accounts.add(stands.account()));
     assertThat(accounts)
         .zipSatisfy(
             rows,

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.timelineservice.store.TestReplica.eventually;
 
+import com.google.common.primitives.Longs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -116,6 +120,51 @@ class CommandFileTest {
     System.arraycopy(whole, position(FIRST_OF_ANN), whole, position(SECOND_OF_ANN), RECORD_BYTES);
     Files.write(file(), whole);
     assertThat(queriesAfterRestart()).isOne();
+  }
+
+  @Test
+  void scanReadsSlotsOnlyForDamagedRecords() throws Exception {
+    Random random = new Random(1);
+    try (TestReplica replica = new TestReplica(folder)) {
+      fill(replica, EntryCodec.FORMAT);
+      for (int slot = 0; slot < 40; slot++) {
+        List<String> some =
+            random.ints(20, 1, slot < 5 ? 9_000 : 50).mapToObj("x"::repeat).toList();
+        long index =
+            replica
+                .commit(some.stream().map(text -> post("ann", text)).toArray(Command[]::new))
+                .firstIndex();
+        for (String text : some) {
+          texts.put(index++, text);
+        }
+      }
+      replica.store();
+    }
+    texts.keySet().removeIf(index -> index > SECOND_OF_ANN && random.nextBoolean());
+    Files.write(file(), flipped(Files.readAllBytes(file()), position(SECOND_OF_ANN)));
+
+    DatabaseFile database = new DatabaseFile(folder);
+    Connection connection = database.open();
+    try (BatchFile entries = BatchFile.openForReading(database.files());
+        CommandFile commands =
+            new CommandFile(
+                database.files(), entries, connection, new ReplicaTable(connection).read())) {
+      List<Long> bySql = new ArrayList<>();
+      LogScan.Slots slots =
+          index -> {
+            bySql.add(index);
+            return SlotsTable.read(connection, entries, index, true, 0).get(0);
+          };
+      assertThat(
+              new LogScan(slots, commands::read)
+                  .readAll(
+                      Longs.toArray(texts.keySet()),
+                      entry -> ((Command.Post) entry.command()).text()))
+          .containsExactlyElementsOf(texts.values());
+      assertThat(bySql).containsExactly(SECOND_OF_ANN);
+    } finally {
+      DatabaseFile.shutDown(connection);
+    }
   }
 
   @Test
