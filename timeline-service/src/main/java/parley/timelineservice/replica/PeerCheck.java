@@ -304,6 +304,14 @@ public final class PeerCheck {
             + " again: it then copies what they hold";
   }
 
+  /**
+   * Returns whether this replica has passed the rollback check far enough to take another one's
+   * messages. They cause writes, and after a restart these would hide that records are missing.
+   */
+  public boolean listensTo(int other) {
+    return verdicts.containsKey(other) || agreed();
+  }
+
   /** Returns whether there is an objection to another replica. */
   public boolean objectsTo(int other) {
     return verdicts.getOrDefault(other, Optional.empty()).isPresent();

@@ -121,7 +121,11 @@ final class ReplicationService extends ReplicationGrpc.ReplicationImplBase {
         if (envelope.message() instanceof Hello hello) {
           requireNotReplaced(envelope.incarnation(), hello);
         }
-        replica.onPeerMessage(envelope).whenComplete((done, failure) -> onTaken());
+        if (peerCheck.listensTo(host)) {
+          replica.onPeerMessage(envelope).whenComplete((done, failure) -> onTaken());
+        } else {
+          onTaken();
+        }
       } catch (IllegalArgumentException e) {
         log.warn("Ending a stream that said to be of host {}: {}", proto.getFrom(), e.getMessage());
         end();

@@ -14,28 +14,37 @@ import parley.timelineservice.state.PeerCheckStorage;
 final class FakePast implements PeerCheckStorage {
 
   private final Map<Long, Long> heard = new ConcurrentHashMap<>();
+  volatile long records;
 
   /** Of one of the hosts 1 and 2, with the incarnation 10 or 20, which has met the other one. */
   static PeerCheck history(int host) {
-    PeerCheck peerCheck =
-        new PeerCheck(
-            host,
-            10L * host,
-            new TreeSet<>(List.of(1, 2)),
-            new TreeSet<>(),
-            0,
-            EntryCodec.FORMAT,
-            new FakePast(),
-            (why, cause) -> {
-              throw new AssertionError(why, cause);
-            });
+    return history(host, new FakePast());
+  }
+
+  static PeerCheck history(int host, FakePast past) {
+    PeerCheck peerCheck = unchecked(host, past);
     peerCheck.onAnswer(3 - host, 0, Optional.empty());
     return peerCheck;
   }
 
+  /** The same, before the other host has replied. */
+  static PeerCheck unchecked(int host, FakePast past) {
+    return new PeerCheck(
+        host,
+        10L * host,
+        new TreeSet<>(List.of(1, 2)),
+        new TreeSet<>(),
+        0,
+        EntryCodec.FORMAT,
+        past,
+        (why, cause) -> {
+          throw new AssertionError(why, cause);
+        });
+  }
+
   @Override
   public LogFingerprint fingerprint() {
-    return new LogFingerprint(0, 0, 0);
+    return new LogFingerprint(records, 0, 0);
   }
 
   @Override

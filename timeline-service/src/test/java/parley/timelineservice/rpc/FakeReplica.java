@@ -27,7 +27,7 @@ final class FakeReplica implements Replica {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   // Completes the future of what the loop has taken; an unfinished one makes senders wait.
   volatile CompletableFuture<Void> taking = CompletableFuture.completedFuture(null);
-  private final PeerCheck peerCheck;
+  volatile PeerCheck peerCheck;
   private final ReplicaMetrics metrics = new ReplicaMetrics();
   private volatile ReplicaStatus status;
 

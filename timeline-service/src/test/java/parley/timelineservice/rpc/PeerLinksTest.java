@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,37 @@ class PeerLinksTest {
     assertThat(peer.lostPeers).isEmpty();
     links.close();
     soon().until(() -> peer.lostPeers.equals(List.of(1)));
+  }
+
+  /** The counterexample of R17_WRITES_UNCHECKED in design/model/stale-disk.pml. */
+  @Test
+  void replicaTakesNoMessageBeforeAPeerHasCheckedItsRecords() throws IOException {
+    peer.peerCheck = FakePast.unchecked(2, new FakePast());
+    FakePast past = new FakePast();
+    links =
+        new PeerLinks(
+            threads,
+            FakePast.history(1, past),
+            Runnable::run,
+            Map.of(2, address + ":" + startPeer(0)),
+            MAX_MESSAGE,
+            clock,
+            FakeHost.EVERYBODY);
+    // The peer notes each message's count of records first, so a second count shows that the first
+    // message is done.
+    for (int count = 1; count <= 2; count++) {
+      past.records = count;
+      soon()
+          .until(
+              () -> {
+                links.send(2, accept(1, 10));
+                return peer.peerCheck.mostHeard(10) == past.records;
+              });
+    }
+    assertThat(peer.peerMessages).isEmpty();
+
+    peer.peerCheck.onAnswer(1, 0, Optional.empty());
+    probeUntilDelivered();
   }
 
   @Test
