@@ -20,7 +20,7 @@ export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m 
   -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -154,6 +154,10 @@ faults: evaluation ## Measure the pause for each kind of fault, which takes hour
 fuzz: ONLY = clients
 fuzz: MINUTES = 5
 fuzz: chaos ## Run only the hostile clients, for MINUTES=5
+
+model: ## Search the Spin models of the replication rules exhaustively; SCOPES=ci takes a minute, and any other word selects lines of design/model/scopes.txt
+	@scripts/install_tools.sh model
+	acceptance/check_model.sh $(SCOPES)
 
 crash: build ## End a process that writes the log KILLS=400 times, in every way, and compare its state with a replay of the log
 	rm -rf target/crash

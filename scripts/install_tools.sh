@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults, plots, evaluation or opening, also checks
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations, model, faults, plots, evaluation or opening, also checks
 # the tools of that make target or experiment. For root it installs missing packages, and says so. It tells other users what to type. Tests
 # that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
@@ -84,6 +84,12 @@ fi
 if [[ $target == opening ]]; then
   need_on_debian /usr/bin/chromium chromium
   need openssl openssl
+fi
+if [[ $target == model ]]; then
+  need spin spin
+  need gcc gcc
+  [[ -e /usr/include/stdio.h ]] || missing+=(libc6-dev)
+  indispensable=${#missing[@]}
 fi
 if [[ $target == evaluation ]]; then
   need wrk wrk
