@@ -13,7 +13,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Steps;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
@@ -117,14 +119,12 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
     Query<List<RecordsReply.Record>> records = Queries.records(user, List.of(kind), List.of());
     Runnable ask =
         () ->
-            services
-                .replicas()
-                .ask(
-                    reader(),
-                    records,
-                    () -> true,
-                    found -> found.stream().findAny().ifPresent(any -> action.run()));
-    services.access().whenCurrent(() -> true, ask);
+            services.ask(
+                reader(),
+                records,
+                () -> true,
+                found -> found.stream().findAny().ifPresent(any -> action.run()));
+    services.reads().whenCurrent(() -> true, ask);
   }
 
   public void pause(int ms) {
@@ -152,13 +152,11 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   public List<GroupView> groupsAs(String user, List<String> names) {
     return step(
         (isWanted, then) ->
-            services
-                .replicas()
-                .ask(
-                    Reader.of(user, () -> then.accept(List.of())),
-                    Queries.groups(names, List.of()),
-                    isWanted,
-                    then));
+            services.ask(
+                Reader.of(user, () -> then.accept(List.of())),
+                Queries.groups(names, List.of()),
+                isWanted,
+                then));
   }
 
   /** Returns whether a command is within {@code batch.bytes.max}. */
@@ -177,6 +175,15 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   /** Sends a command that the audit log attributes to {@code by}, instead of single sign-on. */
   public Outcome submitAs(String by, Command command) {
     return await(result -> send(by, GroupRef.NONE, command, result));
+  }
+
+  /** Sends a command in a principal's name: see {@link FrontendServices#commands}. */
+  public Outcome submitAs(Principal principal, String host, Destination to, Command command) {
+    return await(
+        result ->
+            services
+                .commands(principal, host, to, (sent, outcome, index) -> result.complete(outcome))
+                .add(command));
   }
 
   /** Waits for the outcome without a timeout. */

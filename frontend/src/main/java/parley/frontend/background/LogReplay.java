@@ -127,8 +127,5 @@ public final class LogReplay {
     public void onAnnounced(long index, GroupRef group) {
       announcedTo.add(group);
     }
-
-    @Override
-    public void onRemoved(String author, long post) {}
   }
 }

@@ -169,25 +169,9 @@ public final class AccessControl implements AccessListener {
     whenCurrent(isWanted, () -> read(name, isWanted, known, unknown));
   }
 
-  /**
-   * Continues when this frontend has applied everything that was committed before this call, if
-   * somebody still waits.
-   */
-  public void whenCurrent(BooleanSupplier isWanted, Runnable then) {
-    reads.read(
-        new ReadIndex.Read() {
-          @Override
-          public void onCurrent() {
-            if (isWanted()) {
-              then.run();
-            }
-          }
-
-          @Override
-          public boolean isWanted() {
-            return isWanted.getAsBoolean();
-          }
-        });
+  /** See {@link ReadIndex#whenCurrent}. */
+  void whenCurrent(BooleanSupplier isWanted, Runnable then) {
+    reads.whenCurrent(isWanted, then);
   }
 
   /** Reads an account as of the newest index that this frontend has applied. */

@@ -1,7 +1,6 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -113,11 +112,6 @@ public record FrontendServices(
     return thisHost.mail() && knows(EntryCodec.MAIL_FORMAT);
   }
 
-  /** Returns whether all hosts know pictures. */
-  public boolean hasPictures() {
-    return knows(EntryCodec.PICTURE_FORMAT);
-  }
-
   /** Returns the newest settings that this frontend knows. A call behind the gate may ask. */
   public CommunitySettings settings() {
     return timeline.settings().orElseThrow();
@@ -137,7 +131,9 @@ public record FrontendServices(
   public void checkFits(String field, Principal principal, Destination to, Command command) {
     int excess =
         producer.excessBytes(
-            sender(principal, Integer.MAX_VALUE, to).deed(command), to.group(), command);
+            sender(principal, Integer.MAX_VALUE, to, Precondition.ANY_DEFAULTS).deed(command),
+            to.group(),
+            command);
     if (excess > 0) {
       throw new InvalidInput(
           field,
@@ -153,37 +149,36 @@ public record FrontendServices(
    * allows it, except for an administrator's own posts, profile and account.
    */
   public CommandLane commands(Principal principal, OutcomeListener listener) {
-    return commands(principal, "", listener);
-  }
-
-  /**
-   * Creates such a lane for posts.
-   *
-   * @param host the host by which the client reaches this one. Apps write it behind the names of
-   *     this cluster's users
-   */
-  public CommandLane commands(Principal principal, String host, OutcomeListener listener) {
-    return commands(principal, host, Destination.COMMUNITY, listener);
+    return commands(principal, "", Destination.COMMUNITY, listener);
   }
 
   /**
    * Creates such a lane for a group, or for announcements. These need {@link
    * EntryCodec#TALK_FORMAT}, and outside groups get {@link Outcome#NOT_PROVEN} unless their author
    * is an administrator.
+   *
+   * @param host the host by which the client reaches this one. Apps write it behind the names of
+   *     this cluster's users
    */
   public CommandLane commands(
       Principal principal, String host, Destination to, OutcomeListener listener) {
-    return lane(host, sender(principal, 0, to), listener);
+    return commands(principal, host, to, 0, Precondition.ANY_DEFAULTS, listener);
   }
 
   /**
-   * Creates such a lane for a post that has its author's defaults.
+   * Creates such a lane for deeds with a reason, or for a post that has its author's defaults.
    *
+   * @param rule the number of a rule of the community; 0 for none
    * @param defaults see {@link Precondition#defaults}
    */
   public CommandLane commands(
-      Principal principal, String host, Destination to, long defaults, OutcomeListener listener) {
-    return lane(host, sender(principal, 0, to, defaults), listener);
+      Principal principal,
+      String host,
+      Destination to,
+      int rule,
+      long defaults,
+      OutcomeListener listener) {
+    return lane(host, sender(principal, rule, to, defaults), listener);
   }
 
   /** Creates a lane with an operator's rights, whose deeds name a {@linkplain Deed#isHost host}. */
@@ -210,55 +205,9 @@ public record FrontendServices(
     return producer.commands(references.of(origin), sender, listener);
   }
 
-  private CommandSender sender(Principal principal, int rule, Destination to) {
-    return sender(principal, rule, to, Precondition.ANY_DEFAULTS);
-  }
-
   private CommandSender sender(Principal principal, int rule, Destination to, long defaults) {
     return new CommandSender(
         access, logFormat, principal, Deed.host(thisHost.id()), rule, to, defaults);
-  }
-
-  /**
-   * Sends the commands of a call in its caller's name. Withdraws them if the client leaves: see
-   * {@link UnaryCall#withdraw}.
-   */
-  public CommandLane submit(
-      UnaryCall<?, ?> call, List<? extends Command> commands, OutcomeListener listener) {
-    return submit(call, call.caller(), commands, listener);
-  }
-
-  /** Does the same in the name of another principal. */
-  public CommandLane submit(
-      UnaryCall<?, ?> call,
-      Principal principal,
-      List<? extends Command> commands,
-      OutcomeListener listener) {
-    return submit(call, commands(principal, listener), commands);
-  }
-
-  /**
-   * Does the same in the caller's name, and gives deeds a reason.
-   *
-   * @param rule the number of a rule of the community; 0 for none
-   */
-  public CommandLane submit(
-      UnaryCall<?, ?> call,
-      int rule,
-      Destination to,
-      List<? extends Command> commands,
-      OutcomeListener listener) {
-    return submit(call, lane("", sender(call.caller(), rule, to), listener), commands);
-  }
-
-  /** Does the same through a given lane. */
-  public static CommandLane submit(
-      UnaryCall<?, ?> call, CommandLane lane, List<? extends Command> commands) {
-    if (call.isPending()) {
-      commands.forEach(lane::add);
-      call.onGone(() -> call.withdraw(lane));
-    }
-    return lane;
   }
 
   /**
@@ -285,8 +234,8 @@ public record FrontendServices(
                 unknown));
   }
 
-  /** Asks a replica for a call. The query is dropped when the call ends. */
-  public <T> void ask(PendingCall call, Reader reader, Query<T> query, Consumer<T> then) {
-    replicas.ask(reader, query, call::isPending, then);
+  /** See {@link ReplicaReader#ask}. */
+  public <T> void ask(Reader reader, Query<T> query, BooleanSupplier isWanted, Consumer<T> then) {
+    replicas.ask(reader, query, isWanted, then);
   }
 }

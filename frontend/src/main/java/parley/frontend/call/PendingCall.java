@@ -1,7 +1,9 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
+import java.util.function.Consumer;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 
 /** A call that can be ended by an error, and whose client may still wait. Owned by the loop. */
@@ -12,6 +14,8 @@ public interface PendingCall {
 
   /** Returns the principal behind the call. */
   Principal caller();
+
+  FrontendServices services();
 
   /**
    * Returns the caller as a reader of posts and users, who has muted nobody. This call ends if a
@@ -43,5 +47,15 @@ public interface PendingCall {
   /** Does the same. */
   default void fail(ApiError error) {
     fail(error.status());
+  }
+
+  /** Continues when this frontend has applied everything that was committed before. */
+  default void whenCurrent(Runnable then) {
+    services().reads().whenCurrent(this::isPending, then);
+  }
+
+  /** Asks a replica. The query is dropped when the call ends. */
+  default <T> void ask(Reader reader, Query<T> query, Consumer<T> then) {
+    services().ask(reader, query, this::isPending, then);
   }
 }

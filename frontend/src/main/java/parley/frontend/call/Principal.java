@@ -23,7 +23,9 @@ public sealed interface Principal {
    * Returns whether the caller has shown a token of this very user. Only this opens the user's
    * talks. An operator's key does not, although it may act in any name.
    */
-  boolean proves(String user);
+  default boolean proves(String user) {
+    return false;
+  }
 
   /** Returns whether the caller may read in a closed community. */
   boolean isMember();
@@ -35,13 +37,19 @@ public sealed interface Principal {
    * Returns whether the caller must add a second factor. Until then, it has no administrator's
    * rights, and the {@link Gate} refuses its calls for members.
    */
-  boolean needsSecondFactor();
+  default boolean needsSecondFactor() {
+    return false;
+  }
 
   /** Returns whether the caller has shown a user's token, and has asked for groups. */
-  boolean readsGroups();
+  default boolean readsGroups() {
+    return false;
+  }
 
   /** Returns the same caller after asking for groups, which changes only a signed-in user. */
-  Principal withGroups();
+  default Principal withGroups() {
+    return this;
+  }
 
   /**
    * Returns who reads posts and users with this identity.
@@ -60,22 +68,7 @@ public sealed interface Principal {
    */
   record Anybody(String why) implements Principal {
     @Override
-    public boolean readsGroups() {
-      return false;
-    }
-
-    @Override
-    public Principal withGroups() {
-      return this;
-    }
-
-    @Override
     public boolean mayActAs(String user) {
-      return false;
-    }
-
-    @Override
-    public boolean proves(String user) {
       return false;
     }
 
@@ -86,11 +79,6 @@ public sealed interface Principal {
 
     @Override
     public boolean administers() {
-      return false;
-    }
-
-    @Override
-    public boolean needsSecondFactor() {
       return false;
     }
 
@@ -108,23 +96,8 @@ public sealed interface Principal {
   /** An operator of this host. */
   record Operator() implements Principal {
     @Override
-    public boolean readsGroups() {
-      return false;
-    }
-
-    @Override
-    public Principal withGroups() {
-      return this;
-    }
-
-    @Override
     public boolean mayActAs(String user) {
       return true;
-    }
-
-    @Override
-    public boolean proves(String user) {
-      return false;
     }
 
     @Override
@@ -135,11 +108,6 @@ public sealed interface Principal {
     @Override
     public boolean administers() {
       return true;
-    }
-
-    @Override
-    public boolean needsSecondFactor() {
-      return false;
     }
 
     @Override

@@ -123,7 +123,7 @@ public final class ServiceBuilder {
             method.toBuilder(new LenientMarshaller<>(unreadable, REQUEST_BYTES_MAX), replies)
                 .build(),
             (call, headers) ->
-                UnaryCall.start(call, headers, loop, services, door, unreadable, handler)));
+                new UnaryCall<>(call, headers, loop, services, door, unreadable, handler)));
     return this;
   }
 

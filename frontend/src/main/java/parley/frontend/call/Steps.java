@@ -35,7 +35,7 @@ public interface Steps {
 
   /** Waits until this frontend has applied everything that was committed before. */
   default void sync() {
-    step((isWanted, then) -> services().access().whenCurrent(isWanted, () -> then.accept(true)));
+    step((isWanted, then) -> services().reads().whenCurrent(isWanted, () -> then.accept(true)));
   }
 
   /** Returns a replica's answer. */
@@ -45,7 +45,7 @@ public interface Steps {
 
   /** Does the same for another reader. */
   default <T> T ask(Reader reader, Query<T> query) {
-    return step((isWanted, then) -> services().replicas().ask(reader, query, isWanted, then));
+    return step((isWanted, then) -> services().ask(reader, query, isWanted, then));
   }
 
   /** Reads an account without any check of the reader. */

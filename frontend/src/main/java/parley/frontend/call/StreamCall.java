@@ -1,6 +1,5 @@
 package parley.frontend.call;
 
-import com.google.common.base.Strings;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -33,7 +32,7 @@ import parley.frontend.replicas.Reader;
  * @param <Q> the messages of the client
  * @param <R> the messages for the client
  */
-public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements OpenCalls.OpenCall {
+public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(StreamCall.class);
 
   /**
@@ -41,17 +40,6 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
    * memory.
    */
   private static final int UNREAD_BYTES = 16 << 10;
-
-  private final ServerCall<Q, R> call;
-  private final FrontendLoop loop;
-  private final OpenCalls openCalls;
-  private final FairRateLimit fairRateLimit;
-  private final long startedNanos;
-  private final Door door;
-  private final Q unreadable;
-  private final long connection;
-  private final String address;
-  private final String host;
 
   /** The messages, then the half-close or the cancellation, in the order of their arrival. */
   private final ConcurrentLinkedQueue<Consumer<StreamHandler<Q>>> inbox =
@@ -89,16 +77,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
       FrontendServices services,
       Door door,
       Q unreadable) {
-    this.call = call;
-    this.loop = loop;
-    this.startedNanos = loop.nanoTime();
-    this.openCalls = services.openCalls();
-    this.fairRateLimit = services.fairRateLimit();
-    this.door = door;
-    this.unreadable = unreadable;
-    this.connection = Connections.of(call);
-    this.address = Connections.address(call);
-    this.host = Strings.nullToEmpty(call.getAuthority());
+    super(call, loop, services, door, unreadable);
   }
 
   /**
@@ -116,7 +95,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     StreamCall<Q, R> started = new StreamCall<>(call, loop, services, door, unreadable);
     call.setOnReadyThreshold(UNREAD_BYTES);
     call.sendHeaders(new Metadata());
-    loop.execute(() -> started.begin(door.credentials(headers), services.gate(), opener));
+    loop.execute(() -> started.begin(door.credentials(headers), opener));
     return started;
   }
 
@@ -149,11 +128,12 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     signal();
   }
 
-  private void begin(
-      Credentials credentials, Gate gate, Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
+  private void begin(Credentials credentials, Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
     // A client that never tries again may wait for a frontend's start as long as it likes.
     boolean isLimited =
-        credentials.authorization() != null || gate.isReady() || door.turn() != Turn.IN_THE_END;
+        credentials.authorization() != null
+            || services.gate().isReady()
+            || door.turn() != Turn.IN_THE_END;
     Gate.Entrant atGate =
         new Gate.Entrant() {
           @Override
@@ -182,8 +162,8 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
             refuse(why);
           }
         };
-    gate.admit(credentials, door.audience().apply(null), door.turn(), atGate);
-    if (state == State.IDENTIFYING && isLimited && !openCalls.add(this)) {
+    services.gate().admit(credentials, door.audience().apply(null), door.turn(), atGate);
+    if (state == State.IDENTIFYING && isLimited && !services.openCalls().add(this)) {
       close(OpenCalls.TOO_MANY);
     }
   }
@@ -194,7 +174,9 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     }
     become(State.AWAITING_TURN);
     long waitMs =
-        fairRateLimit.takeCall(FairRateLimit.client(principal, connection), address, Turn.SOON);
+        services
+            .fairRateLimit()
+            .takeCall(FairRateLimit.client(principal, connection()), address(), Turn.SOON);
     if (waitMs > 0) {
       loop.after(waitMs, () -> awaitTurn(principal, then));
     } else {
@@ -219,14 +201,9 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
 
   private void become(State next) {
     if (state == State.IDENTIFYING) {
-      openCalls.remove(this);
+      services.openCalls().remove(this);
     }
     state = next;
-  }
-
-  @Override
-  public long startedNanos() {
-    return startedNanos;
   }
 
   @Override
@@ -244,24 +221,6 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     return caller().reader(() -> refuse(Refusals.notMember(caller())));
   }
 
-  @Override
-  public String address() {
-    return address;
-  }
-
-  /**
-   * Returns the host by which the client reaches this one, such as {@code host1:8055}. A client may
-   * write anything there.
-   */
-  public String host() {
-    return host;
-  }
-
-  /** Returns the id of the stream's connection. */
-  public long connection() {
-    return connection;
-  }
-
   /**
    * Requests further posts as soon as the author's share has room for them, which is mostly at
    * once. Until then HTTP/2's flow control makes the client wait. Does nothing after the client's
@@ -273,7 +232,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     if (pausing || state != State.OPEN) {
       return;
     }
-    long waitMs = fairRateLimit.postWaitMs(author, address);
+    long waitMs = services.fairRateLimit().postWaitMs(author, address());
     if (waitMs == 0) {
       post.run();
       return;

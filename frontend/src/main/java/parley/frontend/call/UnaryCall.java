@@ -1,16 +1,18 @@
 package parley.frontend.call;
 
-import com.google.common.base.Strings;
 import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.OutcomeListener;
+import parley.log.Command;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -19,8 +21,7 @@ import parley.proto.v1.ErrorReason;
  * @param <Q> the request
  * @param <R> the reply
  */
-public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
-    implements PendingCall, OpenCalls.OpenCall {
+public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements PendingCall {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final int PAUSE_MS = 20;
   private static final Runnable NOTHING = () -> {};
@@ -28,18 +29,8 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   /** A long reply counts as a further call for every 16 KB. */
   private static final int BYTES_PER_CALL = 16 << 10;
 
-  private final ServerCall<Q, R> call;
-  private final FrontendLoop loop;
-  private final OpenCalls openCalls;
-  private final Gate gate;
-  private final FairRateLimit fairRateLimit;
-  private final Door door;
   private final Credentials credentials;
-  private final Q unreadable;
   private final BiConsumer<UnaryCall<Q, R>, Q> handler;
-  private final long connection;
-  private final String address;
-  private final String host;
   private Q request;
 
   /** The loop owns this field and all below. */
@@ -53,9 +44,8 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
 
   private Runnable onGone = NOTHING;
   private Runnable onEnd = NOTHING;
-  private final long startedNanos;
 
-  private UnaryCall(
+  UnaryCall(
       ServerCall<Q, R> call,
       Metadata headers,
       FrontendLoop loop,
@@ -63,35 +53,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       Door door,
       Q unreadable,
       BiConsumer<UnaryCall<Q, R>, Q> handler) {
-    this.call = call;
+    super(call, loop, services, door, unreadable);
     this.credentials = door.credentials(headers);
-    this.loop = loop;
-    this.startedNanos = loop.nanoTime();
-    this.openCalls = services.openCalls();
-    this.gate = services.gate();
-    this.fairRateLimit = services.fairRateLimit();
-    this.door = door;
-    this.unreadable = unreadable;
     this.handler = handler;
-    this.connection = Connections.of(call);
-    this.address = Connections.address(call);
-    this.host = Strings.nullToEmpty(call.getAuthority());
-  }
-
-  /**
-   * @param unreadable stands for unreadable requests; compare it by identity
-   */
-  static <Q, R> ServerCall.Listener<Q> start(
-      ServerCall<Q, R> call,
-      Metadata headers,
-      FrontendLoop loop,
-      FrontendServices services,
-      Door door,
-      Q unreadable,
-      BiConsumer<UnaryCall<Q, R>, Q> handler) {
     // Request two messages, so that gRPC notices a client that wrongly sends a second one.
     call.request(2);
-    return new UnaryCall<>(call, headers, loop, services, door, unreadable, handler);
   }
 
   @Override
@@ -113,27 +79,9 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     loop.execute(this::leave);
   }
 
-  @Override
-  public String address() {
-    return address;
-  }
-
-  /**
-   * Returns the host by which the client reaches this one, such as {@code host1:8055}. A client may
-   * write anything there.
-   */
-  public String host() {
-    return host;
-  }
-
   /** Returns the token that the client has sent. Only {@link #caller} tells whether it is valid. */
   public Optional<AccessToken> token() {
     return AccessToken.in(credentials.authorization());
-  }
-
-  /** Returns the id of the call's connection. */
-  public long connection() {
-    return connection;
   }
 
   @Override
@@ -170,6 +118,20 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     return call.getAttributes().get(Connections.HTTP) == null ? lane.withdraw() : lane.abandon();
   }
 
+  /** Sends a command in the caller's name. */
+  public CommandLane submit(Destination to, Command command, OutcomeListener listener) {
+    return submit(services.commands(caller(), "", to, listener), List.of(command));
+  }
+
+  /** Sends commands through a lane, and withdraws them if the client leaves. */
+  public CommandLane submit(CommandLane lane, List<? extends Command> commands) {
+    if (isPending()) {
+      commands.forEach(lane::add);
+      onGone(() -> withdraw(lane));
+    }
+    return lane;
+  }
+
   /** Sets the task to run when the call ends in any way. */
   public void onEnd(Runnable task) {
     onEnd = task;
@@ -183,7 +145,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   /** Does the same with response headers. */
   public void reply(R reply, Metadata headers) {
     if (finish()) {
-      fairRateLimit.takeAnswer(client, address, bytes(reply) / BYTES_PER_CALL);
+      services.fairRateLimit().takeAnswer(client, address(), bytes(reply) / BYTES_PER_CALL);
       call.sendHeaders(headers);
       call.sendMessage(reply);
       close(Status.OK);
@@ -204,7 +166,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     if (done) {
       return;
     }
-    if (openCalls.hasRoom() || loop.nanoTime() - startedNanos > PATIENCE_NANOS) {
+    if (services.openCalls().hasRoom() || loop.nanoTime() - startedNanos() > PATIENCE_NANOS) {
       task.run();
     } else {
       loop.after(PAUSE_MS, () -> inTurn(task));
@@ -230,11 +192,6 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     gone.run();
   }
 
-  @Override
-  public long startedNanos() {
-    return startedNanos;
-  }
-
   private void begin() {
     if (done) {
       return;
@@ -242,7 +199,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     // The call may wait long. Its handler keeps only the parts of the request that it needs.
     Q taken = request;
     request = null;
-    if (!openCalls.add(this)) {
+    if (!services.openCalls().add(this)) {
       fail(OpenCalls.TOO_MANY);
     } else if (taken == unreadable) {
       fail(
@@ -251,7 +208,9 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
                   "the request can't be read: it must be valid UTF-8, and smaller than 128 KB")
               .status());
     } else {
-      gate.admit(credentials, door.audience().apply(taken), door.turn(), new AtGate(taken));
+      services
+          .gate()
+          .admit(credentials, door.audience().apply(taken), door.turn(), new AtGate(taken));
     }
   }
 
@@ -274,13 +233,13 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       Q admitted = taken;
       taken = null;
       pass = given;
-      client = FairRateLimit.client(given.principal(), connection);
+      client = FairRateLimit.client(given.principal(), connection());
       answerInTurn(() -> handler.accept(UnaryCall.this, admitted));
     }
 
     @Override
     public void onRefused(Principal principal, Status why) {
-      client = FairRateLimit.client(principal, connection);
+      client = FairRateLimit.client(principal, connection());
       answerInTurn(() -> refuse(why));
     }
 
@@ -306,7 +265,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     if (done) {
       return;
     }
-    long waitMs = fairRateLimit.takeCall(client, address, door.turn());
+    long waitMs = services.fairRateLimit().takeCall(client, address(), door.turn());
     if (waitMs == 0) {
       answer.run();
     } else if (waitMs <= FairRateLimit.CALL_WAIT_MS) {
@@ -320,7 +279,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     } else if (door.turn() == Turn.IN_THE_END) {
       loop.after(waitMs, () -> answerInTurn(answer));
     } else {
-      ApiError refusal = fairRateLimit.callRefusal(waitMs);
+      ApiError refusal = services.fairRateLimit().callRefusal(waitMs);
       loop.after(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
     }
   }
@@ -336,7 +295,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       return false;
     }
     done = true;
-    openCalls.remove(this);
+    services.openCalls().remove(this);
     if (pass != null) {
       pass.leave();
     }

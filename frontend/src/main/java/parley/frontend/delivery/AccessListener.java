@@ -11,7 +11,7 @@ import parley.log.TokenDigest;
 public interface AccessListener {
 
   /** See {@link TimelineEvent.AccountChanged}. */
-  void onAccountChanged(String user, boolean hasNewPassword);
+  default void onAccountChanged(String user, boolean hasNewPassword) {}
 
   /** See {@link TimelineEvent.AccountChanged#revokes}. */
   default void onTokensRevoked(String user, Predicate<TokenDigest> revoked) {}
@@ -26,8 +26,8 @@ public interface AccessListener {
   default void onSecondFactorsChanged(String user, boolean hasAny) {}
 
   /** A user was removed, with all tokens. */
-  void onUserRemoved(String user);
+  default void onUserRemoved(String user) {}
 
   /** {@link AppliedTimeline#settings} has changed. */
-  void onSettingsChanged();
+  default void onSettingsChanged() {}
 }

@@ -17,7 +17,7 @@ public interface NoticeListener {
    *
    * @param post the index of the post or report; 0 if the author was removed with everything
    */
-  void onRemoved(String author, long post);
+  default void onRemoved(String author, long post) {}
 
   /**
    * In a talk of this user, somebody has written, deleted a message or left. That may be the user.

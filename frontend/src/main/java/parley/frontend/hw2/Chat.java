@@ -289,9 +289,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
             .setFollowedByIndex(index)
             .setUpToIndex(index)
             .setLimit(services.historyPosts());
-    services
-        .replicas()
-        .ask(client.reader(), Queries.history(newest), this::isPending, this::onHistory);
+    services.ask(client.reader(), Queries.history(newest), this::isPending, this::onHistory);
   }
 
   private void onHistory(HistoryReply history) {

@@ -89,27 +89,25 @@ final class ListMethod {
           question.call.refuse(Refusals.notMember(question.call.caller()));
           onAnswered();
         };
-    services
-        .replicas()
-        .ask(
-            question.call.caller().reader(refuse),
-            Queries.followees(
-                FolloweesRequest.newBuilder()
-                    .setUser(question.caller)
-                    .setWithNames(true)
-                    .setBehindIndex(from)
-                    .setLimit(Queries.NAMES_MAX)),
-            () -> true,
-            page -> {
-              int field = ListReply.JOINED_ROOMS_FIELD_NUMBER;
-              ByteString joined =
-                  before.concat(encode(field, page.getNamesList(), BYTES_MAX - before.size()));
-              if (!page.getMore() || joined.size() > BYTES_MAX - NAME_BYTES_MAX) {
-                reply(question, joined);
-              } else {
-                addJoined(question, joined, Iterables.getLast(page.getSinceList()));
-              }
-            });
+    services.ask(
+        question.call.caller().reader(refuse),
+        Queries.followees(
+            FolloweesRequest.newBuilder()
+                .setUser(question.caller)
+                .setWithNames(true)
+                .setBehindIndex(from)
+                .setLimit(Queries.NAMES_MAX)),
+        () -> true,
+        page -> {
+          int field = ListReply.JOINED_ROOMS_FIELD_NUMBER;
+          ByteString joined =
+              before.concat(encode(field, page.getNamesList(), BYTES_MAX - before.size()));
+          if (!page.getMore() || joined.size() > BYTES_MAX - NAME_BYTES_MAX) {
+            reply(question, joined);
+          } else {
+            addJoined(question, joined, Iterables.getLast(page.getSinceList()));
+          }
+        });
   }
 
   /**
@@ -128,24 +126,20 @@ final class ListMethod {
       addJoined(question, ByteString.EMPTY, 0);
       return;
     }
-    services
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.users(
-                UsersRequest.newBuilder()
-                    .setFrom(Math.toIntExact(nextId))
-                    .setLimit(Queries.NAMES_MAX)),
-            () -> true,
-            page -> {
-              add(page.getNamesList());
-              nextId = page.getNext();
-              if (page.getMore()) {
-                addAll(question);
-              } else {
-                addJoined(question, ByteString.EMPTY, 0);
-              }
-            });
+    services.ask(
+        Reader.HOST,
+        Queries.users(
+            UsersRequest.newBuilder().setFrom(Math.toIntExact(nextId)).setLimit(Queries.NAMES_MAX)),
+        () -> true,
+        page -> {
+          add(page.getNamesList());
+          nextId = page.getNext();
+          if (page.getMore()) {
+            addAll(question);
+          } else {
+            addJoined(question, ByteString.EMPTY, 0);
+          }
+        });
   }
 
   private void add(List<String> names) {

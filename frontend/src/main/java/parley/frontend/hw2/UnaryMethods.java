@@ -1,9 +1,9 @@
 package parley.frontend.hw2;
 
 import io.grpc.Status;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Refusals;
@@ -38,7 +38,7 @@ final class UnaryMethods {
       refuse(call, e);
       return;
     }
-    services.access().whenCurrent(call::isPending, () -> login(call, name));
+    call.whenCurrent(() -> login(call, name));
   }
 
   /** Refuses strangers in a closed community without a look at the name, which is a secret. */
@@ -156,9 +156,9 @@ final class UnaryMethods {
     } else if (command instanceof Command.Follow && services.full().getAsBoolean()) {
       call.fail(FrontendServices.NO_ROOM);
     } else {
-      services.submit(
-          call,
-          List.of(command),
+      call.submit(
+          Destination.COMMUNITY,
+          command,
           (done, outcome, index) -> {
             switch (outcome) {
               case INVALID_USER -> invalid.run();
@@ -171,9 +171,9 @@ final class UnaryMethods {
 
   private void create(UnaryCall<?, Reply> call, String name, UserPresence presence) {
     CommandLane commands =
-        services.submit(
-            call,
-            List.of(new Command.CreateUser(name)),
+        call.submit(
+            Destination.COMMUNITY,
+            new Command.CreateUser(name),
             (command, outcome, index) -> {
               call.reply(reply(Replies.login(outcome, name)));
               if (outcome != Outcome.DONE && outcome != Outcome.USER_EXISTS) {

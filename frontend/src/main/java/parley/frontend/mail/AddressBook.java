@@ -121,13 +121,8 @@ public final class AddressBook implements NoticeListener {
 
   private void load(String afterOwner) {
     isReading = true;
-    services
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.recordPage(RecordKind.EMAIL, 0, afterOwner),
-            () -> true,
-            this::onPage);
+    services.ask(
+        Reader.HOST, Queries.recordPage(RecordKind.EMAIL, 0, afterOwner), () -> true, this::onPage);
   }
 
   private void onPage(RecordPage page) {
@@ -150,13 +145,11 @@ public final class AddressBook implements NoticeListener {
   private void read(String owner) {
     queuedOwners.remove(owner);
     isReading = true;
-    services
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.records(owner, List.of(RecordKind.EMAIL), List.of()),
-            () -> true,
-            found -> update(owner, found));
+    services.ask(
+        Reader.HOST,
+        Queries.records(owner, List.of(RecordKind.EMAIL), List.of()),
+        () -> true,
+        found -> update(owner, found));
   }
 
   private void update(String owner, List<RecordsReply.Record> records) {

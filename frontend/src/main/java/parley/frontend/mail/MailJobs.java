@@ -3,10 +3,10 @@ package parley.frontend.mail;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Steps;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
@@ -85,28 +85,16 @@ public final class MailJobs {
         .toList();
   }
 
-  /** Reads an owner's live jobs on the loop, with a host's rights: authorize the caller first. */
-  public static void list(
-      FrontendServices services, String owner, BooleanSupplier isWanted, Consumer<List<Job>> then) {
-    Consumer<List<RecordsReply.Record>> decode =
-        records ->
-            then.accept(
-                records.stream()
-                    .map(stored -> Job.of(owner, stored))
-                    .filter(
-                        job -> job.isLive(services.timeline().cluster(), services.time().nowMs()))
-                    .toList());
-    services
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.records(owner, List.of(RecordKind.MAIL_JOB), List.of()),
-            isWanted,
-            decode);
-  }
-
-  /** Does the same on a blocking thread. */
-  public static List<Job> list(HostSteps host, String owner) {
-    return host.await(jobs -> list(host.services(), owner, () -> !jobs.isDone(), jobs::complete));
+  /** Reads an owner's live jobs with a host's rights: authorize the caller first. Blocks. */
+  public static List<Job> list(Steps steps, String owner) {
+    FrontendServices services = steps.services();
+    Predicate<Job> isLive =
+        job -> job.isLive(services.timeline().cluster(), services.time().nowMs());
+    return steps.ask(
+        Reader.HOST,
+        Queries.records(owner, List.of(RecordKind.MAIL_JOB), List.of())
+            .map(
+                records ->
+                    records.stream().map(stored -> Job.of(owner, stored)).filter(isLive).toList()));
   }
 }

@@ -287,17 +287,5 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
       add(new Task(TaskType.EXPIRY, user), 0);
       checkNews(user, 0);
     }
-
-    @Override
-    public void onRemoved(String author, long post) {}
-
-    @Override
-    public void onAccountChanged(String user, boolean hasNewPassword) {}
-
-    @Override
-    public void onUserRemoved(String user) {}
-
-    @Override
-    public void onSettingsChanged() {}
   }
 }

@@ -55,6 +55,4 @@ public final class NewsMails implements NoticeListener {
   }
 
   /** Does nothing, because each attempt reads the items again. */
-  @Override
-  public void onRemoved(String author, long post) {}
 }

@@ -228,9 +228,6 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   }
 
   @Override
-  public void onRemoved(String author, long post) {}
-
-  @Override
   public void onAccountChanged(String user, boolean hasNewPassword) {
     if (plan.isPresent() || isListing) {
       changed.add(user);
@@ -241,10 +238,4 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   public void onStandingChanged(String user, Standing standing) {
     onAccountChanged(user, false);
   }
-
-  @Override
-  public void onUserRemoved(String user) {}
-
-  @Override
-  public void onSettingsChanged() {}
 }

@@ -117,24 +117,14 @@ public final class PostReferences {
       Origin origin,
       BooleanSupplier isWanted,
       Consumer<CommandLane.Found> then) {
-    reads.read(
-        new ReadIndex.Read() {
-          @Override
-          public void onCurrent() {
-            if (!isWanted.getAsBoolean()) {
-              return;
-            }
-            // Read the format only now. A frontend that has just started does not know it earlier.
-            if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
-              then.accept(new CommandLane.Found(commands, Optional.empty()));
-            } else {
-              new Search(commands, origin, isWanted, then).findUsers();
-            }
-          }
-
-          @Override
-          public boolean isWanted() {
-            return isWanted.getAsBoolean();
+    reads.whenCurrent(
+        isWanted,
+        () -> {
+          // Read the format only now. A frontend that has just started does not know it earlier.
+          if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
+            then.accept(new CommandLane.Found(commands, Optional.empty()));
+          } else {
+            new Search(commands, origin, isWanted, then).findUsers();
           }
         });
   }

@@ -1,8 +1,13 @@
 package parley.frontend.replicas;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A read from a replica, typed by its answer. {@link Queries} and {@link Lookup} create queries,
@@ -29,6 +34,15 @@ public abstract class Query<A> {
     return of((asker, then) -> then.accept(answer));
   }
 
+  /**
+   * Returns a query that a step on the loop answers, such as a read from a cache.
+   *
+   * @param step takes whether the answer is still wanted, and its receiver
+   */
+  public static <A> Query<A> step(BiConsumer<BooleanSupplier, Consumer<A>> step) {
+    return of((asker, then) -> step.accept(asker.isWanted(), then));
+  }
+
   /** Converts the answer. */
   public final <B> Query<B> map(Function<A, B> convert) {
     return of((asker, then) -> start(asker, answer -> then.accept(convert.apply(answer))));
@@ -37,5 +51,33 @@ public abstract class Query<A> {
   /** Continues with a further query for the same reader. */
   public final <B> Query<B> flatMap(Function<A, Query<B>> next) {
     return of((asker, then) -> start(asker, answer -> next.apply(answer).start(asker, then)));
+  }
+
+  /** Asks both queries at once, so that they can share a call, and joins their answers. */
+  public final <B, C> Query<C> and(Query<B> other, BiFunction<A, B, C> join) {
+    return of(
+        (asker, then) -> {
+          List<A> first = new ArrayList<>(1);
+          List<B> second = new ArrayList<>(1);
+          Runnable ifBoth =
+              () -> first.forEach(a -> second.forEach(b -> then.accept(join.apply(a, b))));
+          start(
+              asker,
+              answer -> {
+                first.add(answer);
+                ifBoth.run();
+              });
+          other.start(
+              asker,
+              answer -> {
+                second.add(answer);
+                ifBoth.run();
+              });
+        });
+  }
+
+  /** Asks this query for a changed reader. Queries that follow it keep the original one. */
+  public final Query<A> as(UnaryOperator<Reader> change) {
+    return of((asker, then) -> start(asker.with(change.apply(asker.reader())), then));
   }
 }

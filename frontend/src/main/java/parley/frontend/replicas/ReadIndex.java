@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 
 /**
@@ -40,13 +41,11 @@ public final class ReadIndex {
   /** Identifies the current pause; null if there is none. */
   private Object pause;
 
-  /** Uses an up-to-date timeline. */
-  public interface Read {
-    /** This frontend has applied everything that was committed before the read was requested. */
-    void onCurrent();
-
-    /** Returns whether somebody still waits for this read. */
-    boolean isWanted();
+  /** A read that waits for an up-to-date timeline. */
+  private record Read(BooleanSupplier isWanted, Runnable then) {
+    boolean isAbandoned() {
+      return !isWanted.getAsBoolean();
+    }
   }
 
   /** Sends a question to the primary. */
@@ -60,19 +59,19 @@ public final class ReadIndex {
   }
 
   /**
-   * Runs the read as soon as this frontend has applied everything that was committed before this
-   * call.
+   * Continues when this frontend has applied everything that was committed before this call, if
+   * somebody still waits.
    */
-  public void read(Read read) {
-    waiting.add(read);
+  public void whenCurrent(BooleanSupplier isWanted, Runnable then) {
+    waiting.add(new Read(isWanted, then));
     maybeAsk();
   }
 
   /** Drops reads for which nobody waits any more. Call it regularly. */
   public void dropUnwanted() {
-    waiting.removeIf(read -> !read.isWanted());
-    asked.removeIf(read -> !read.isWanted());
-    confirmed.forEach(round -> round.removeIf(read -> !read.isWanted()));
+    waiting.removeIf(Read::isAbandoned);
+    asked.removeIf(Read::isAbandoned);
+    confirmed.forEach(round -> round.removeIf(Read::isAbandoned));
     // If all asked reads are gone, the answer is ignored, and would not start the next question.
     maybeAsk();
   }
@@ -118,7 +117,11 @@ public final class ReadIndex {
         index,
         () -> {
           confirmed.remove(round);
-          round.forEach(Read::onCurrent);
+          for (Read read : round) {
+            if (!read.isAbandoned()) {
+              read.then.run();
+            }
+          }
         });
     maybeAsk();
   }

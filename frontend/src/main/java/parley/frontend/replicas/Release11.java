@@ -153,8 +153,8 @@ record Release11(HistoryRequest.Details details) {
             .limit(RELATED_MAX)
             .toList();
     String muting = details.getIsOwn() ? details.getViewer() : "";
-    return Query.<Lookup.Found>of(
-            (asker, then) -> Lookup.of(wanted).start(asker.withoutMutedBy(muting), then))
+    return Lookup.of(wanted)
+        .as(reader -> reader.withoutMutedBy(muting))
         .flatMap(
             found -> {
               page.addAllMutedPosts(found.reply().getMutedList());
@@ -184,7 +184,8 @@ record Release11(HistoryRequest.Details details) {
         Queries.profiles(
                 details.getViewer().isEmpty() ? List.of() : List.of(details.getViewer()), "")
             .flatMap(viewer -> counts(posts, viewer));
-    return Query.<Lookup.Found>of((asker, then) -> counts.start(asker.withoutMutedBy(""), then))
+    return counts
+        .as(reader -> reader.withoutMutedBy(""))
         .map(
             found -> {
               page.putAllPolls(found.reply().getPollsMap());

@@ -44,8 +44,8 @@ public final class ReplicaReader {
       return RecordKind.of(recordKind).orElseThrow().existsIn(owner.replicas.logFormat());
     }
 
-    Asker withoutMutedBy(String user) {
-      return new Asker(owner, reader.withoutMutedBy(user), isWanted, insteadOfRetry);
+    Asker with(Reader other) {
+      return new Asker(owner, other, isWanted, insteadOfRetry);
     }
 
     void whenApplied(long index, Runnable then) {

@@ -66,9 +66,6 @@ public final class TimelineTail {
     timeline.onNotices(
         new NoticeListener() {
           @Override
-          public void onRemoved(String author, long post) {}
-
-          @Override
           public void onRecordChanged(String owner, RecordKind kind, long key) {
             replicas.onLogFormat(kind.format());
           }

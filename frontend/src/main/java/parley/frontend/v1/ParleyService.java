@@ -41,7 +41,6 @@ import parley.frontend.v1.notifications.AnnouncementsMethod;
 import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.notifications.ReadReceiptsMethod;
 import parley.frontend.v1.notifications.ThreadMuteMethods;
-import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.personal.FilterMethods;
@@ -58,7 +57,6 @@ import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
-import parley.frontend.v1.posts.ResentPostLookup;
 import parley.frontend.v1.posts.ThreadMethods;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.push.PushMethods;
@@ -72,7 +70,6 @@ import parley.frontend.v1.retention.RetentionMethods;
 import parley.frontend.v1.scheduled.ScheduleMethods;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.PostSender;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.frontend.v1.talks.DeleteMessageMethod;
@@ -118,23 +115,16 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(LockMethods.CALLS, s -> new LockMethods(s.pages)),
           new Feature<>(
               PostMethods.CALLS,
-              s ->
-                  new PostMethods(
-                      s.services, s.personal, s.readings, s.handlers, s.resent, s.sender)),
+              s -> new PostMethods(s.services, s.personal, s.handlers, s.sender)),
           new Feature<>(
-              PostStream.CALLS,
-              s ->
-                  call ->
-                      new PostStream(
-                          s.services, s.personal, s.readings, s.userNames, s.resent, s.loop, call)),
+              PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages, s.sender)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal, s.sender)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
           new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
-          new Feature<>(
-              ReactionMethods.CALLS, s -> new ReactionMethods(s.services, s.readings, s.pages)),
+          new Feature<>(ReactionMethods.CALLS, s -> new ReactionMethods(s.pages)),
           new Feature<>(PictureUploads.CALLS, s -> call -> s.uploads.open(s.userNames, call)),
           new Feature<>(
               PictureUploads.DOCUMENT_CALLS,
@@ -144,24 +134,16 @@ public final class ParleyService implements AutoCloseable {
               s ->
                   call ->
                       new DocumentDownload(
-                          s.loop,
-                          s.services,
-                          s.userNames,
-                          s.files,
-                          TalkReader.withOwnMessages(call),
-                          call)),
+                          s.loop, s.userNames, s.files, TalkReader.withOwnMessages(call), call)),
           new Feature<>(PictureMethods.CALLS, s -> new PictureMethods(s.talks::readIfProven)),
           new Feature<>(
-              TimelineMethods.CALLS,
-              s -> new TimelineMethods(s.services, s.readings, s.pages, s.talks)),
+              TimelineMethods.CALLS, s -> new TimelineMethods(s.services, s.pages, s.talks)),
           new Feature<>(
               HomeTimelineWatch.CALLS,
               s ->
                   call ->
                       new HomeTimelineWatch(
-                          s.services,
                           s.personal,
-                          s.readings,
                           s.userNames,
                           s.openWatches,
                           s.inboxes,
@@ -208,7 +190,6 @@ public final class ParleyService implements AutoCloseable {
   private final PushSettings pushSettings;
   private final PushSender pushSender;
   private final MailSender mail;
-  private final ReadBarrier readings;
   private final PushKeys pushKeys;
   private final UserNames userNames;
   private final Handlers handlers;
@@ -217,7 +198,6 @@ public final class ParleyService implements AutoCloseable {
   private final EditedPostReader editedPosts;
   private final Passwords passwords;
   private final PostSender sender;
-  private final ResentPostLookup resent;
   private final TalkReader talks;
   private final Inboxes inboxes;
   private final NoticeRouter notices;
@@ -242,28 +222,19 @@ public final class ParleyService implements AutoCloseable {
     this.pushSettings = pushSettings;
     this.pushSender = pushSender;
     this.mail = mail;
-    this.readings = new ReadBarrier(services);
     this.pushKeys = new PushKeys(pushSettings);
-    this.userNames = new UserNames(services, readings);
-    this.handlers = new Handlers(loop, services);
+    this.userNames = new UserNames();
+    this.handlers = new Handlers(loop);
     this.personal = new PersonalRulesCache(services);
     this.editedPosts = new EditedPostReader(loop, services, personal);
-    this.pages = new Pages(loop, services, readings, personal);
+    this.pages = new Pages(loop, services, personal);
     this.passwords = new Passwords(services.platform(), loop);
     this.sender = new PostSender(services);
-    this.resent = new ResentPostLookup(services, readings);
-    this.talks = new TalkReader(services, personal);
+    this.talks = new TalkReader(personal);
     this.notices =
         new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);
-    this.inboxes = new Inboxes(loop, personal, new UnreadCount(services), new TalkNews(talks));
-    this.notifications =
-        new NotificationMethods(
-            services,
-            pages,
-            personal,
-            new UnreadCount(services),
-            new TalkNews(talks),
-            new AnnouncementsMethod(pages));
+    this.inboxes = new Inboxes(loop, personal, services);
+    this.notifications = new NotificationMethods(pages, personal, new TalkNews(talks));
   }
 
   /** Starts the timers. Call it before the loop starts, or on the loop. */
@@ -325,7 +296,7 @@ public final class ParleyService implements AutoCloseable {
 
   private ServerServiceDefinition define(ServiceDescriptor service, List<Feature<?>> features) {
     ServiceBuilder builder = new ServiceBuilder(service, loop, services);
-    Rpc.Server server = new Rpc.Server(builder, userNames, readings, handlers);
+    Rpc.Server server = new Rpc.Server(builder, userNames, handlers);
     features.forEach(feature -> feature.bind(server, this));
     return builder.build();
   }

@@ -21,7 +21,7 @@ class Release11Test extends MastodonTest {
   void converse() throws Exception {
     json(alice, "POST /api/v1/accounts/2/follow");
     json(bob, "POST /api/v1/accounts/1/follow");
-    String post = post(alice, "Tea, @bob?");
+    String post = post(alice, "#Tea, @bob?");
     String deleted = post(alice, "Coffee?");
     json(bob, STATUSES, "status", "Yes", "in_reply_to_id", post);
     String quote = id(json(bob, STATUSES, "status", "Look", "quoted_status_id", post));
@@ -45,6 +45,11 @@ class Release11Test extends MastodonTest {
         "/api/v1/statuses/BOOST",
         "/api/v1/statuses/POST/context",
         "/api/v1/notifications",
+        "/api/v1/statuses/POST/favourited_by",
+        "/api/v1/statuses/POST/reblogged_by",
+        "/api/v1/statuses/POST/quotes",
+        "/api/v1/bookmarks",
+        "/api/v1/timelines/tag/tea",
         "/api/v1/accounts/1/followers",
         "/api/v1/accounts/1/following",
         "/v1/users/alice/home?withParents=true&pageSize=3"

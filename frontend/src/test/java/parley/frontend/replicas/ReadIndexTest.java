@@ -63,7 +63,7 @@ class ReadIndexTest {
 
   private Client read() {
     Client client = new Client();
-    reads.read(client);
+    reads.whenCurrent(() -> !client.hasLeft, () -> client.hasRead = true);
     return client;
   }
 
@@ -71,18 +71,8 @@ class ReadIndexTest {
     reads.onConfirmed(questions.get(question), 0);
   }
 
-  private static final class Client implements ReadIndex.Read {
+  private static final class Client {
     boolean hasLeft;
     boolean hasRead;
-
-    @Override
-    public void onCurrent() {
-      hasRead = true;
-    }
-
-    @Override
-    public boolean isWanted() {
-      return !hasLeft;
-    }
   }
 }

@@ -123,7 +123,16 @@ class QueryService implements StoreGrpc.AsyncService, BindableService {
       if (handler == null) {
         throw invalid("request %d of a batch names no query".formatted(parts.size() + 1));
       }
-      parts.add(handler.parse(part.getRequest()));
+      try {
+        parts.add(handler.parse(part.getRequest()));
+      } catch (StatusRuntimeException unreadable) {
+        throw Status.INVALID_ARGUMENT
+            .withDescription(
+                "request %d of a batch is not a valid %s request"
+                    .formatted(parts.size() + 1, part.getMethod()))
+            .withCause(unreadable)
+            .asRuntimeException();
+      }
     }
     return parts;
   }

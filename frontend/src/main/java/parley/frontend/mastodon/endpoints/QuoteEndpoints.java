@@ -1,7 +1,7 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
-import java.util.List;
+import java.util.function.LongFunction;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.QuoteEntities;
@@ -30,24 +30,24 @@ final class QuoteEndpoints {
 
   private static Response quotes(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    ListQuotesRequest question =
+    ListQuotesRequest.Builder question =
         ListQuotesRequest.newBuilder()
-            .setIndex(request.post(request.id()).getIndex())
             .setViewer(request.viewer())
             .setRange(pageLinks.range())
-            .build();
-    ForwardPage<Post> page =
-        ForwardPage.find(
+            .setWithUsers(true);
+    LongFunction<ForwardPage.Source<Post>> quotes =
+        post ->
             ForwardPage.source(
                 request,
                 ParleyGrpc.getListQuotesMethod(),
-                question,
-                ListQuotesResponse::getPostsList),
-            pageLinks.limit(),
-            "");
+                question.setIndex(post).build(),
+                ListQuotesResponse::getPostsList,
+                ListQuotesResponse::getUsersList);
+    ForwardPage<Post> page =
+        ForwardPage.find(StatusEndpoints.listOf(request, quotes), pageLinks.limit(), "");
     return pageLinks.answer(
         page.items().stream().map(Post::getIndex).toList(),
-        request.statuses(page.items(), List.of()),
+        request.statuses(page.items(), page.users()),
         !page.next().isEmpty());
   }
 

@@ -2,6 +2,7 @@ package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
 import java.util.List;
+import java.util.function.LongFunction;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -17,6 +18,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.RemoveReactionRequest;
+import parley.proto.v1.User;
 
 /** Adds, removes and lists favourites, boosts and bookmarks. */
 final class ReactionEndpoints {
@@ -104,10 +106,12 @@ final class ReactionEndpoints {
                 .setUser(self)
                 .setReaction(reaction)
                 .setViewer(self)
+                .setWithUsers(true)
                 .build(),
-            ListReactedPostsResponse::getPostsList);
+            ListReactedPostsResponse::getPostsList,
+            ListReactedPostsResponse::getUsersList);
     ForwardPage<Post> page = ForwardPage.read(pageLinks, Post::getIndex, reacted);
-    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items(), List.of()));
+    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items(), page.users()));
   }
 
   /** Lists the users who have reacted to a post. A message has none. */
@@ -120,15 +124,15 @@ final class ReactionEndpoints {
   }
 
   private static Response reactors(AppRequest request, Reaction reaction) {
-    long index = request.post(request.id()).getIndex();
-    return AccountEndpoints.list(
-        request,
-        AccountEndpoints.withLastPosts(
-            request,
+    ListReactorsRequest.Builder question =
+        ListReactorsRequest.newBuilder().setReaction(reaction).setWithLastPosts(true);
+    LongFunction<ForwardPage.Source<User>> reactors =
+        post ->
             ForwardPage.source(
                 request,
                 ParleyGrpc.getListReactorsMethod(),
-                ListReactorsRequest.newBuilder().setIndex(index).setReaction(reaction).build(),
-                ListReactorsResponse::getUsersList)));
+                question.setIndex(post).build(),
+                ListReactorsResponse::getUsersList);
+    return AccountEndpoints.list(request, StatusEndpoints.listOf(request, reactors));
   }
 }

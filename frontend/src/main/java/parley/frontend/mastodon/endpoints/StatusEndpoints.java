@@ -2,6 +2,7 @@ package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.function.LongFunction;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
@@ -10,6 +11,7 @@ import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
@@ -94,6 +96,20 @@ final class StatusEndpoints {
                     request.id(),
                     () -> status(request, request.post(request.id())),
                     found -> MessageEndpoints.status(request, found.message())));
+  }
+
+  /**
+   * Returns a list that belongs to the post in the path. Only an empty page reads the post, to tell
+   * a missing one, or to follow a boost.
+   */
+  static <T> ForwardPage.Source<T> listOf(
+      AppRequest request, LongFunction<ForwardPage.Source<T>> list) {
+    long id = request.id();
+    return (size, token) -> {
+      ForwardPage<T> page = list.apply(id).read(size, token);
+      long post = page.items().isEmpty() ? request.post(id).getIndex() : id;
+      return post == id ? page : list.apply(post).read(size, token);
+    };
   }
 
   /** Reads some posts by their ids, and leaves out those that do not exist. */

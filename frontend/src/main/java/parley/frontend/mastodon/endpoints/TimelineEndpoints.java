@@ -236,13 +236,14 @@ final class TimelineEndpoints {
     search
         .setPageSize(pageLinks.limit())
         .setRange(pageLinks.range())
-        .setViewer(pageLinks.request().viewer());
+        .setViewer(pageLinks.request().viewer())
+        .setWithUsers(true);
     return page(
         pageLinks,
         ParleyGrpc.getSearchPostsMethod(),
         search.build(),
         SearchPostsResponse::getPostsList,
-        found -> List.of());
+        SearchPostsResponse::getUsersList);
   }
 
   /** Reads further tags. Like Mastodon, it ignores all after the fourth. */

@@ -12,19 +12,25 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import parley.frontend.error.AppErrors;
+import parley.proto.v1.User;
 
 /**
  * A page of a list that {@code parley.v1} reads only forward. Apps also go back.
  *
  * @param next the token of the next page; empty on the last one
+ * @param users those of the items' users who came with them
  */
-public record ForwardPage<T>(List<T> items, String next) {
+public record ForwardPage<T>(List<T> items, String next, List<User> users) {
 
   /** The largest page of {@code parley.v1}. */
   public static final int WIDEST = 1_000;
 
   /** Going back reads the list from its beginning, but no further than this. */
   private static final int BACK_MAX = 10_000;
+
+  public ForwardPage(List<T> items, String next) {
+    this(items, next, List.of());
+  }
 
   /** Reads the list from a token on; an empty token stands for its beginning. */
   public interface Source<T> {
@@ -55,9 +61,19 @@ public record ForwardPage<T>(List<T> items, String next) {
    */
   public static <Q extends Message, R extends Message, T> Source<T> source(
       AppRequest request, MethodDescriptor<Q, R> method, Q question, Function<R, List<T>> items) {
+    return source(request, method, question, items, found -> List.of());
+  }
+
+  /** Does the same for a list whose pages bring their users. */
+  public static <Q extends Message, R extends Message, T> Source<T> source(
+      AppRequest request,
+      MethodDescriptor<Q, R> method,
+      Q question,
+      Function<R, List<T>> items,
+      Function<R, List<User>> users) {
     return (size, token) -> {
       R found = request.call(method, forPage(question, size, token));
-      return new ForwardPage<>(items.apply(found), nextToken(found));
+      return new ForwardPage<>(items.apply(found), nextToken(found), users.apply(found));
     };
   }
 

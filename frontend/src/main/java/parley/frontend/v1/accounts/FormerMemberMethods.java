@@ -14,8 +14,11 @@ import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
+import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkMapping;
@@ -105,25 +108,33 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
 
   private ListPostsResponse listPosts(Call call, ListRequest request) {
     int author = check(call, request.getGrant());
-    Pages.Postings page =
+    Stretch stretch = pages.range(call, ResumeToken.POSTS, request.getPageToken());
+    Slice<Posting> page =
         read(
             call,
             request,
+            stretch,
             List.of(PostingKind.POSTS.key(author), PostingKind.groupPosts(author)),
             Command.Post.class);
     return ListPostsResponse.newBuilder()
         .addAllPosts(PostingPage.posts(page.entries()))
-        .setNextPageToken(page.nextPageToken())
+        .setNextPageToken(stretch.token(page.next()))
         .build();
   }
 
   private ListMessagesResponse listMessages(Call call, ListRequest request) {
     int author = check(call, request.getGrant());
-    Pages.Postings page =
-        read(call, request, List.of(PostingKind.SENT.key(author)), Command.TalkMessage.class);
+    Stretch stretch = pages.range(call, ResumeToken.POSTS, request.getPageToken());
+    Slice<Posting> page =
+        read(
+            call,
+            request,
+            stretch,
+            List.of(PostingKind.SENT.key(author)),
+            Command.TalkMessage.class);
     Set<String> visible = visibleRecipients(call, request.getGrant().getProfile().getName(), page);
-    var response = ListMessagesResponse.newBuilder().setNextPageToken(page.nextPageToken());
-    for (PostingPage.Posting sent : page.entries()) {
+    var response = ListMessagesResponse.newBuilder().setNextPageToken(stretch.token(page.next()));
+    for (Posting sent : page.entries()) {
       response.addMessages(
           TalkMapping.encode(
               sent.index(), (Command.InTalk) sent.command(), name -> !visible.contains(name)));
@@ -132,7 +143,7 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
   }
 
   /** Leaves out deleted users, and those who block the author. */
-  private static Set<String> visibleRecipients(Call call, String author, Pages.Postings page) {
+  private static Set<String> visibleRecipients(Call call, String author, Slice<Posting> page) {
     List<String> names =
         page.entries().stream()
             .flatMap(sent -> ((Command.InTalk) sent.command()).others().stream())
@@ -144,17 +155,14 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
         .collect(Collectors.toSet());
   }
 
-  private Pages.Postings read(
-      Call call, ListRequest request, List<Long> lists, Class<? extends Command> kind) {
-    var selection =
-        new PostingPage.Selection(
-            lists,
-            HOST,
-            posting -> kind.isInstance(posting.command()),
-            PageSize.of(request.getPageSize()),
-            PageSize.BYTES_MAX);
-    return pages.postings(
-        call, selection, pages.range(call, ResumeToken.POSTS, request.getPageToken()));
+  private static Slice<Posting> read(
+      Call call,
+      ListRequest request,
+      Stretch stretch,
+      List<Long> lists,
+      Class<? extends Command> kind) {
+    PostingPage page = new PostingPage(lists, PageSize.of(request.getPageSize()));
+    return call.ask(HOST, page.where(posting -> kind.isInstance(posting.command())).read(stretch));
   }
 
   private DocumentFile findDocument(Call call, FindDocumentRequest request) {

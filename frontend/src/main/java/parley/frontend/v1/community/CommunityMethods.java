@@ -100,7 +100,7 @@ public record CommunityMethods(
   private Community withOwnSettings(Call call, Community community) {
     Community.Builder result = community.toBuilder();
     if (call.caller() instanceof Principal.SignedIn user) {
-      PersonalRules rules = call.await(then -> personal.read(user.name(), call::isPending, then));
+      PersonalRules rules = call.ask(personal.of(user.name()));
       result.setFollowersOnlyDefault(rules.defaults().getFollowersOnly());
     }
     if (community.getSendsEmail()

@@ -5,8 +5,10 @@ import parley.frontend.call.Audience;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
@@ -35,7 +37,7 @@ public record DeedsMethod(Pages pages) {
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.DEEDS, request.getPageToken());
     long list = PostingKind.DEEDS.key(PostingKind.EVERYBODY);
-    Pages.Postings page = pages.postings(call, call.reader(), list, stretch, size);
+    Slice<Posting> page = call.ask(new PostingPage(List.of(list), size).read(stretch));
     ListDeedsResponse.Builder response = ListDeedsResponse.newBuilder();
     int bytes = 0;
     for (Posting posting : page.entries()) {
@@ -46,7 +48,7 @@ public record DeedsMethod(Pages pages) {
         return response.setNextPageToken(stretch.token(posting.index())).build();
       }
     }
-    return response.setNextPageToken(page.nextPageToken()).build();
+    return response.setNextPageToken(stretch.token(page.next())).build();
   }
 
   private static Deed encode(Call call, Posting posting) {

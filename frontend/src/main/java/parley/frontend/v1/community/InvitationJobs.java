@@ -34,8 +34,7 @@ public final class InvitationJobs {
     if (Deed.isHost(inviter) || !call.services().sendsMail()) {
       return List.of();
     }
-    List<Job> all =
-        call.await(then -> MailJobs.list(call.services(), inviter, call::isPending, then));
+    List<Job> all = MailJobs.list(call, inviter);
     return all.stream().filter(job -> job.value().getKind() == MailJob.Kind.INVITATION).toList();
   }
 

@@ -9,15 +9,14 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.PostingKind;
 import parley.proto.v1.ListGroupPostsRequest;
@@ -38,22 +37,17 @@ record OwnGroupPosts(Pages pages) {
         request.getGroup().isEmpty()
             ? GroupRef.NONE
             : GroupAccess.find(call, request.getGroup()).ref();
-    if (!call.knows(EntryCodec.GROUP_FORMAT)) {
-      return ListPostsResponse.getDefaultInstance();
-    }
     int author = call.actAs(new NamedUser("own", call.reader().caller())).id();
-    PostingPage.Selection selection =
-        new PostingPage.Selection(
-            List.of(PostingKind.groupPosts(author)),
-            Reader.HOST.withGroups(),
-            posting ->
-                posting.post().isPresent() && (group.isNone() || posting.group().equals(group)),
-            size,
-            PageSize.BYTES_MAX);
-    Pages.Postings page = pages.postings(call, selection, stretch);
+    PostingPage own =
+        new PostingPage(List.of(PostingKind.groupPosts(author)), size)
+            .where(
+                posting ->
+                    posting.post().isPresent()
+                        && (group.isNone() || posting.group().equals(group)));
+    Slice<PostingPage.Posting> page = call.ask(Reader.HOST.withGroups(), own.read(stretch));
     return ListPostsResponse.newBuilder()
         .addAllPosts(withDetails(call, Viewer.find(call, request.getViewer()), page.entries()))
-        .setNextPageToken(page.nextPageToken())
+        .setNextPageToken(stretch.token(page.next()))
         .build();
   }
 

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import parley.frontend.replicas.Queries;
-import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
@@ -39,12 +39,17 @@ public record AnnouncementsMethod(Pages pages) {
     Viewer.check(call.rules(), request.getViewer());
     int size = PageSize.of(request.getPageSize());
     Stretch range = pages.range(call, ResumeToken.ANNOUNCEMENTS, request.getPageToken());
-    Pages.Postings page =
+    Slice<Posting> page =
         request.getWithPast()
-            ? readPast(call, range, size)
-            : new Pages.Postings(begin(call, call.reader(), range).get(), "");
+            ? call.ask(AnnouncementReader.page(range, size))
+            : new Slice<>(call.ask(current(call, range)), 0);
     Viewer viewer = Viewer.find(call, request.getViewer());
-    Set<Long> dismissed = dismissed(call, viewer, page.entries());
+    Set<Long> dismissed =
+        viewer.mayActAs()
+            ? call.ask(
+                call.readerAs(viewer.name()),
+                AnnouncementReader.dismissed(viewer.name(), viewer.id(), page.entries()))
+            : Set.of();
     List<Posting> listed = new ArrayList<>(page.entries());
     if (!request.getWithPast()) {
       listed.sort(Comparator.comparingLong(AnnouncementsMethod::postIndex).reversed());
@@ -58,29 +63,14 @@ public record AnnouncementsMethod(Pages pages) {
                 .map(AnnouncementsMethod::postIndex)
                 .toList())
         .addAllOfficial(official(call, listed))
-        .setNextPageToken(page.nextPageToken())
+        .setNextPageToken(range.token(page.next()))
         .build();
   }
 
-  /** Begins to read the current announcements in a range, newest first. */
-  Supplier<List<Posting>> begin(Call call, Reader reader, Stretch range) {
-    return call.begin(
-        then -> reader(call, reader, LISTED_MAX).readCurrent(range.behind(), range.upTo(), then));
-  }
-
-  private static Pages.Postings readPast(Call call, Stretch range, int size) {
-    AnnouncementReader reader = reader(call, call.reader(), size);
-    return call.await(
-        then ->
-            reader.readPage(
-                range, (found, next) -> then.accept(new Pages.Postings(found, range.token(next)))));
-  }
-
-  private static Set<Long> dismissed(Call call, Viewer viewer, List<Posting> listed) {
-    AnnouncementReader own = reader(call, call.readerAs(viewer.name()), LISTED_MAX);
-    return viewer.mayActAs()
-        ? call.await(then -> own.readDismissed(viewer.id(), listed, then))
-        : Set.of();
+  /** Reads the current announcements in a range, newest first. */
+  static Query<List<Posting>> current(Call call, Stretch range) {
+    return AnnouncementReader.current(
+        range.behind(), range.upTo(), LISTED_MAX, call.services().time().nowMs());
   }
 
   private static List<Long> official(Call call, List<Posting> listed) {
@@ -97,10 +87,6 @@ public record AnnouncementsMethod(Pages pages) {
         .filter(one -> official.contains(one.user()))
         .map(AnnouncementsMethod::postIndex)
         .toList();
-  }
-
-  private static AnnouncementReader reader(Call call, Reader reader, int limit) {
-    return new AnnouncementReader(call.services(), call::isPending, reader, limit);
   }
 
   private static long postIndex(Posting announcement) {

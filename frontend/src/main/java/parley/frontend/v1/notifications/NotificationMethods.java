@@ -10,17 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -29,6 +27,7 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -52,13 +51,7 @@ import parley.proto.v1.Report;
 import parley.proto.v1.User;
 
 /** Answers ListNotifications, and reads the same for phones. */
-public record NotificationMethods(
-    FrontendServices services,
-    Pages pages,
-    PersonalRulesCache personal,
-    UnreadCount unreadCount,
-    TalkNews talkNews,
-    AnnouncementsMethod announcements) {
+public record NotificationMethods(Pages pages, PersonalRulesCache personal, TalkNews talkNews) {
   public static final List<Rpc<NotificationMethods>> CALLS =
       List.of(
           Rpc.of(
@@ -78,7 +71,7 @@ public record NotificationMethods(
             .range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange())
             .closedAt(0);
     Supplier<PrivateAccount> account = call.beginActingAs(user);
-    OptionalInt knownId = services.access().provenId(call.caller(), user.name());
+    OptionalInt knownId = call.services().access().provenId(call.caller(), user.name());
     if (knownId.isPresent()) {
       // Few pages reach cleared notifications, so the page is asked for together with the account.
       Draft draft = read(call, request, knownId.getAsInt(), account, range, size);
@@ -116,26 +109,26 @@ public record NotificationMethods(
             : () -> TalkNews.Page.empty(size);
     // They are read apart from the user's own list, because other rules hide them.
     Supplier<List<Posting>> announced =
-        request.getWithAnnouncements() ? announcements.begin(call, own, range) : List::of;
+        request.getWithAnnouncements()
+            ? call.begin(own, AnnouncementsMethod.current(call, range))
+            : List::of;
     NotificationRules rules =
         new NotificationRules(
             user,
-            call.await(then -> personal.read(user, call::isPending, then)),
+            call.ask(personal.of(user)),
             request.getWithPostAlerts(),
             request.getWithTimedEvents(),
             request.getWithReportResults());
     NotificationFilter filter = NotificationFilter.of(user, request);
-    PostingPage.Selection selection =
-        rules.select(
-            userId,
-            own.readsGroups() ? own : call.reader().withoutGroups(),
-            filter,
-            filter.isGrouping() ? Math.min(size, NoticeGroup.PAGE_MAX) : size,
-            PageSize.BYTES_MAX);
+    Reader reader = (own.readsGroups() ? own : call.reader().withoutGroups()).withoutMutedBy(user);
     PostDetails details =
         pages.details(call, new Viewer(user, userId, true)).withUsers(request.getWithUsers());
-    PostingPage page = new PostingPage(services, call::isPending, selection).with(details);
-    Lookup.Found first = call.ask(selection.reader(), page.firstQuestion(range));
+    PostingPage page =
+        rules
+            .select(
+                userId, filter, filter.isGrouping() ? Math.min(size, NoticeGroup.PAGE_MAX) : size)
+            .with(details);
+    Lookup.Found first = call.ask(reader, page.firstQuestion(range));
     List<Posting> others = new ArrayList<>(postings(news.get()));
     announced
         .get()
@@ -143,13 +136,8 @@ public record NotificationMethods(
             one -> others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
     page.with(others, news.get().size());
     NotificationPage found =
-        call.await(
-            then ->
-                page.resume(
-                    first,
-                    (entries, next) ->
-                        then.accept(NotificationPage.of(entries, next, filter, range))));
-    return new Draft(found, rules, details, news.get(), selection.reader());
+        NotificationPage.of(call.ask(reader, page.resume(first)), filter, range);
+    return new Draft(found, rules, details, news.get(), reader);
   }
 
   private ListNotificationsResponse complete(
@@ -163,8 +151,7 @@ public record NotificationMethods(
         request.getWithoutUnread()
             ? () ->
                 new UnreadCount.Unread(List.of(), account.reply().getNotificationsIndex(), false)
-            : call.begin(
-                then -> unreadCount.read(own, account, draft.rules, call::isPending, then));
+            : call.begin(own, UnreadCount.read(account, draft.rules));
     NotificationPage page = draft.page;
     Map<Long, Notification.Summary> summaries =
         page.summaries(call, draft.reader, account.reply().getClearedIndex());
@@ -233,37 +220,38 @@ public record NotificationMethods(
   }
 
   /** See {@link NotificationPages#read}. */
-  public void readForPhones(
-      PendingCall call,
-      String user,
-      PrivateAccount account,
-      Stretch stretch,
-      Set<Kind> kinds,
-      ObjLongConsumer<List<Notification>> then) {
-    BiConsumer<TalkNews.Page, NotificationRules> read =
-        (news, rules) -> {
-          NotificationFilter filter = new NotificationFilter(user, kinds);
-          PostingPage.Selection all =
-              rules.select(account.id(), call.reader(), filter, news.size(), PageSize.BYTES_MAX);
-          Function<Posting, Notification> plain = one -> encode(one, filter, post -> post, news);
-          PostingPage.Receiver found =
-              (postings, next) ->
-                  then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
-          new PostingPage(services, call::isPending, all)
-              .with(postings(news), news.size())
-              .read(stretch, found);
-        };
-    talkNews.read(
-        call,
-        new NamedUser("user", user),
-        account,
-        stretch,
-        FOR_PHONES_AT_ONCE,
-        news ->
-            personal.read(
-                user,
-                call::isPending,
-                own -> read.accept(news, new NotificationRules(user, own, true, true, true))));
+  public Query<Slice<Notification>> readForPhones(
+      PendingCall call, String user, PrivateAccount account, Stretch stretch, Set<Kind> kinds) {
+    return talkNews
+        .read(call, new NamedUser("user", user), account, stretch, FOR_PHONES_AT_ONCE)
+        .flatMap(
+            news ->
+                personal
+                    .of(user)
+                    .flatMap(
+                        own ->
+                            pushed(
+                                new NotificationRules(user, own, true, true, true),
+                                account.id(),
+                                stretch,
+                                kinds,
+                                news)));
+  }
+
+  private static Query<Slice<Notification>> pushed(
+      NotificationRules rules, int userId, Stretch stretch, Set<Kind> kinds, TalkNews.Page news) {
+    NotificationFilter filter = new NotificationFilter(rules.user(), kinds);
+    Function<Posting, Notification> plain = one -> encode(one, filter, post -> post, news);
+    return rules
+        .select(userId, filter, news.size())
+        .with(postings(news), news.size())
+        .read(stretch)
+        .as(reader -> reader.withoutMutedBy(rules.user()))
+        .map(
+            page ->
+                new Slice<>(
+                    page.entries().stream().map(plain).filter(rules::isPushed).toList(),
+                    page.next()));
   }
 
   private static List<Posting> postings(TalkNews.Page news) {

@@ -7,6 +7,7 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.proto.store.NoticeSummary;
@@ -23,12 +24,12 @@ record NotificationPage(
     List<Posting> entries, long next, Stretch covered, NotificationFilter filter) {
 
   /** Creates the page that a selection with this filter has found in a range. */
-  static NotificationPage of(
-      List<Posting> entries, long next, NotificationFilter filter, Stretch range) {
+  static NotificationPage of(Slice<Posting> found, NotificationFilter filter, Stretch range) {
+    List<Posting> entries = found.entries();
     long last = filter.lastAdmitted();
     boolean overflows = last != 0 && entries.stream().noneMatch(one -> one.index() == last);
     if (!overflows || !filter.isGrouping()) {
-      return new NotificationPage(entries, next, range.after(next - 1), filter);
+      return new NotificationPage(entries, found.next(), range.after(found.next() - 1), filter);
     }
     return range.oldest()
         ? new NotificationPage(entries, 0, range.before(last), filter)

@@ -2,7 +2,6 @@ package parley.frontend.v1.notifications;
 
 import java.util.List;
 import java.util.Map;
-import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
@@ -26,22 +25,17 @@ record NotificationRules(
     boolean withTimedEvents,
     boolean withReportResults) {
 
-  /** Selects the user's notifications, as far as they pass a filter. */
-  PostingPage.Selection select(
-      int userId, Reader reader, NotificationFilter filter, int size, int bytesMax) {
-    return new PostingPage.Selection(
-        List.of(PostingKind.NOTICES.key(userId)),
-        reader.withoutMutedBy(user),
-        posting -> filter.matches(posting) && isListed(posting) && filter.admit(posting),
-        size,
-        bytesMax,
-        lookup ->
-            filter
-                .narrow(rules.hasMutedThreads() ? lookup.withRoots() : lookup)
-                .postAlerts(
-                    withPostAlerts && filter.wants(Notification.Kind.POSTED)
-                        ? rules.postAlerts()
-                        : Map.of()));
+  /** Selects the user's notifications, as far as they pass a filter. Ask with the user's mutes. */
+  PostingPage select(int userId, NotificationFilter filter, int size) {
+    Map<Integer, Long> alerts =
+        withPostAlerts && filter.wants(Notification.Kind.POSTED) ? rules.postAlerts() : Map.of();
+    return new PostingPage(List.of(PostingKind.NOTICES.key(userId)), size)
+        .where(posting -> filter.matches(posting) && isListed(posting) && filter.admit(posting))
+        .options(
+            lookup ->
+                filter
+                    .narrow(rules.hasMutedThreads() ? lookup.withRoots() : lookup)
+                    .postAlerts(alerts));
   }
 
   private boolean isListed(Posting posting) {

@@ -6,14 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.AnnouncementReader;
-import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.log.Command;
@@ -27,8 +24,6 @@ import parley.log.GroupRole;
 public final class UnreadCount {
   /** Higher numbers make no difference to people. */
   static final int MAX = 100;
-
-  private final FrontendServices services;
 
   /**
    * The unread notifications of a user.
@@ -76,85 +71,73 @@ public final class UnreadCount {
     }
   }
 
-  public UnreadCount(FrontendServices services) {
-    this.services = services;
-  }
-
   /**
-   * Counts as of the newest index that this frontend has applied. Never answers if there is no such
-   * user, or if the user is out: all streams in this name end then.
+   * Selects what an inbox counts.
    *
-   * @param withGroups only for a caller who has proved to be this user, and has asked for groups
+   * @param withMessages only for a caller who has proved to be this user
+   * @param withGroups likewise, and only if the caller has asked for groups
    * @param withAnnouncements whether the announcements of others count until they are dismissed
    */
-  public void read(
+  public record Owner(
       String user,
-      PersonalRules own,
+      boolean withMessages,
       boolean withPostAlerts,
       boolean withTimedEvents,
       boolean withReportResults,
       boolean withGroups,
-      boolean withAnnouncements,
-      BooleanSupplier isWanted,
-      Consumer<Unread> then) {
-    Reader plain = Reader.of(user, () -> {});
-    Reader reader = withGroups ? plain.withGroups() : plain;
-    NotificationRules rules =
-        new NotificationRules(user, own, withPostAlerts, withTimedEvents, withReportResults);
-    AnnouncementReader announcements = new AnnouncementReader(services, isWanted, reader, MAX);
-    Consumer<PrivateAccount> count =
-        account ->
-            read(
-                reader,
-                account,
-                rules,
-                isWanted,
-                withAnnouncements
-                    ? unread -> addAnnouncements(announcements, account, unread, then)
-                    : then);
-    services.access().read(user, isWanted, count, () -> {});
-  }
+      boolean withAnnouncements) {}
 
-  private void addAnnouncements(
-      AnnouncementReader announcements,
-      PrivateAccount account,
-      Unread unread,
-      Consumer<Unread> then) {
-    String user = announcements.reader().caller();
-    announcements.readCurrent(
-        account.seenIndex(),
-        services.timeline().appliedIndex(),
-        current ->
-            announcements.readDismissed(
-                account.id(),
-                current,
-                dismissed ->
-                    then.accept(
-                        unread.with(
-                            current.stream()
-                                .filter(
-                                    one ->
-                                        !one.user().equals(user)
-                                            && !dismissed.contains(one.index()))))));
+  private UnreadCount() {}
+
+  /**
+   * Counts as of the newest index that this frontend has applied. Never answers if there is no such
+   * user: all streams in this name end then.
+   */
+  public static Query<Unread> read(FrontendServices services, Owner owner, PersonalRules own) {
+    NotificationRules rules =
+        new NotificationRules(
+            owner.user, own, owner.withPostAlerts, owner.withTimedEvents, owner.withReportResults);
+    Query<PrivateAccount> current =
+        Query.step(
+            (isWanted, then) -> services.access().read(owner.user, isWanted, then, () -> {}));
+    return current
+        .flatMap(
+            account ->
+                owner.withAnnouncements
+                    ? read(account, rules)
+                        .and(
+                            announcements(owner.user, account, services.time().nowMs()),
+                            Unread::with)
+                    : read(account, rules))
+        .as(reader -> owner.withGroups ? reader.withGroups() : reader);
   }
 
   /** Does the same for an account that is already known. */
-  void read(
-      Reader user,
-      PrivateAccount privateAccount,
-      NotificationRules rules,
-      BooleanSupplier isWanted,
-      Consumer<Unread> then) {
-    long readIndex = privateAccount.reply().getNotificationsIndex();
-    NotificationFilter all = new NotificationFilter(rules.user(), List.of());
-    new PostingPage(
-            services,
-            isWanted,
-            rules.select(privateAccount.id(), user, all, MAX, Integer.MAX_VALUE))
-        .read(
-            privateAccount.seenIndex(),
-            services.timeline().appliedIndex(),
-            (postings, next) ->
-                then.accept(new Unread(postings, readIndex, next != 0 && postings.size() < MAX)));
+  static Query<Unread> read(PrivateAccount account, NotificationRules rules) {
+    long readIndex = account.reply().getNotificationsIndex();
+    return rules
+        .select(account.id(), new NotificationFilter(rules.user(), List.of()), MAX)
+        .toCount()
+        .read(account.seenIndex(), Long.MAX_VALUE)
+        .as(reader -> reader.withoutMutedBy(rules.user()))
+        .map(
+            page ->
+                new Unread(
+                    page.entries(), readIndex, page.next() != 0 && page.entries().size() < MAX));
+  }
+
+  private static Query<Stream<Posting>> announcements(
+      String user, PrivateAccount account, long nowMs) {
+    return AnnouncementReader.current(account.seenIndex(), Long.MAX_VALUE, MAX, nowMs)
+        .flatMap(
+            all ->
+                AnnouncementReader.dismissed(user, account.id(), all)
+                    .map(
+                        dismissed ->
+                            all.stream()
+                                .filter(
+                                    one ->
+                                        !one.user().equals(user)
+                                            && !dismissed.contains(one.index()))));
   }
 }

@@ -91,11 +91,11 @@ public final class EditedPostReader {
           askNext(post);
           // The text may be newer than this frontend's timeline, and so than the end of a token.
           services
-              .access()
+              .reads()
               .whenCurrent(() -> isWanted(batch), () -> distribute(post, batch, answer));
         };
     // Always wanted, because the rest of the queue waits for this answer.
-    services.replicas().ask(Reader.HOST.withGroups(), lookup, () -> true, onAnswer);
+    services.ask(Reader.HOST.withGroups(), lookup, () -> true, onAnswer);
   }
 
   private static boolean isWanted(List<Waiter> batch) {

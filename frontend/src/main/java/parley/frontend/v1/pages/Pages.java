@@ -13,6 +13,7 @@ import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
@@ -29,18 +30,12 @@ import parley.proto.v1.User;
 public final class Pages {
   private final FrontendLoop loop;
   private final FrontendServices services;
-  private final ReadBarrier readings;
   private final ViewerMarks marks;
   private final PageDecoder decoder = new PageDecoder();
 
-  public Pages(
-      FrontendLoop loop,
-      FrontendServices services,
-      ReadBarrier readings,
-      PersonalRulesCache personal) {
+  public Pages(FrontendLoop loop, FrontendServices services, PersonalRulesCache personal) {
     this.loop = loop;
     this.services = services;
-    this.readings = readings;
     this.marks = new ViewerMarks(services, personal);
   }
 
@@ -71,48 +66,15 @@ public final class Pages {
     return range(call, kind, pageToken, Range.getDefaultInstance());
   }
 
-  /** A page of a list of the posting index, newest first. */
-  public record Postings(List<PostingPage.Posting> entries, String nextPageToken) {}
-
-  /** Reads a page of a list of the posting index. */
-  public Postings postings(Call call, Reader reader, long list, Stretch stretch, int size) {
-    return postings(
-        call,
-        new PostingPage.Selection(List.of(list), reader, posting -> true, size, PageSize.BYTES_MAX),
-        stretch);
-  }
-
-  /** Does the same for any selection. */
-  public Postings postings(Call call, PostingPage.Selection selection, Stretch stretch) {
-    return await(call, new PostingPage(services, call::isPending, selection), stretch);
-  }
-
-  private static Postings await(Call call, PostingPage page, Stretch stretch) {
-    return call.await(
-        then ->
-            page.read(
-                stretch, (found, next) -> then.accept(new Postings(found, stretch.token(next)))));
-  }
-
-  /** A page of posts with their details, newest first. */
-  public record Posts(List<Post> posts, String nextPageToken) {}
-
-  /** Reads the posts in a list of the posting index. */
-  public void posts(
-      PendingCall call,
-      Viewer viewer,
-      PostingPage.Selection selection,
-      Stretch stretch,
-      Consumer<Posts> then) {
-    PostDetails details = details(call, viewer);
-    new PostingPage(services, call::isPending, selection)
-        .with(details)
-        .read(
-            stretch,
-            (found, next) ->
-                details.finish(
-                    PostingPage.posts(found),
-                    posts -> then.accept(new Posts(posts, stretch.token(next)))));
+  /** Reads the posts in a list of the posting index, with their details. */
+  public static Query<Slice<Post>> posts(PostingPage list, PostDetails details, Stretch stretch) {
+    return list.with(details)
+        .read(stretch)
+        .flatMap(
+            page ->
+                Query.<List<Post>>step(
+                        (isWanted, then) -> details.finish(PostingPage.posts(page.entries()), then))
+                    .map(posts -> new Slice<>(posts, page.next())));
   }
 
   /** Begins to collect the posts of one response. */
@@ -154,7 +116,7 @@ public final class Pages {
       if (call.isConfirmed()) {
         then.accept(first(kind, range));
       } else {
-        readings.whenCurrent(call, () -> then.accept(first(kind, range)));
+        call.whenCurrent(() -> then.accept(first(kind, range)));
       }
       return;
     }
@@ -172,7 +134,7 @@ public final class Pages {
     boolean mayBeSearch = kind == ResumeToken.SEARCH || kind == ResumeToken.GROUP_POSTS;
     long needed = mayBeSearch ? Math.max(0, asOf - 1) : asOf;
     Stretch rest = new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), needed);
-    readings.whenReached(call, token.field(), token.cluster(), needed, () -> then.accept(rest));
+    ReadBarrier.whenReached(call, token.field(), token.cluster(), needed, () -> then.accept(rest));
   }
 
   /** Does the same, and also finds the user for whom posts are shown. */
@@ -189,7 +151,7 @@ public final class Pages {
         kind,
         pageToken,
         range,
-        stretch -> Viewer.find(services, call, viewer, found -> then.accept(stretch, found)));
+        stretch -> Viewer.find(call, viewer, found -> then.accept(stretch, found)));
   }
 
   private Stretch first(ResumeToken kind, Range range) {
@@ -225,19 +187,17 @@ public final class Pages {
       Consumer<TimelinePage> then) {
     PostPage.Source source =
         (request, isWanted, page) ->
-            services
-                .replicas()
-                .ask(
-                    reader,
-                    Queries.history(request),
-                    () -> call.isPending() && isWanted.getAsBoolean(),
-                    found -> {
-                      if (found.getUnknownUser()) {
-                        call.fail(unknown.get());
-                      } else {
-                        page.accept(found);
-                      }
-                    });
+            services.ask(
+                reader,
+                Queries.history(request),
+                () -> call.isPending() && isWanted.getAsBoolean(),
+                found -> {
+                  if (found.getUnknownUser()) {
+                    call.fail(unknown.get());
+                  } else {
+                    page.accept(found);
+                  }
+                });
     // Blocks hide posts from a signed-in user, even if the request names no viewer.
     boolean mayMeetBlocks =
         call.caller() instanceof Principal.SignedIn

@@ -8,13 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
-import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.Deed;
@@ -68,28 +65,6 @@ public final class PostingPage {
     }
   }
 
-  /**
-   * Selects the entries.
-   *
-   * @param keys the keys of one list, or of several that are read as one
-   * @param reader who reads the entries
-   * @param isShown whether an entry may be shown
-   * @param bytesMax the page ends with the post that reaches this size
-   * @param options adds to each lookup
-   */
-  public record Selection(
-      List<Long> keys,
-      Reader reader,
-      Predicate<Posting> isShown,
-      int size,
-      int bytesMax,
-      UnaryOperator<Lookup> options) {
-    public Selection(
-        List<Long> keys, Reader reader, Predicate<Posting> isShown, int size, int bytesMax) {
-      this(keys, reader, isShown, size, bytesMax, UnaryOperator.identity());
-    }
-  }
-
   /** Where an entry comes from. If several have it, the first one counts. */
   public enum Source {
     /** See {@link PostingPage#with}. */
@@ -99,19 +74,7 @@ public final class PostingPage {
     POST_ALERTS
   }
 
-  /** Takes the finished page. */
-  public interface Receiver {
-    /**
-     * @param postings newest first
-     * @param next the index before which the next page continues; 0 if there are no older entries,
-     *     or if the oldest were requested
-     */
-    void accept(List<Posting> postings, long next);
-  }
-
-  private final FrontendServices services;
-  private final BooleanSupplier isWanted;
-  private final Selection selection;
+  private final List<Long> keys;
 
   /** In the order of the search. */
   private final List<Posting> postings = new ArrayList<>();
@@ -120,6 +83,11 @@ public final class PostingPage {
   private final Map<Long, Posting> others = new HashMap<>();
 
   private Optional<PostDetails> details = Optional.empty();
+  private Predicate<Posting> isShown = posting -> true;
+  private UnaryOperator<Lookup> options = UnaryOperator.identity();
+  private int bytesMax = PageSize.BYTES_MAX;
+  private boolean isCount;
+  private long parent;
   private int size;
   private boolean oldest;
 
@@ -131,11 +99,44 @@ public final class PostingPage {
   private int bytes;
   private int answers;
 
-  public PostingPage(FrontendServices services, BooleanSupplier isWanted, Selection selection) {
-    this.services = services;
-    this.isWanted = isWanted;
-    this.selection = selection;
-    size = selection.size();
+  /**
+   * @param keys the keys of one list, or of several that are read as one
+   */
+  public PostingPage(List<Long> keys, int size) {
+    this.keys = keys;
+    this.size = size;
+  }
+
+  /** Leaves out the entries that must not be shown. */
+  public PostingPage where(Predicate<Posting> test) {
+    isShown = test;
+    return this;
+  }
+
+  /** Adds to each lookup. */
+  public PostingPage options(UnaryOperator<Lookup> change) {
+    options = change;
+    return this;
+  }
+
+  /** Lifts the limit of bytes, for a response without the posts. */
+  public PostingPage anyLength() {
+    bytesMax = Integer.MAX_VALUE;
+    return this;
+  }
+
+  /** Does the same, and ends a full page without finding out whether further entries follow. */
+  public PostingPage toCount() {
+    isCount = true;
+    return anyLength();
+  }
+
+  /**
+   * Makes the page empty unless the reader may read this post. Even a page token would reveal it.
+   */
+  public PostingPage about(long post) {
+    parent = post;
+    return this;
   }
 
   /** Returns the posts of these entries. */
@@ -162,15 +163,15 @@ public final class PostingPage {
   }
 
   /** Reads the page at the beginning of this part of the list. */
-  public void read(Stretch stretch, Receiver then) {
-    ask(firstQuestion(stretch), then);
+  public Query<Slice<Posting>> read(Stretch stretch) {
+    return firstQuestion(stretch).flatMap(this::resume);
   }
 
   /** Reads the newest entries between two indexes. */
-  public void read(long behindIndex, long upToIndex, Receiver then) {
+  public Query<Slice<Posting>> read(long behindIndex, long upToIndex) {
     behind = behindIndex;
     upTo = upToIndex;
-    ask(question(false), then);
+    return question(false).flatMap(this::resume);
   }
 
   /** Returns the first question, for a caller who asks it and then calls {@link #resume}. */
@@ -184,36 +185,31 @@ public final class PostingPage {
   private Query<Lookup.Found> question(boolean isOpen) {
     // Many entries may be hidden, so each further answer is twice as long.
     limit = (int) Math.min(AT_ONCE, (size + 1L) << Math.min(answers, ANSWERS_MAX));
-    if (!services.hasConversations()) {
-      return Lookup.of(List.of());
-    }
     Lookup lookup = new Lookup().part(behind, upTo, oldest, limit).openEnded(isOpen).withPosts();
-    selection.keys().forEach(lookup::list);
+    keys.forEach(lookup::list);
     details.map(PostDetails::request).ifPresent(lookup::details);
-    return selection.options().apply(lookup);
-  }
-
-  private void ask(Query<Lookup.Found> question, Receiver then) {
-    services.replicas().ask(selection.reader(), question, isWanted, found -> resume(found, then));
+    return options.apply(parent == 0 ? lookup : lookup.command(parent));
   }
 
   /** Takes an answer, and reads on until it is known whether further entries follow. */
-  public void resume(Lookup.Found found, Receiver then) {
+  public Query<Slice<Posting>> resume(Lookup.Found found) {
+    if (parent != 0 && found.logged(parent).isEmpty()) {
+      return Query.answered(new Slice<>(List.of(), 0));
+    }
     upTo = Math.max(upTo, found.reply().getIndex());
     details.ifPresent(collector -> collector.add(found));
     List<List<Long>> lists = new ArrayList<>(found.lists());
     lists.add(others.keySet().stream().filter(index -> index > behind && index <= upTo).toList());
     List<Long> indexes = joined(lists);
     long last = add(indexes, found);
-    if (last != 0 || indexes.size() < limit) {
-      end(last, then);
-    } else if (++answers == ANSWERS_MAX && !oldest) {
-      end(indexes.get(limit - 1), then);
-    } else {
-      behind = oldest ? indexes.get(limit - 1) : behind;
-      upTo = oldest ? upTo : indexes.get(limit - 1) - 1;
-      ask(question(false), then);
+    if (last != 0 || indexes.size() < limit || isCount && postings.size() == size) {
+      return end(last);
     }
+    long reached = indexes.get(limit - 1);
+    if (++answers == ANSWERS_MAX && !oldest) {
+      return end(reached);
+    }
+    return oldest ? read(reached, upTo) : read(behind, reached - 1);
   }
 
   /** Joins lists into one of the same order, and keeps its beginning, for which they suffice. */
@@ -231,8 +227,8 @@ public final class PostingPage {
       if (posting == null && found.commands().containsKey(index)) {
         posting = posting(index, found);
       }
-      if (posting != null && selection.isShown().test(posting)) {
-        if (postings.size() == size || bytes >= selection.bytesMax()) {
+      if (posting != null && isShown.test(posting)) {
+        if (postings.size() == size || bytes >= bytesMax) {
           return postings.get(postings.size() - 1).index();
         }
         postings.add(posting);
@@ -251,9 +247,8 @@ public final class PostingPage {
   }
 
   private Source source(long index, Lookup.Found found) {
-    int keys = selection.keys().size();
-    return found.lists().size() == keys
-            || found.lists().stream().limit(keys).anyMatch(list -> list.contains(index))
+    return found.lists().size() == keys.size()
+            || found.lists().stream().limit(keys.size()).anyMatch(list -> list.contains(index))
         ? Source.KEYS
         : Source.POST_ALERTS;
   }
@@ -272,11 +267,8 @@ public final class PostingPage {
         : found.logged(at).map(PostMapping::encode);
   }
 
-  private void end(long next, Receiver then) {
-    if (oldest) {
-      then.accept(Lists.reverse(postings), 0);
-    } else {
-      then.accept(postings, next);
-    }
+  private Query<Slice<Posting>> end(long next) {
+    return Query.answered(
+        oldest ? new Slice<>(Lists.reverse(postings), 0) : new Slice<>(postings, next));
   }
 }

@@ -3,7 +3,6 @@ package parley.frontend.v1.pages;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
@@ -17,7 +16,7 @@ import parley.frontend.v1.steps.Call;
  * @param mayActAs whether the caller may act in the user's name, and so see bookmarks and mutes
  */
 public record Viewer(String name, int id, boolean mayActAs) {
-  static final Viewer NOBODY = new Viewer("", -1, false);
+  public static final Viewer NOBODY = new Viewer("", -1, false);
 
   /** Refuses names that no user can have. An empty name stands for nobody. */
   public static void check(InputRules rules, String name) {
@@ -36,13 +35,12 @@ public record Viewer(String name, int id, boolean mayActAs) {
   }
 
   /** Continues with the user of this name, or with nobody if there is no such user. */
-  public static void find(
-      FrontendServices services, PendingCall call, String name, Consumer<Viewer> then) {
-    if (name.isEmpty() || !services.hasConversations()) {
+  public static void find(PendingCall call, String name, Consumer<Viewer> then) {
+    if (name.isEmpty() || !call.services().hasConversations()) {
       then.accept(NOBODY);
       return;
     }
-    AccessControl access = services.access();
+    AccessControl access = call.services().access();
     OptionalInt id = access.provenId(call.caller(), name);
     if (id.isPresent()) {
       then.accept(new Viewer(name, id.getAsInt(), true));
@@ -57,6 +55,6 @@ public record Viewer(String name, int id, boolean mayActAs) {
 
   /** Returns the user of this name, or nobody if there is no such user. */
   public static Viewer find(Call call, String name) {
-    return call.await(then -> find(call.services(), call, name, then));
+    return call.await(then -> find(call, name, then));
   }
 }

@@ -102,8 +102,7 @@ record ViewerMarks(FrontendServices services, PersonalRulesCache personal) {
       then.run();
       return;
     }
-    services.ask(
-        call,
+    call.ask(
         call.reader(),
         new Lookup().commands(replies.next()).withRoots(),
         found -> {

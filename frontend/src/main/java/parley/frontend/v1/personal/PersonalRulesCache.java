@@ -12,6 +12,7 @@ import parley.frontend.cache.Memo;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
@@ -48,6 +49,11 @@ public final class PersonalRulesCache implements NoticeListener {
     }
   }
 
+  /** Does the same as a query. */
+  public Query<PersonalRules> of(String user) {
+    return Query.step((isWanted, then) -> read(user, isWanted, then));
+  }
+
   @Override
   public void onRecordChanged(String owner, RecordKind kind, long key) {
     if (PersonalRules.KINDS.contains(kind)) {
@@ -82,13 +88,11 @@ public final class PersonalRulesCache implements NoticeListener {
 
     void ask() {
       long asOf = services.timeline().appliedIndex();
-      services
-          .replicas()
-          .ask(
-              Reader.HOST,
-              Queries.records(user, PersonalRules.KINDS, List.of()),
-              this::keepIfWanted,
-              records -> onAnswer(records, asOf));
+      services.ask(
+          Reader.HOST,
+          Queries.records(user, PersonalRules.KINDS, List.of()),
+          this::keepIfWanted,
+          records -> onAnswer(records, asOf));
     }
 
     boolean keepIfWanted() {

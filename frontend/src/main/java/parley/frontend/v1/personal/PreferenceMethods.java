@@ -38,8 +38,7 @@ public record PreferenceMethods(PersonalRulesCache personal) {
     NamedUser user = call.user("user", request.getUser());
     call.sync();
     call.requireActingAs(user);
-    return call.<PersonalRules>await(then -> personal.read(user.name(), call::isPending, then))
-        .defaults();
+    return call.ask(personal.of(user.name())).defaults();
   }
 
   private Preferences update(Call call, UpdatePreferencesRequest request) {

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
@@ -20,7 +19,6 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.OpeningStream;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
@@ -47,7 +45,6 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   private static final int PIECE_BYTES = 64 << 10;
 
   private final FrontendLoop loop;
-  private final FrontendServices services;
   private final HostPictures files;
   private final Reader reader;
 
@@ -63,14 +60,12 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
    */
   public DocumentDownload(
       FrontendLoop loop,
-      FrontendServices services,
       UserNames userNames,
       HostPictures files,
       Reader reader,
       StreamCall<DownloadDocumentRequest, DocumentPiece> client) {
-    super(services, new ReadBarrier(services), userNames, client);
+    super(userNames, client);
     this.loop = loop;
-    this.services = services;
     this.files = files;
     this.reader = reader;
     client.request(1);
@@ -84,9 +79,7 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
           "position",
           "the position is %d; the first document has 0".formatted(request.getPosition()));
     }
-    services
-        .access()
-        .whenCurrent(this::isPending, () -> find(request.getIndex(), request.getPosition()));
+    whenCurrent(() -> find(request.getIndex(), request.getPosition()));
   }
 
   private void find(long index, int position) {
@@ -123,7 +116,7 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   }
 
   private void lookUp(Reader as, long index, Consumer<Lookup.Found> then) {
-    services.ask(this, as, new Lookup().command(index), then);
+    ask(as, new Lookup().command(index), then);
   }
 
   private void open(Picture document, ApiError missing) {
@@ -180,16 +173,6 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
       LOG.error("A document could not be read.", why);
       fail(ApiError.internal());
     }
-  }
-
-  @Override
-  protected void onFurther(DownloadDocumentRequest message) {
-    // Only one message is requested.
-  }
-
-  @Override
-  protected void onLast() {
-    // The request was everything.
   }
 
   @Override

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.pictures.PictureFile;
@@ -26,12 +25,11 @@ final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
   private DocumentType type;
 
   DocumentUpload(
-      FrontendServices services,
       UserNames userNames,
       PictureUploads uploads,
       Executor hashing,
       StreamCall<AddDocumentRequest, Document> client) {
-    super(services, userNames, uploads, client);
+    super(userNames, uploads, client);
     this.hashing = hashing;
   }
 

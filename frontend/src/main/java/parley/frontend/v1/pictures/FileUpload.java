@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.StreamCall;
@@ -59,8 +58,6 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
               UploadPlaces.ARRIVAL_S)
           .status();
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
   private final PictureUploads uploads;
   private final UploadPlaces places;
   private final CommandLane commands;
@@ -80,14 +77,8 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   /** A file as hosts store it, and its description for the log. */
   record Prepared(Picture picture, byte[] file) {}
 
-  FileUpload(
-      FrontendServices services,
-      UserNames userNames,
-      PictureUploads uploads,
-      StreamCall<Q, R> client) {
-    super(services, new ReadBarrier(services), userNames, client);
-    this.services = services;
-    this.readings = new ReadBarrier(services);
+  FileUpload(UserNames userNames, PictureUploads uploads, StreamCall<Q, R> client) {
+    super(userNames, client);
     this.uploads = uploads;
     this.places = uploads.places();
     this.commands = services.commands(client.caller(), this::onOutcome);
@@ -116,7 +107,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
 
   /** Authorizes the opening's user, and waits for a place. All hosts must know the log format. */
   final void start(int format) {
-    readings.whenCurrent(this, format, () -> enter(user, this::checkAccount));
+    ReadBarrier.whenCurrent(this, format, () -> enter(user, this::checkAccount));
   }
 
   private void checkAccount(PrivateAccount account) {
@@ -229,8 +220,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
       reply(index);
     } else {
       // Another primary has answered, which does not know the index.
-      readings.whenCurrent(
-          this, () -> UploadedPictures.findId(services, this, picture.file(), this::reply));
+      whenCurrent(() -> UploadedPictures.findId(this, picture.file(), this::reply));
     }
   }
 

@@ -71,7 +71,7 @@ public final class LoggedPictures implements PictureSource {
   private CompletionStage<Boolean> catchUp(String name) {
     return ask(
         catchUps,
-        result -> services.access().whenCurrent(isWanted(result), () -> search(name, 0, result)));
+        result -> services.reads().whenCurrent(isWanted(result), () -> search(name, 0, result)));
   }
 
   /** Starts a step on the loop, unless too many wait. */
@@ -121,7 +121,7 @@ public final class LoggedPictures implements PictureSource {
             search(name, uses.get(USES_AT_ONCE - 1), result);
           }
         };
-    services.replicas().ask(Reader.HOST, oldest, isWanted(result), then);
+    services.ask(Reader.HOST, oldest, isWanted(result), then);
   }
 
   /** The upload alone does not decide, because a report can outlast the user who uploaded. */

@@ -2,7 +2,6 @@ package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import java.util.concurrent.CompletionStage;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
@@ -21,12 +20,11 @@ final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
   private String description;
 
   PictureUpload(
-      FrontendServices services,
       UserNames userNames,
       PictureUploads uploads,
       PictureTranscoder transcoder,
       StreamCall<AddPictureRequest, Picture> client) {
-    super(services, userNames, uploads, client);
+    super(userNames, uploads, client);
     this.transcoder = transcoder;
   }
 

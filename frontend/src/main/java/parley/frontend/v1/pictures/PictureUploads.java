@@ -44,7 +44,6 @@ public final class PictureUploads {
   private static final int TICK_MS = 5_000;
 
   private final FrontendLoop loop;
-  private final FrontendServices services;
   private final Executor hashing;
   private final PictureTranscoder transcoder;
   private final PictureSender sender;
@@ -64,7 +63,6 @@ public final class PictureUploads {
       long dayBytesMax) {
     this.loop = loop;
     this.places = new UploadPlaces(loop::nanoTime);
-    this.services = services;
     this.hashing = services.platform().newPool("documents", 1, UploadPlaces.PLACES);
     this.transcoder = transcoder;
     this.sender = sender;
@@ -79,13 +77,13 @@ public final class PictureUploads {
   /** Returns the handler for a new call. */
   public StreamHandler<AddPictureRequest> open(
       UserNames userNames, StreamCall<AddPictureRequest, Picture> call) {
-    return new PictureUpload(services, userNames, this, transcoder, call);
+    return new PictureUpload(userNames, this, transcoder, call);
   }
 
   /** Does the same for a document. */
   public StreamHandler<AddDocumentRequest> openDocument(
       UserNames userNames, StreamCall<AddDocumentRequest, Document> call) {
-    return new DocumentUpload(services, userNames, this, hashing, call);
+    return new DocumentUpload(userNames, this, hashing, call);
   }
 
   UploadPlaces places() {
@@ -97,7 +95,6 @@ public final class PictureUploads {
    */
   void whenBelowLimit(PendingCall call, int user, Runnable then) {
     UploadedPictures.readDaysBytes(
-        services,
         call,
         user,
         dayBytesMax,

@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.error.ApiError;
@@ -289,15 +287,14 @@ public final class UploadedPictures {
    * Adds up the sizes of a user's uploads of the last day. Each upload counts at least a thousandth
    * of the limit, and so does each new description or link preview. So the newest thousand suffice.
    */
-  static void readDaysBytes(
-      FrontendServices services, PendingCall call, int user, long limit, LongConsumer then) {
-    long asOf = services.timeline().appliedIndex();
-    long since = services.time().nowMs() - DAY_MS;
+  static void readDaysBytes(PendingCall call, int user, long limit, LongConsumer then) {
+    long since = call.services().time().nowMs() - DAY_MS;
     long least = limit / DAYS_UPLOADS_MAX + 1;
-    lookup(
-        services,
-        call,
-        new Lookup().list(PostingKind.UPLOADS.key(user)).part(0, asOf, false, DAYS_UPLOADS_MAX),
+    call.ask(
+        Reader.HOST,
+        new Lookup()
+            .list(PostingKind.UPLOADS.key(user))
+            .part(0, Long.MAX_VALUE, false, DAYS_UPLOADS_MAX),
         found ->
             then.accept(
                 found.commands().values().stream()
@@ -313,19 +310,11 @@ public final class UploadedPictures {
   }
 
   /** Finds the id of a picture that was just added. */
-  static void findId(
-      FrontendServices services, PendingCall call, ByteString file, LongConsumer then) {
-    lookup(
-        services,
-        call,
+  static void findId(PendingCall call, ByteString file, LongConsumer then) {
+    call.ask(
+        Reader.HOST,
         new Lookup().list(PostingKind.picture(file)),
         found -> then.accept(found.lists().get(0).get(0)));
-  }
-
-  /** Asks the posting index for uses of pictures, also those that the caller may not read. */
-  private static void lookup(
-      FrontendServices services, PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
-    services.ask(call, Reader.HOST, lookup, then);
   }
 
   /** Decodes the fields of a profile that its user writes. */

@@ -16,7 +16,6 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.Viewer;
-import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -169,6 +168,6 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
   }
 
   private List<Long> pins(Call call, String owner) {
-    return call.<PersonalRules>await(then -> personal.read(owner, call::isPending, then)).pins();
+    return call.ask(personal.of(owner)).pins();
   }
 }

@@ -49,12 +49,7 @@ import parley.proto.v1.Post;
 
 /** Creates and deletes posts. Each request_id stands for a writer that posts only once. */
 public record PostMethods(
-    FrontendServices services,
-    PersonalRulesCache personal,
-    ReadBarrier readings,
-    Handlers handlers,
-    ResentPostLookup resentPostLookup,
-    PostSender sender) {
+    FrontendServices services, PersonalRulesCache personal, Handlers handlers, PostSender sender) {
   public static final List<Rpc<PostMethods>> CALLS =
       List.of(
           Rpc.onLoop(
@@ -185,7 +180,7 @@ public record PostMethods(
           } else if (conflicts + 1 == CallError.CONFLICTS_MAX) {
             call.fail(CallError.tooManyConflicts());
           } else {
-            readings.whenCurrent(call, () -> submit(call, to, bare, more, request, conflicts + 1));
+            call.whenCurrent(() -> submit(call, to, bare, more, request, conflicts + 1));
           }
         };
     personal.read(
@@ -203,9 +198,9 @@ public record PostMethods(
 
   private void whenPossible(UnaryCall<?, Post> call, Destination to, More more, Runnable send) {
     if (to.isDeed() && to.group().isNone()) {
-      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, send);
+      ReadBarrier.whenCurrent(call, EntryCodec.TALK_FORMAT, send);
     } else {
-      readings.whenKnown(call, more.format(), send);
+      ReadBarrier.whenKnown(call, more.format(), send);
     }
   }
 
@@ -229,7 +224,7 @@ public record PostMethods(
    */
   private void replyWithOriginal(UnaryCall<?, Post> call, LoggedPost unplaced) {
     Command.Post post = unplaced.post();
-    resentPostLookup.findSingle(
+    ResentPostLookup.findSingle(
         call,
         post.author(),
         unplaced.group(),

@@ -2,6 +2,7 @@ package parley.frontend.v1.posts;
 
 import io.grpc.Status;
 import java.util.List;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Refusals;
@@ -18,7 +19,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
@@ -50,10 +50,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
 
   private static final String SEQUENCE = "post.sequence";
 
-  private final FrontendServices services;
   private final PersonalRulesCache personal;
-  private final ReadBarrier readings;
-  private final ResentPostLookup resentPostLookup;
   private final FrontendLoop loop;
   private final CommandLane commands;
   private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -72,20 +69,14 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private int underWay;
 
   public PostStream(
-      FrontendServices services,
       PersonalRulesCache personal,
-      ReadBarrier readings,
       UserNames userNames,
-      ResentPostLookup resentPostLookup,
       FrontendLoop loop,
       StreamCall<StreamPostsRequest, StreamPostsResponse> client) {
-    super(services, readings, userNames, client);
-    this.services = services;
+    super(userNames, client);
     this.personal = personal;
-    this.readings = readings;
-    this.resentPostLookup = resentPostLookup;
     this.loop = loop;
-    this.commands = services.commands(client.caller(), client.host(), this);
+    this.commands = services.commands(client.caller(), client.host(), Destination.COMMUNITY, this);
     services.budget().addStream();
     request(1);
   }
@@ -104,8 +95,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     }
     author = opening.getAuthor();
     writer = opening.getWriter();
-    readings.whenCurrent(
-        this,
+    whenCurrent(
         () ->
             enter(
                 new NamedUser("opening.author", author),
@@ -245,7 +235,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private void maybeFind() {
     if (acknowledgements.maybeSearch()) {
       long upTo = acknowledgements.mustFindUpTo();
-      resentPostLookup.find(
+      ResentPostLookup.find(
           this,
           author,
           GroupRef.NONE,

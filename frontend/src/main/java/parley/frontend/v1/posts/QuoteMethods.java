@@ -5,12 +5,13 @@ import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
@@ -51,21 +52,13 @@ public record QuoteMethods(Pages pages) {
     Stretch stretch =
         pages.range(call, ResumeToken.QUOTES, request.getPageToken(), request.getRange());
     Viewer viewer = Viewer.find(call, request.getViewer());
-    Reader reader = viewer.reader(call);
-    if (!(call.commands(reader, List.of(index)).get(index) instanceof Command.Post)) {
-      return ListQuotesResponse.getDefaultInstance();
-    }
-    PostingPage.Selection quotes =
-        new PostingPage.Selection(
-            List.of(PostingKind.QUOTES.key(index)),
-            reader,
-            posting -> true,
-            size,
-            PageSize.BYTES_MAX);
-    Pages.Posts page = call.await(then -> pages.posts(call, viewer, quotes, stretch, then));
+    PostDetails details = pages.details(call, viewer).withUsers(request.getWithUsers());
+    PostingPage quotes = new PostingPage(List.of(PostingKind.QUOTES.key(index)), size).about(index);
+    Slice<Post> page = call.ask(viewer.reader(call), Pages.posts(quotes, details, stretch));
     return ListQuotesResponse.newBuilder()
-        .addAllPosts(page.posts())
-        .setNextPageToken(page.nextPageToken())
+        .addAllPosts(page.entries())
+        .addAllUsers(details.users())
+        .setNextPageToken(stretch.token(page.next()))
         .build();
   }
 

@@ -1,11 +1,14 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import parley.frontend.call.Destination;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
@@ -13,12 +16,15 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
@@ -31,6 +37,7 @@ import parley.log.Command.React;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
 import parley.proto.v1.ErrorReason;
@@ -39,14 +46,16 @@ import parley.proto.v1.ListReactedPostsResponse;
 import parley.proto.v1.ListReactorsRequest;
 import parley.proto.v1.ListReactorsResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.RemoveReactionRequest;
 import parley.proto.v1.RemoveReactionResponse;
+import parley.proto.v1.User;
 
 /**
  * Adds, removes and lists likes, boosts and bookmarks. A change first reads the user's earlier
  * reactions to the post.
  */
-public record ReactionMethods(FrontendServices services, ReadBarrier readings, Pages pages) {
+public record ReactionMethods(Pages pages) {
   public static final List<Rpc<ReactionMethods>> CALLS =
       List.of(
           Rpc.onLoop(
@@ -105,18 +114,16 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
   private void begin(
       UnaryCall<?, AddReactionResponse> call, NamedUser user, PastReactions past, long post) {
     Runnable gone = () -> call.fail(CallError.noPost("index", post));
-    services.submit(
-        call,
-        0,
+    call.submit(
         Destination.of(past.post().group()),
-        List.of(past.next()),
+        past.next(),
         (command, outcome, index) -> {
           switch (outcome) {
             case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
             case NOT_PROVEN -> call.fail(CallError.mayNotActAs(call.caller(), user.name()));
             // One of the two was removed. If it is not the user, it is the author with all
             // posts.
-            case INVALID_USER -> readings.whenExisting(call, user, gone);
+            case INVALID_USER -> ReadBarrier.whenExisting(call, user, gone);
             default -> gone.run();
           }
         });
@@ -161,36 +168,33 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
 
   private void find(
       PendingCall call, NamedUser user, int reaction, long index, Consumer<PastReactions> then) {
-    services.rules().checkAsked(user.field(), user.name());
+    call.services().rules().checkAsked(user.field(), user.name());
     React.Kind kind = kind(reaction);
     InputRules.checkIndex("index", index);
     Consumer<PrivateAccount> admitted =
-        account -> read(call, user.name(), account.id(), kind, index, then);
-    readings.whenCurrent(call, () -> readings.whenAdmitted(call, user, admitted));
+        account ->
+            call.ask(
+                call.readerAs(user.name()), read(user.name(), account.id(), kind, index), then);
+    call.whenCurrent(() -> ReadBarrier.whenAdmitted(call, user, admitted));
   }
 
-  private void read(
-      PendingCall call,
-      String user,
-      int userId,
-      React.Kind kind,
-      long index,
-      Consumer<PastReactions> then) {
-    long asOf = services.timeline().appliedIndex();
+  private static Query<PastReactions> read(String user, int userId, React.Kind kind, long index) {
     long list = kind.mine().mine(userId, index);
     Lookup lookup =
-        new Lookup().command(index).list(list).part(0, asOf, false, LASTING_MAX).length(list);
-    Consumer<Lookup.Found> answer =
+        new Lookup()
+            .command(index)
+            .list(list)
+            .part(0, Long.MAX_VALUE, false, LASTING_MAX)
+            .length(list);
+    return lookup.flatMap(
         found -> {
           PostPlace post = found.post(index);
-          if (post.isNone() || post.index() == index) {
-            List<React> lasting = ends(found, user, index);
-            then.accept(new PastReactions(user, userId, kind, post, lasting, found.length(list)));
-          } else {
-            read(call, user, userId, kind, post.index(), then);
-          }
-        };
-    services.ask(call, call.readerAs(user), lookup, answer);
+          return post.isNone() || post.index() == index
+              ? Query.answered(
+                  new PastReactions(
+                      user, userId, kind, post, ends(found, user, index), found.length(list)))
+              : read(user, userId, kind, post.index());
+        });
   }
 
   /**
@@ -220,25 +224,29 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     Viewer.check(call.rules(), request.getViewer());
     Stretch stretch = pages.range(call, ResumeToken.REACTED_POSTS, request.getPageToken());
     Viewer viewer = Viewer.find(call, request.getViewer());
-    // Only the user may read the bookmarks.
-    long id =
-        kind == React.Kind.BOOKMARK
-            ? call.actAs(user).id()
-            : call.profile(call.reader(), user.name(), "")
-                .orElseThrow(() -> CallError.noUser(user))
-                .getId();
-    PostingPage.Selection selection =
-        new PostingPage.Selection(
-            List.of(kind.byUser().key(id)),
-            call.reader(),
-            posting -> posting.post().isPresent(),
-            size,
-            PageSize.BYTES_MAX);
-    Pages.Posts page = call.await(then -> pages.posts(call, viewer, selection, stretch, then));
+    PostingPage reacted =
+        new PostingPage(List.of(kind.byUser().key(ownerId(call, user, kind))), size)
+            .where(posting -> posting.post().isPresent());
+    PostDetails details = pages.details(call, viewer).withUsers(request.getWithUsers());
+    Slice<Post> page = call.ask(Pages.posts(reacted, details, stretch));
     return ListReactedPostsResponse.newBuilder()
-        .addAllPosts(page.posts())
-        .setNextPageToken(page.nextPageToken())
+        .addAllPosts(page.entries())
+        .addAllUsers(details.users())
+        .setNextPageToken(stretch.token(page.next()))
         .build();
+  }
+
+  private static long ownerId(Call call, NamedUser user, React.Kind kind) {
+    OptionalInt own = call.services().access().provenId(call.caller(), user.name());
+    if (own.isPresent()) {
+      return own.getAsInt();
+    }
+    // Only the user may read the bookmarks.
+    return kind == React.Kind.BOOKMARK
+        ? call.actAs(user).id()
+        : call.profile(call.reader(), user.name(), "")
+            .orElseThrow(() -> CallError.noUser(user))
+            .getId();
   }
 
   private ListReactorsResponse listReactors(Call call, ListReactorsRequest request) {
@@ -250,24 +258,29 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     }
     PostingKind list = kind == React.Kind.LIKE ? PostingKind.LIKES : PostingKind.BOOSTS;
     int size = PageSize.of(request.getPageSize());
-    PostingPage.Selection selection =
-        new PostingPage.Selection(
-            List.of(list.key(request.getIndex())),
-            call.reader(),
-            posting -> true,
-            size,
-            Integer.MAX_VALUE);
     Stretch stretch = pages.range(call, ResumeToken.REACTORS, request.getPageToken());
-    if (call.knows(EntryCodec.GROUP_FORMAT)
-        && call.commands(call.reader(), List.of(request.getIndex())).isEmpty()) {
-      // Even a page token would reveal a hidden post.
-      return ListReactorsResponse.getDefaultInstance();
+    PostingPage reactions =
+        new PostingPage(List.of(list.key(request.getIndex())), size)
+            .about(request.getIndex())
+            .anyLength();
+    // The users of a page have their last posts, but no relations to a viewer.
+    PostDetails details = pages.details(call, Viewer.NOBODY).withUsers(true);
+    if (request.getWithLastPosts() && request.getViewer().isEmpty()) {
+      reactions.with(details);
     }
-    Pages.Postings page = pages.postings(call, selection, stretch);
+    Slice<PostingPage.Posting> page = call.ask(reactions.read(stretch));
     List<String> names = page.entries().stream().map(PostingPage.Posting::user).toList();
+    Map<String, User> known = Maps.uniqueIndex(details.users(), User::getName);
+    ProfilesRequest.Builder which =
+        ProfilesRequest.newBuilder()
+            .addAllNames(names)
+            .setWithLastPosts(request.getWithLastPosts());
     return ListReactorsResponse.newBuilder()
-        .addAllUsers(Profiles.read(call, names, request.getViewer()))
-        .setNextPageToken(page.nextPageToken())
+        .addAllUsers(
+            known.keySet().containsAll(names)
+                ? Lists.transform(names, known::get)
+                : Profiles.read(call, which, request.getViewer()))
+        .setNextPageToken(stretch.token(page.next()))
         .build();
   }
 

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.GroupRef;
 import parley.proto.store.HistoryReply;
 
@@ -20,20 +18,14 @@ import parley.proto.store.HistoryReply;
  * Finds the earlier posts of one writer among the newest posts of its author, or of its group.
  * Clients need them when they repeat a post that was already committed. Owned by the loop.
  */
-public final class ResentPostLookup {
+final class ResentPostLookup {
   /** The number of the author's posts to search. */
   static final int NEWEST = 1_024;
 
   /** A client mostly repeats one of its last posts. */
   private static final int LIKELY = 16;
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-
-  public ResentPostLookup(FrontendServices services, ReadBarrier readings) {
-    this.services = services;
-    this.readings = readings;
-  }
+  private ResentPostLookup() {}
 
   /**
    * Searches once, in everything that was committed before this call.
@@ -44,7 +36,7 @@ public final class ResentPostLookup {
    *     date
    * @param then takes the writer's posts by sequence, unless the call has ended
    */
-  void find(
+  static void find(
       PendingCall call,
       String author,
       GroupRef group,
@@ -55,7 +47,7 @@ public final class ResentPostLookup {
   }
 
   /** Does the same for a writer with a single post, and stops early if that post is recent. */
-  void findSingle(
+  static void findSingle(
       PendingCall call,
       String author,
       GroupRef group,
@@ -78,7 +70,7 @@ public final class ResentPostLookup {
         });
   }
 
-  private void search(
+  private static void search(
       PendingCall call,
       String author,
       GroupRef group,
@@ -94,15 +86,11 @@ public final class ResentPostLookup {
             then.accept(bySequence(LoggedPost.all(recent), author, writer));
           }
         };
-    readings.whenCurrent(
-        call,
+    call.whenCurrent(
         () -> {
-          long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
-          services.ask(
-              call,
-              Reader.HOST.withGroups(),
-              Queries.newestPosts(author, group, upTo, limit),
-              answer);
+          long upTo = Math.min(call.services().timeline().appliedIndex(), before.getAsLong() - 1);
+          call.ask(
+              Reader.HOST.withGroups(), Queries.newestPosts(author, group, upTo, limit), answer);
         });
   }
 

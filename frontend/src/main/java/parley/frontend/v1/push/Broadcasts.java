@@ -111,20 +111,16 @@ final class Broadcasts {
   }
 
   private void readAlertOwners() {
-    services
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.recordOwners(RecordKind.POST_ALERT),
-            isOn,
-            owners -> resume(owners.iterator(), Priority.AUDIENCE));
+    services.ask(
+        Reader.HOST,
+        Queries.recordOwners(RecordKind.POST_ALERT),
+        isOn,
+        owners -> resume(owners.iterator(), Priority.AUDIENCE));
   }
 
   private void readMembers(GroupRef group, int from) {
-    services
-        .replicas()
-        .ask(
-            Reader.HOST, Queries.members(group, from, SLICE), isOn, page -> onMembers(group, page));
+    services.ask(
+        Reader.HOST, Queries.members(group, from, SLICE), isOn, page -> onMembers(group, page));
   }
 
   private void onMembers(GroupRef group, GroupMembersReply page) {

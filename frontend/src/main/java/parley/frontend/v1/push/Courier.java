@@ -107,7 +107,7 @@ final class Courier {
           view.pushKey().ifPresent(present -> remember(present, asOfIndex));
           then.accept(view);
         };
-    services.replicas().ask(Reader.HOST, Queries.community(ByteString.EMPTY), () -> true, found);
+    services.ask(Reader.HOST, Queries.community(ByteString.EMPTY), () -> true, found);
   }
 
   private void remember(Command.SetPushKey present, long asOfIndex) {

@@ -1,25 +1,23 @@
 package parley.frontend.v1.push;
 
 import com.google.common.collect.Maps;
-import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
-import parley.frontend.call.FrontendServices;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import parley.frontend.call.PendingCall;
 import parley.frontend.push.PushRequest;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.AnnouncementReader;
-import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.log.GroupRef;
 import parley.proto.store.Profile;
@@ -31,12 +29,7 @@ import parley.proto.v1.Notification;
  *
  * @param call is signed in as the user
  */
-record NewsReader(
-    FrontendServices services,
-    NotificationPages pages,
-    PendingCall call,
-    String user,
-    PrivateAccount account) {
+record NewsReader(NotificationPages pages, PendingCall call, String user, PrivateAccount account) {
 
   static final Set<Notification.Kind> ALL_KINDS = Set.of();
   static final Set<Notification.Kind> URGENT_KINDS =
@@ -50,13 +43,15 @@ record NewsReader(
   record Entry<T>(T source, Ring ring) {}
 
   /** Reads the newest announcements between two indexes, newest first. */
-  void announcements(long behind, long upTo, Consumer<List<Entry<Posting>>> then) {
-    new AnnouncementReader(services, call::isPending, call.reader(), Phone.URGENT_MAX)
-        .readCurrent(behind, upTo, all -> sinceJoining(all, kept -> word(kept, then)));
+  Query<List<Entry<Posting>>> announcements(long behind, long upTo) {
+    return AnnouncementReader.current(
+            behind, upTo, Phone.URGENT_MAX, call.services().time().nowMs())
+        .flatMap(NewsReader::sinceJoining)
+        .flatMap(this::wordAnnouncements);
   }
 
   /** A new member can read a group's earlier announcements, but they are no news. */
-  private void sinceJoining(List<Posting> all, Consumer<List<Posting>> then) {
+  private static Query<List<Posting>> sinceJoining(List<Posting> all) {
     List<Integer> ids =
         all.stream()
             .map(Posting::group)
@@ -64,67 +59,40 @@ record NewsReader(
             .map(GroupRef::id)
             .distinct()
             .toList();
-    Consumer<List<GroupView>> found =
-        groups -> {
-          Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
-          groups.stream()
-              .filter(GroupView::isMember)
-              .forEach(group -> since.put(group.ref(), group.reply().getSince()));
-          then.accept(
-              all.stream()
+    return Queries.groups(List.of(), ids)
+        .map(
+            groups -> {
+              Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
+              groups.stream()
+                  .filter(GroupView::isMember)
+                  .forEach(group -> since.put(group.ref(), group.reply().getSince()));
+              return all.stream()
                   .filter(one -> since.getOrDefault(one.group(), Long.MAX_VALUE) < one.index())
-                  .toList());
-        };
-    services.ask(call, call.reader(), Queries.groups(List.of(), ids), found);
+                  .toList();
+            });
   }
 
-  private void word(List<Posting> announcements, Consumer<List<Entry<Posting>>> then) {
-    List<Posting> fresh =
-        announcements.stream()
-            .filter(one -> isFresh(PostMapping.time(one.command().timeMs())))
-            .toList();
-    profiles(
-        fresh.stream().map(Posting::user),
-        known ->
-            then.accept(
-                fresh.stream()
-                    .filter(one -> known.containsKey(one.user()))
-                    .map(
-                        one ->
-                            new Entry<>(
-                                one,
-                                Ring.announcement(
-                                    one.index(), one.post().orElseThrow(), known.get(one.user()))))
-                    .toList()));
+  private Query<List<Entry<Posting>>> wordAnnouncements(List<Posting> all) {
+    return word(
+        all.stream().filter(one -> isFresh(one.command().timeMs())).toList(),
+        Posting::user,
+        (one, author) -> Ring.announcement(one.index(), one.post().orElseThrow(), author));
   }
 
-  /**
-   * Reads the newest page of notifications between two indexes.
-   *
-   * @param then see {@link NotificationPages#read}
-   */
-  void notifications(
-      long behind,
-      long upTo,
-      Set<Notification.Kind> kinds,
-      ObjLongConsumer<List<Entry<Notification>>> then) {
+  /** Reads the newest page of notifications between two indexes. */
+  Query<Slice<Entry<Notification>>> notifications(
+      long behind, long upTo, Set<Notification.Kind> kinds) {
     Stretch stretch =
-        new Stretch(ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, upTo);
-    pages.read(call, user, account, stretch, kinds, (page, next) -> word(page, next, then));
+        new Stretch(
+            ResumeToken.NOTIFICATIONS, call.services().timeline().cluster(), behind, upTo, upTo);
+    return pages.read(call, user, account, stretch, kinds).flatMap(this::wordNotifications);
   }
 
-  private void word(
-      List<Notification> page, long next, ObjLongConsumer<List<Entry<Notification>>> then) {
-    List<Notification> fresh = page.stream().filter(it -> isFresh(it.getTime())).toList();
-    profiles(
-        fresh.stream().map(this::actor),
-        known ->
-            then.accept(
-                fresh.stream()
-                    .filter(notification -> known.containsKey(actor(notification)))
-                    .map(one -> new Entry<>(one, ring(one, known.get(actor(one)))))
-                    .toList(),
-                fresh.size() < page.size() ? 0 : next));
+  private Query<Slice<Entry<Notification>>> wordNotifications(Slice<Notification> page) {
+    List<Notification> fresh =
+        page.entries().stream().filter(it -> isFresh(Timestamps.toMillis(it.getTime()))).toList();
+    long next = fresh.size() < page.entries().size() ? 0 : page.next();
+    return word(fresh, this::actor, this::ring).map(entries -> new Slice<>(entries, next));
   }
 
   private Ring ring(Notification notification, Profile actor) {
@@ -137,16 +105,23 @@ record NewsReader(
     return notification.getUser().isEmpty() ? user : notification.getUser();
   }
 
-  private boolean isFresh(Timestamp time) {
-    return Timestamps.toMillis(time) > services.time().nowMs() - PushRequest.KEPT_MS;
+  private boolean isFresh(long timeMs) {
+    return timeMs > call.services().time().nowMs() - PushRequest.KEPT_MS;
   }
 
-  /** Reads users by name. A user may have been deleted or blocked since the news were read. */
-  private void profiles(Stream<String> users, Consumer<Map<String, Profile>> then) {
-    services.ask(
-        call,
-        call.reader(),
-        Queries.profiles(users.distinct().toList(), user),
-        found -> then.accept(Maps.uniqueIndex(found, Profile::getName)));
+  /**
+   * Words news with their actors' profiles. An actor may have been deleted or blocked since the
+   * news were read.
+   */
+  private <T> Query<List<Entry<T>>> word(
+      List<T> news, Function<T, String> actor, BiFunction<T, Profile, Ring> ring) {
+    return Queries.profiles(news.stream().map(actor).distinct().toList(), user)
+        .map(found -> Maps.uniqueIndex(found, Profile::getName))
+        .map(
+            known ->
+                news.stream()
+                    .filter(one -> known.containsKey(actor.apply(one)))
+                    .map(one -> new Entry<>(one, ring.apply(one, known.get(actor.apply(one)))))
+                    .toList());
   }
 }

@@ -1,10 +1,10 @@
 package parley.frontend.v1.push;
 
-import java.util.List;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Query;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.proto.v1.Notification;
 
@@ -17,14 +17,11 @@ public interface NotificationPages {
    * Reads one page. Ends the call instead, unless it has a token of this user.
    *
    * @param kinds empty for all. Notifications of other kinds cost nothing
-   * @param then takes the notifications, newest first, and the index before which the next page
-   *     begins; 0 if there is none
    */
-  void read(
+  Query<Slice<Notification>> read(
       PendingCall call,
       String user,
       PrivateAccount account,
       Stretch stretch,
-      Set<Notification.Kind> kinds,
-      ObjLongConsumer<List<Notification>> then);
+      Set<Notification.Kind> kinds);
 }

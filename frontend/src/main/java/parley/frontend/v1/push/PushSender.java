@@ -141,9 +141,6 @@ public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoC
   }
 
   /** Needs to do nothing, because each round reads its news again. */
-  @Override
-  public void onRemoved(String author, long post) {}
-
   /** Ends all connections to push services. Call it after the loop has ended. */
   @Override
   public void close() {

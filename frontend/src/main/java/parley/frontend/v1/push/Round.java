@@ -24,6 +24,7 @@ import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.proto.store.AccountRequest;
 
@@ -105,14 +106,10 @@ final class Round implements PendingCall {
           end();
         };
     Consumer<PrivateAccount> found = account -> onAccount(account, announcedIndex);
-    tools
-        .services()
-        .replicas()
-        .ask(
-            Reader.HOST,
-            Queries.account(AccountRequest.newBuilder().setName(user).setWithPush(true)),
-            this::isPending,
-            answer -> answer.ifPresentOrElse(found, onDeleted));
+    ask(
+        Reader.HOST,
+        Queries.account(AccountRequest.newBuilder().setName(user).setWithPush(true)),
+        answer -> answer.ifPresentOrElse(found, onDeleted));
   }
 
   private void onAccount(PrivateAccount account, long announcedIndex) {
@@ -128,22 +125,16 @@ final class Round implements PendingCall {
       return;
     }
     caller = ready.getFirst().principal(account.standing());
-    NewsReader reader = new NewsReader(tools.services(), tools.pages(), this, user, account);
+    NewsReader news = new NewsReader(tools.pages(), this, user, account);
     long behind = ready.stream().mapToLong(one -> one.phone().behind()).min().orElseThrow();
-    Consumer<List<Ring>> onAnnouncements =
+    ask(
+        reader(),
+        announcedIndex > behind ? news.announcements(behind, upTo) : Query.answered(List.of()),
         announcements -> {
-          announcements.forEach(ring -> announced.add(ring.index()));
-          offer(announcements);
-          read(reader, Math.max(behind, account.reply().getClearedIndex()), upTo);
-        };
-    if (announcedIndex > behind) {
-      reader.announcements(
-          behind,
-          upTo,
-          found -> onAnnouncements.accept(found.stream().map(NewsReader.Entry::ring).toList()));
-    } else {
-      onAnnouncements.accept(List.of());
-    }
+          announcements.forEach(one -> announced.add(one.ring().index()));
+          offer(announcements.stream().map(NewsReader.Entry::ring).toList());
+          read(news, Math.max(behind, account.reply().getClearedIndex()), upTo);
+        });
   }
 
   private List<Recipient> recipients(PrivateAccount account) {
@@ -215,20 +206,21 @@ final class Round implements PendingCall {
   }
 
   /** Skips the rest of a flood of likes, but not a mention that precedes it. */
-  private void read(NewsReader reader, long behind, long newest) {
+  private void read(NewsReader news, long behind, long newest) {
     boolean takesOthers = ready.stream().anyMatch(one -> one.phone().takesOthers(newest));
-    reader.notifications(
-        behind,
-        newest,
-        takesOthers ? NewsReader.ALL_KINDS : NewsReader.URGENT_KINDS,
-        (found, next) -> {
+    ask(
+        reader(),
+        news.notifications(
+            behind, newest, takesOthers ? NewsReader.ALL_KINDS : NewsReader.URGENT_KINDS),
+        page -> {
           offer(
-              found.stream()
+              page.entries().stream()
                   .map(NewsReader.Entry::ring)
                   .filter(ring -> !announced.contains(ring.index()))
                   .toList());
-          if (next != 0 && ready.stream().anyMatch(one -> one.phone().takesOlder(next))) {
-            read(reader, behind, next - 1);
+          if (page.next() != 0
+              && ready.stream().anyMatch(one -> one.phone().takesOlder(page.next()))) {
+            read(news, behind, page.next() - 1);
           } else {
             sendsUntilMs = nowMs() + SENDING_MS_MAX;
             sendNext();
@@ -266,6 +258,11 @@ final class Round implements PendingCall {
 
   private long nowMs() {
     return tools.time().nowMs();
+  }
+
+  @Override
+  public FrontendServices services() {
+    return tools.services();
   }
 
   @Override

@@ -120,7 +120,7 @@ final class Shift {
   /** Reads the mark, the names of all subscribers, and the log after the mark. */
   void begin() {
     services
-        .access()
+        .reads()
         .whenCurrent(
             () -> isOn,
             () -> {
@@ -137,7 +137,7 @@ final class Shift {
   private void readSubscribers(int from) {
     UsersRequest.Builder which =
         UsersRequest.newBuilder().setWithPush(true).setFrom(from).setLimit(USERS_AT_ONCE);
-    services.replicas().ask(Reader.HOST, Queries.users(which), () -> isOn, this::onSubscribers);
+    services.ask(Reader.HOST, Queries.users(which), () -> isOn, this::onSubscribers);
   }
 
   private void onSubscribers(UsersReply page) {

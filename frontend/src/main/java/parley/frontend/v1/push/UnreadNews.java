@@ -1,5 +1,6 @@
 package parley.frontend.v1.push;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.Status;
@@ -79,46 +80,43 @@ public record UnreadNews(
       this.query = query;
       this.language = language;
       this.result = result;
-      news = new NewsReader(parts.services, parts.pages, this, query.user, query.account);
+      news = new NewsReader(parts.pages, this, query.user, query.account);
       lastIndex = parts.services.timeline().appliedIndex();
       seenIndex = query.account.seenIndex();
     }
 
     void begin() {
-      news.announcements(query.afterIndex, lastIndex, this::onAnnouncements);
+      ask(reader(), news.announcements(query.afterIndex, lastIndex), this::onAnnouncements);
     }
 
     private void onAnnouncements(List<NewsReader.Entry<Posting>> announcements) {
-      new AnnouncementReader(parts.services, this::isPending, reader(), ITEMS_MAX)
-          .readDismissed(
-              query.account.id(),
-              announcements.stream().map(NewsReader.Entry::source).toList(),
-              versions -> {
-                dismissed.addAll(versions);
-                announcements.forEach(one -> addAnnouncement(one.source(), one.ring()));
-                readTalks();
-              });
+      List<Posting> listed = Lists.transform(announcements, NewsReader.Entry::source);
+      ask(
+          reader(),
+          AnnouncementReader.dismissed(query.user, query.account.id(), listed),
+          versions -> {
+            dismissed.addAll(versions);
+            announcements.forEach(one -> addAnnouncement(one.source(), one.ring()));
+            readTalks();
+          });
     }
 
     private void readTalks() {
-      parts.talks.findUnread(
-          this,
-          new NamedUser("user", query.user),
-          query.account,
-          query.afterIndex,
-          lastIndex,
+      NamedUser user = new NamedUser("user", query.user);
+      ask(
+          reader(),
+          parts.talks.findUnread(this, user, query.account, query.afterIndex, lastIndex),
           unreadTalks -> readNotifications(lastIndex, unreadTalks));
     }
 
     private void readNotifications(long upTo, List<Long> unreadTalks) {
-      news.notifications(
-          query.afterIndex,
-          upTo,
-          NewsReader.URGENT_KINDS,
-          (page, next) -> {
-            page.forEach(one -> addNotification(one.source(), one.ring(), unreadTalks));
-            if (next != 0 && items.size() < ITEMS_MAX) {
-              readNotifications(next - 1, unreadTalks);
+      ask(
+          reader(),
+          news.notifications(query.afterIndex, upTo, NewsReader.URGENT_KINDS),
+          page -> {
+            page.entries().forEach(one -> addNotification(one.source(), one.ring(), unreadTalks));
+            if (page.next() != 0 && items.size() < ITEMS_MAX) {
+              readNotifications(page.next() - 1, unreadTalks);
             } else {
               finish();
             }
@@ -169,6 +167,11 @@ public record UnreadNews(
               items.values().stream().sorted(order).limit(ITEMS_MAX).toList(),
               lastIndex,
               language));
+    }
+
+    @Override
+    public FrontendServices services() {
+      return parts.services;
     }
 
     @Override

@@ -116,11 +116,7 @@ public record RetentionMethods() {
 
   /** The worker would start it a little later, and miss a jump until then. Either start will do. */
   private static void startClock(Call call) {
-    call.<Outcome>await(
-        then ->
-            call.services()
-                .backgroundCommands(GroupRef.NONE, (sent, outcome, index) -> then.accept(outcome))
-                .add(ClockKeeper.start(call.cluster())));
+    call.submitAsFrontend(GroupRef.NONE, ClockKeeper.start(call.cluster()));
   }
 
   private Retention resume(Call call, ResumeRetentionRequest request) {

@@ -77,15 +77,7 @@ record PollEndTask(long post) implements TimedTask {
       return Map.of();
     }
     Outcome outcome =
-        host.await(
-            result ->
-                host.services()
-                    .commands(
-                        Principal.OPERATOR,
-                        "",
-                        Destination.of(place.group()),
-                        (sent, answer, index) -> result.complete(answer))
-                    .add(batch.get()));
+        host.submitAs(Principal.OPERATOR, "", Destination.of(place.group()), batch.get());
     return outcome == Outcome.DONE || outcome == Outcome.ALREADY_POSTED
         ? Map.of(this, host.nowMs())
         : Map.of();

@@ -54,15 +54,8 @@ record PublishTask(String author) implements TimedTask {
         new Principal.SignedIn(author, ByteString.EMPTY, host.accountOrBlank(author).standing())
             .withGroups();
     Outcome outcome =
-        host.await(
-            result ->
-                host.services()
-                    .commands(
-                        asAuthor,
-                        pending.value().getHost(),
-                        pending.destination(),
-                        (sent, answer, index) -> result.complete(answer))
-                    .add(pending.post(host.nowMs())));
+        host.submitAs(
+            asAuthor, pending.value().getHost(), pending.destination(), pending.post(host.nowMs()));
     if (outcome != Outcome.DONE) {
       // This has no effect if the cause is that the record has changed.
       Failure gone = pending.more().isQuote() ? Failure.QUOTED_GONE : Failure.PARENT_GONE;

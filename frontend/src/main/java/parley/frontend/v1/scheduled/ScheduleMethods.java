@@ -119,7 +119,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
         group.isNone()
             ? request.getPost()
             : request.getPost().toBuilder().setUnlisted(false).build();
-    PersonalRules rules = call.await(then -> personal.read(author.name(), call::isPending, then));
+    PersonalRules rules = call.ask(personal.of(author.name()));
     More more =
         PostMapping.withDefaults(plain.withPlainFieldsOf(post), post, rules.defaults())
             .withPictures(

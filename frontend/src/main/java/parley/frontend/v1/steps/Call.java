@@ -9,6 +9,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
@@ -20,6 +21,7 @@ import parley.frontend.call.Steps;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.Coroutine;
+import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
@@ -29,6 +31,7 @@ import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.Precondition;
 import parley.log.RecordKind;
 import parley.proto.store.CommunityRequest;
 import parley.proto.v1.ErrorReason;
@@ -45,7 +48,6 @@ public final class Call implements PendingCall, Steps {
   private static final int REPORTS_AT_ONCE = 100;
 
   private final FrontendServices services;
-  private final ReadBarrier barrier;
   private final UnaryCall<?, ?> unary;
   private final Coroutine coroutine;
   private boolean isStarted;
@@ -55,9 +57,8 @@ public final class Call implements PendingCall, Steps {
   /** The result for which the handler has last waited. */
   private Object awaited;
 
-  Call(FrontendServices services, UnaryCall<?, ?> unary, Consumer<Call> handler) {
-    this.services = services;
-    this.barrier = new ReadBarrier(services);
+  Call(UnaryCall<?, ?> unary, Consumer<Call> handler) {
+    this.services = unary.services();
     this.unary = unary;
     this.coroutine = new Coroutine(self -> run(handler));
   }
@@ -118,7 +119,7 @@ public final class Call implements PendingCall, Steps {
 
   /** Does the same for a query. */
   public <T> Supplier<T> begin(Reader reader, Query<T> query) {
-    return begin(then -> services.replicas().ask(reader, query, this::isPending, then));
+    return begin(then -> ask(reader, query, then));
   }
 
   @Override
@@ -145,7 +146,7 @@ public final class Call implements PendingCall, Steps {
    * ReadBarrier#whenReached}.
    */
   public void syncTo(long cluster, long index) {
-    awaitDone(then -> barrier.whenReached(this, "page_token", cluster, index, then));
+    awaitDone(then -> ReadBarrier.whenReached(this, "page_token", cluster, index, then));
   }
 
   /**
@@ -153,7 +154,7 @@ public final class Call implements PendingCall, Steps {
    * Rpc#since}.
    */
   public void requireFormat(int format) {
-    awaitDone(then -> barrier.whenKnown(this, format, then));
+    awaitDone(then -> ReadBarrier.whenKnown(this, format, then));
   }
 
   /** Fails unless a mail server is configured. */
@@ -190,7 +191,7 @@ public final class Call implements PendingCall, Steps {
 
   /** Fails unless the user exists now, whether or not the caller may know this. */
   public void requireExisting(NamedUser user) {
-    awaitDone(then -> barrier.whenExisting(this, user, then));
+    awaitDone(then -> ReadBarrier.whenExisting(this, user, then));
   }
 
   /** Validates a user name in a field of the request. */
@@ -205,7 +206,7 @@ public final class Call implements PendingCall, Steps {
 
   /** Does the same without waiting: see {@link #begin}. */
   public Supplier<PrivateAccount> beginActingAs(NamedUser user) {
-    return begin(then -> barrier.whenAdmitted(this, user, then));
+    return begin(then -> ReadBarrier.whenAdmitted(this, user, then));
   }
 
   /** Fails like {@link #actAs}, but asks no replica about the owner of a known token. */
@@ -285,38 +286,26 @@ public final class Call implements PendingCall, Steps {
 
   /** Sends a command with the authority of another principal. */
   public CommandResult submitAs(Principal principal, Command command) {
-    return outcomes(1, listener -> services.submit(unary, principal, List.of(command), listener))
-        .get(0);
+    return submitAs(principal, Destination.COMMUNITY, command);
   }
 
   /** Does the same for a command that may act in a group. */
   public CommandResult submitAs(Principal principal, Destination to, Command command) {
-    return outcomes(
-            1,
-            listener ->
-                FrontendServices.submit(
-                    unary, services.commands(principal, "", to, listener), List.of(command)))
-        .get(0);
+    return send(listener -> services.commands(principal, "", to, listener), command);
   }
 
   /** Sends a command with an operator's rights. The audit log attributes it to {@code by}. */
   public CommandResult submitAsHost(String by, Command command) {
-    return outcomes(
-            1,
-            listener ->
-                FrontendServices.submit(
-                    unary, services.hostCommands(by, GroupRef.NONE, listener), List.of(command)))
-        .get(0);
+    return send(listener -> services.hostCommands(by, GroupRef.NONE, listener), command);
   }
 
   /** Sends a command that needs no sender's rights. The handler has checked those of the caller. */
   public CommandResult submitAsFrontend(GroupRef group, Command command) {
-    return outcomes(
-            1,
-            listener ->
-                FrontendServices.submit(
-                    unary, services.backgroundCommands(group, listener), List.of(command)))
-        .get(0);
+    return send(listener -> services.backgroundCommands(group, listener), command);
+  }
+
+  private CommandResult send(Function<OutcomeListener, CommandLane> lane, Command command) {
+    return outcomes(1, listener -> unary.submit(lane.apply(listener), List.of(command))).get(0);
   }
 
   /** Sends commands in order, and waits for all outcomes. */
@@ -335,7 +324,11 @@ public final class Call implements PendingCall, Steps {
     return commands.isEmpty()
         ? List.of()
         : outcomes(
-            commands.size(), listener -> services.submit(unary, rule, to, commands, listener));
+            commands.size(),
+            listener ->
+                unary.submit(
+                    services.commands(caller(), "", to, rule, Precondition.ANY_DEFAULTS, listener),
+                    commands));
   }
 
   /** Bounds every handler that reads again and retries after another call has written first. */

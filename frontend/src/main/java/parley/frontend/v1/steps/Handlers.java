@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import parley.common.QueryLane;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
@@ -30,11 +29,9 @@ public final class Handlers implements AutoCloseable {
 
   private final Set<Call> open = new HashSet<>();
   private final Executor loop;
-  private final FrontendServices services;
 
-  public Handlers(Executor loop, FrontendServices services) {
+  public Handlers(Executor loop) {
     this.loop = loop;
-    this.services = services;
   }
 
   /**
@@ -54,7 +51,7 @@ public final class Handlers implements AutoCloseable {
         !hashes && unary.caller() instanceof Principal.SignedIn user
             ? "@" + user.name()
             : unary.address();
-    Call call = new Call(services, unary, handler);
+    Call call = new Call(unary, handler);
     HandlerPool.Task task =
         new HandlerPool.Task(
             client, 1 + request.getSerializedSize() / BYTES_PER_WEIGHT, call::start);

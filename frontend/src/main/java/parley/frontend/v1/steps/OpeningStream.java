@@ -34,8 +34,7 @@ import parley.proto.v1.ErrorReason;
  */
 public abstract class OpeningStream<Q extends Message, R>
     implements StreamHandler<Q>, PendingCall, OpenCalls.OpenCall {
-  private final FrontendServices services;
-  private final ReadBarrier readings;
+  protected final FrontendServices services;
   private final UserNames userNames;
   private final StreamCall<Q, R> client;
   private State state = State.AWAITING_OPENING;
@@ -50,13 +49,8 @@ public abstract class OpeningStream<Q extends Message, R>
     CLOSED
   }
 
-  protected OpeningStream(
-      FrontendServices services,
-      ReadBarrier readings,
-      UserNames userNames,
-      StreamCall<Q, R> client) {
-    this.services = services;
-    this.readings = readings;
+  protected OpeningStream(UserNames userNames, StreamCall<Q, R> client) {
+    this.services = client.services();
     this.userNames = userNames;
     this.client = client;
   }
@@ -64,10 +58,13 @@ public abstract class OpeningStream<Q extends Message, R>
   /** Handles the first message. Becomes {@link State#OPEN} once the stream can be opened. */
   protected abstract void onFirst(Q message);
 
-  protected abstract void onFurther(Q message);
+  /** Handles a later message. A stream that requests only one gets none. */
+  protected void onFurther(Q message) {
+    throw new IllegalStateException("a message has come that was not requested");
+  }
 
   /** The client has sent its first message, and will send nothing more. */
-  protected abstract void onLast();
+  protected void onLast() {}
 
   /** Frees everything that the stream holds. */
   protected abstract void onEnd();
@@ -77,7 +74,7 @@ public abstract class OpeningStream<Q extends Message, R>
    * client loses its access.
    */
   protected final void enter(NamedUser user, Consumer<PrivateAccount> then) {
-    readings.whenAdmitted(
+    ReadBarrier.whenAdmitted(
         this,
         user,
         privateAccount -> {
@@ -200,6 +197,11 @@ public abstract class OpeningStream<Q extends Message, R>
   @Override
   public final String address() {
     return client.address();
+  }
+
+  @Override
+  public final FrontendServices services() {
+    return services;
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
@@ -38,6 +39,19 @@ public final class OwnRecords<T extends Message> {
    * @param plural names the records in errors, such as "filters"
    */
   public record Type<T extends Message>(RecordKind kind, Parser<T> parser, String plural) {
+    /** Reads an owner's values like {@link OwnRecords#all}, for a reader who may. */
+    public Query<Map<Long, T>> all(String owner) {
+      return Queries.records(owner, List.of(kind), List.of()).map(this::decodeAll);
+    }
+
+    private Map<Long, T> decodeAll(List<RecordsReply.Record> records) {
+      Map<Long, T> values = new LinkedHashMap<>();
+      records.stream()
+          .sorted(Comparator.comparingLong(RecordsReply.Record::getIndex))
+          .forEach(found -> values.put(found.getKey(), decode(found.getValue())));
+      return values;
+    }
+
     /** Waits until this frontend is up to date. Fails unless the caller may act as the owner. */
     public OwnRecords<T> open(Call call, NamedUser owner) {
       call.sync();
@@ -70,12 +84,12 @@ public final class OwnRecords<T extends Message> {
 
   /** Returns all values by key, the least recently written first. */
   public Map<Long, T> all() {
-    return decode(read(List.of()));
+    return type.decodeAll(read(List.of()));
   }
 
   /** Does the same for those of some keys that exist. */
   public Map<Long, T> some(List<Long> keys) {
-    return keys.isEmpty() ? Map.of() : decode(read(keys));
+    return keys.isEmpty() ? Map.of() : type.decodeAll(read(keys));
   }
 
   public Optional<T> get(long key) {
@@ -116,7 +130,7 @@ public final class OwnRecords<T extends Message> {
    */
   public void makeRoom(long key, Function<Map<Long, T>, Stream<Long>> dispensable) {
     List<RecordsReply.Record> stored = read(List.of());
-    Map<Long, T> all = decode(stored);
+    Map<Long, T> all = type.decodeAll(stored);
     if (all.size() >= type.kind.limit() && !all.containsKey(key)) {
       // A record that has changed meanwhile may be needed again.
       dispensable
@@ -178,13 +192,5 @@ public final class OwnRecords<T extends Message> {
   private List<RecordsReply.Record> read(List<Long> keys) {
     return call.ask(
         call.readerAs(owner.name()), Queries.records(owner.name(), List.of(type.kind), keys));
-  }
-
-  private Map<Long, T> decode(List<RecordsReply.Record> records) {
-    Map<Long, T> values = new LinkedHashMap<>();
-    records.stream()
-        .sorted(Comparator.comparingLong(RecordsReply.Record::getIndex))
-        .forEach(found -> values.put(found.getKey(), type.decode(found.getValue())));
-    return values;
   }
 }

@@ -75,7 +75,7 @@ public final class PostSender {
             call.fail(GroupAccess.namedInText("text", group));
           }
         };
-    CommandLane lane = services.commands(call.caller(), call.host(), to, defaults, counted);
+    CommandLane lane = services.commands(call.caller(), call.host(), to, 0, defaults, counted);
     lane.add(command);
     call.onGone(() -> underWay -= call.withdraw(lane));
   }

@@ -13,23 +13,14 @@ import parley.proto.v1.ErrorReason;
  * unknown users. Owned by the loop.
  */
 public final class ReadBarrier {
-  private final FrontendServices services;
-
-  public ReadBarrier(FrontendServices services) {
-    this.services = services;
-  }
-
-  /** Continues when this frontend has applied everything that was committed before. */
-  public void whenCurrent(PendingCall call, Runnable then) {
-    services.access().whenCurrent(call::isPending, then);
-  }
+  private ReadBarrier() {}
 
   /**
    * Continues if all hosts know this format of the log. A frontend that has just started must read
    * the timeline first to know this.
    */
-  public void whenKnown(PendingCall call, int format, Runnable then) {
-    if (services.knows(format)) {
+  public static void whenKnown(PendingCall call, int format, Runnable then) {
+    if (call.services().knows(format)) {
       then.run();
     } else {
       whenCurrent(call, format, then);
@@ -37,11 +28,10 @@ public final class ReadBarrier {
   }
 
   /** Continues when this frontend is up to date, if all hosts know this format of the log. */
-  public void whenCurrent(PendingCall call, int format, Runnable then) {
-    whenCurrent(
-        call,
+  public static void whenCurrent(PendingCall call, int format, Runnable then) {
+    call.whenCurrent(
         () -> {
-          if (services.knows(format)) {
+          if (call.services().knows(format)) {
             then.run();
           } else {
             call.fail(FrontendServices.notYet(format));
@@ -50,8 +40,8 @@ public final class ReadBarrier {
   }
 
   /** Continues if the user exists. */
-  public void whenExisting(PendingCall call, NamedUser user, Runnable then) {
-    services
+  public static void whenExisting(PendingCall call, NamedUser user, Runnable then) {
+    call.services()
         .access()
         .find(
             user.name(),
@@ -65,18 +55,18 @@ public final class ReadBarrier {
    * this frontend has applied. In a closed community, the error does not tell whether another user
    * exists, who may be hidden from the caller.
    */
-  public void whenAdmitted(PendingCall call, NamedUser user, Consumer<PrivateAccount> then) {
-    if (services.access().isClosed() && !call.caller().mayActAs(user.name())) {
+  public static void whenAdmitted(PendingCall call, NamedUser user, Consumer<PrivateAccount> then) {
+    if (call.services().access().isClosed() && !call.caller().mayActAs(user.name())) {
       call.fail(CallError.mayNotActAs(call.caller(), user.name()));
       return;
     }
-    services
+    call.services()
         .access()
         .read(
             user.name(),
             call::isPending,
             privateAccount -> {
-              if (services.access().admits(call.caller(), user.name(), privateAccount)) {
+              if (call.services().access().admits(call.caller(), user.name(), privateAccount)) {
                 then.accept(privateAccount);
               } else {
                 call.fail(CallError.mayNotActAs(call.caller(), user.name()));
@@ -93,19 +83,19 @@ public final class ReadBarrier {
    *
    * @param field the request's field with the index and the cluster
    */
-  public void whenReached(PendingCall call, String field, long cluster, long index, Runnable then) {
-    if (isHere(cluster, index)) {
+  public static void whenReached(
+      PendingCall call, String field, long cluster, long index, Runnable then) {
+    if (isHere(call, cluster, index)) {
       then.run();
       return;
     }
-    whenCurrent(
-        call,
+    call.whenCurrent(
         () -> {
-          if (isHere(cluster, index)) {
+          if (isHere(call, cluster, index)) {
             then.run();
           } else {
             String why =
-                cluster == services.timeline().cluster()
+                cluster == call.services().timeline().cluster()
                     ? "is beyond the end of the timeline"
                     : "is from before this cluster was restored: start again without it";
             call.fail(
@@ -115,8 +105,8 @@ public final class ReadBarrier {
         });
   }
 
-  private boolean isHere(long cluster, long index) {
-    AppliedTimeline timeline = services.timeline();
+  private static boolean isHere(PendingCall call, long cluster, long index) {
+    AppliedTimeline timeline = call.services().timeline();
     return timeline.isStarted()
         && timeline.cluster() == cluster
         && timeline.appliedIndex() >= index;

@@ -45,8 +45,7 @@ public final class Rpc<F> {
   public interface Opener<Q, S> extends Function<StreamCall<Q, S>, StreamHandler<Q>> {}
 
   /** The parts that serve all calls. */
-  public record Server(
-      ServiceBuilder builder, UserNames names, ReadBarrier barrier, Handlers handlers) {
+  public record Server(ServiceBuilder builder, UserNames names, Handlers handlers) {
     private <Q extends Message, R> void add(
         MethodDescriptor<Q, R> method, int format, BiConsumer<UnaryCall<Q, R>, Q> handler) {
       builder.unary(
@@ -56,7 +55,7 @@ public final class Rpc<F> {
                   call,
                   sent,
                   request ->
-                      barrier.whenKnown(call, format, () -> answer(call, request, handler))));
+                      ReadBarrier.whenKnown(call, format, () -> answer(call, request, handler))));
     }
 
     private static <Q, R> void answer(

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.common.UserHandle;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
@@ -73,8 +72,6 @@ public final class UserNames {
 
   private static final int KNOWN_MAX = 10_000;
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
   private final Map<Descriptor, List<FieldDescriptor>> fields = new HashMap<>();
 
   /**
@@ -89,17 +86,12 @@ public final class UserNames {
         }
       };
 
-  public UserNames(FrontendServices services, ReadBarrier readings) {
-    this.services = services;
-    this.readings = readings;
-  }
-
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
   public <Q extends Message> void find(PendingCall call, Q sent, Consumer<Q> then) {
     Q request = sent instanceof SignInRequest ? replace(sent, UserHandle::name) : sent;
     boolean hasPassword = request instanceof SignInRequest || request instanceof SetPasswordRequest;
     // A stranger must not learn from the time of an answer whether a name exists.
-    boolean isSecret = !services.access().mayRead(call.caller());
+    boolean isSecret = !call.services().access().mayRead(call.caller());
     // The users' names by the names in the request.
     Map<String, String> users = new HashMap<>();
     Set<String> unknown = new LinkedHashSet<>();
@@ -133,7 +125,7 @@ public final class UserNames {
             answer.run();
           } else {
             // The user may have been created a moment ago.
-            readings.whenCurrent(call, () -> learn(call, reader, unknown, users, answer));
+            call.whenCurrent(() -> learn(call, reader, unknown, users, answer));
           }
         });
   }
@@ -159,7 +151,7 @@ public final class UserNames {
           }
           then.run();
         };
-    services.ask(call, reader, Queries.named(List.copyOf(names)), answer);
+    call.ask(reader, Queries.named(List.copyOf(names)), answer);
   }
 
   /** Replaces each name of a user in a request. Returns the same request if nothing has changed. */

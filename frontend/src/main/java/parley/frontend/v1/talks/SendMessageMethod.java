@@ -206,7 +206,12 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       Map<Long, Command> same =
           Map.copyOf(
               Maps.filterValues(talks.messages(call, reader, newest), it -> it.key().equals(key)));
-      return talks.show(call, reader, List.of(), same).messages().values().stream().findAny();
+      return call
+          .ask(reader, talks.show(author.name(), List.of(), same))
+          .messages()
+          .values()
+          .stream()
+          .findAny();
     }
   }
 

@@ -8,14 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -104,15 +109,27 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     List<String> others = others(call.rules(), user.name(), request.getPeopleList());
     Stretch stretch =
         pages.range(call, ResumeToken.TALKS, request.getPageToken(), request.getRange());
-    Reader reader = talks.reader(call, user);
-    Map<Long, Int64Value> hidden =
-        request.getWithHidden() || !others.isEmpty() ? Map.of() : HIDDEN.open(call, user).all();
+    if (!request.getPageToken().isEmpty()) {
+      // The token does not say which talks were hidden since.
+      call.sync();
+    }
+    // The account, the hidden talks and the first talks share one call.
+    Supplier<PrivateAccount> account = call.beginActingAs(user);
+    Query<Map<Long, Int64Value>> hiddenTalks =
+        request.getWithHidden() || !others.isEmpty()
+            ? Query.answered(Map.of())
+            : HIDDEN.all(user.name());
+    Supplier<Map<Long, Int64Value>> hidden = talks.begin(call, user, account, hiddenTalks);
+    Query<Lookup.Found> question =
+        others.isEmpty() ? newest(stretch, size + 1) : new Lookup().talkWith(others);
+    Lookup.Found first = talks.begin(call, user, account, question).get();
+    Reader reader = talks.reader(call, user, account.get());
     Listed found =
         others.isEmpty()
-            ? listed(call, reader, stretch, size + 1, hidden)
-            : talkWith(call, reader, others);
+            ? listed(call, reader, stretch, size + 1, hidden.get(), first)
+            : talkWith(call, reader, first);
     TalkReader.Shown shown =
-        talks.show(call, reader, found.reply().getTalksList(), found.commands());
+        call.ask(reader, talks.show(user.name(), found.reply().getTalksList(), found.commands()));
     return page(found, shown.messages(), stretch, others.isEmpty() ? size : 1);
   }
 
@@ -120,15 +137,18 @@ public record TalkMethods(TalkReader talks, Pages pages) {
   private record Listed(LookupReply reply, Map<Long, Command> commands) {}
 
   /** Reads until it has {@code count} talks that are not hidden, or there are no more. */
-  private Listed listed(
-      Call call, Reader reader, Stretch stretch, int count, Map<Long, Int64Value> hidden) {
+  private static Listed listed(
+      Call call,
+      Reader reader,
+      Stretch stretch,
+      int count,
+      Map<Long, Int64Value> hidden,
+      Lookup.Found first) {
     List<parley.proto.store.Talk> listed = new ArrayList<>();
     NavigableMap<Long, Command> commands = new TreeMap<>();
-    long behind = stretch.behind();
-    long upTo = stretch.upTo();
+    Lookup.Found found = first;
+    Stretch rest = stretch;
     for (int limit = count; ; limit = AT_ONCE) {
-      Lookup.Found found =
-          call.ask(reader, new Lookup().talks().part(behind, upTo, stretch.oldest(), limit));
       for (parley.proto.store.Talk talk : found.reply().getTalksList()) {
         long newest = talk.getNewestIndex();
         if (listed.size() < count
@@ -137,22 +157,22 @@ public record TalkMethods(TalkReader talks, Pages pages) {
           listed.add(talk);
           commands.computeIfAbsent(newest, found.commands()::get);
         }
-        if (stretch.oldest()) {
-          behind = newest;
-        } else {
-          upTo = newest - 1;
-        }
+        rest = stretch.oldest() ? rest.after(newest) : rest.before(newest);
       }
       if (listed.size() == count || found.reply().getTalksList().size() < limit) {
         return new Listed(
             found.reply().toBuilder().clearTalks().addAllTalks(listed).build(), commands);
       }
+      found = call.ask(reader, newest(rest, AT_ONCE));
     }
   }
 
+  private static Lookup newest(Stretch stretch, int limit) {
+    return new Lookup().talks().part(stretch.behind(), stretch.upTo(), stretch.oldest(), limit);
+  }
+
   /** Finds no talk by the name of a hidden person, who does not exist for the reader. */
-  private Listed talkWith(Call call, Reader reader, List<String> others) {
-    Lookup.Found one = call.ask(reader, new Lookup().talkWith(others));
+  private static Listed talkWith(Call call, Reader reader, Lookup.Found one) {
     Lookup.Found all = call.ask(reader, new Lookup().unreadTalks());
     List<parley.proto.store.Talk> seen =
         one.reply().getTalksList().stream().filter(talk -> talk.getHiddenList().isEmpty()).toList();
@@ -194,14 +214,16 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     Reader reader = talks.reader(call, user);
     Lookup.Found found = talks.find(call, reader, request.getTalk());
     long list = PostingKind.TALK.key(found.reply().getTalksList().get(0).getTalk());
-    Pages.Postings page = pages.postings(call, reader.withoutMutedBy(""), list, stretch, size);
+    Slice<Posting> page =
+        call.ask(reader.withoutMutedBy(""), new PostingPage(List.of(list), size).read(stretch));
     List<Posting> postings = page.entries();
     Map<Long, Command> commands = new HashMap<>(found.commands());
     postings.forEach(posting -> commands.put(posting.index(), posting.command()));
-    TalkReader.Shown shown = talks.show(call, reader, found.reply().getTalksList(), commands);
+    TalkReader.Shown shown =
+        call.ask(reader, talks.show(user.name(), found.reply().getTalksList(), commands));
     return ListMessagesResponse.newBuilder()
         .addAllMessages(postings.stream().map(Posting::index).map(shown.messages()::get).toList())
-        .setNextPageToken(page.nextPageToken())
+        .setNextPageToken(stretch.token(page.next()))
         .setTalk(TalkMapping.encode(found.reply().getTalksList().get(0), shown.messages()))
         .addAllDeletedPeople(shown.deletedPeople())
         .setHiddenPeople(shown.hiddenPeople())

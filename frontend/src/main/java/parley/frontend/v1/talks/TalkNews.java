@@ -2,14 +2,11 @@ package parley.frontend.v1.talks;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
@@ -17,8 +14,7 @@ import parley.log.Command;
 import parley.proto.v1.TalkMessage;
 
 /** Finds what is new in a user's talks, for notifications and inboxes. Owned by the loop. */
-public final class TalkNews {
-  private final TalkReader talks;
+public record TalkNews(TalkReader talks) {
 
   /**
    * The messages for one page of notifications: the newest one by somebody else in each talk.
@@ -35,10 +31,6 @@ public final class TalkNews {
     }
   }
 
-  public TalkNews(TalkReader talks) {
-    this.talks = talks;
-  }
-
   /**
    * Reads the messages for a page of notifications. Ends the call unless the caller has a token of
    * this user.
@@ -46,89 +38,56 @@ public final class TalkNews {
    * @param account as in {@link TalkReader#ifProven}
    * @param size the size that the request wants
    */
-  public void read(
-      PendingCall call,
-      NamedUser user,
-      PrivateAccount account,
-      Stretch stretch,
-      int size,
-      Consumer<Page> then) {
-    talks.ifProven(call, user, account, reader -> read(call, reader, stretch, size, then));
+  public Query<Page> read(
+      PendingCall call, NamedUser user, PrivateAccount account, Stretch stretch, int size) {
+    return talks.ifProven(call, user, account, read(user.name(), stretch, size));
   }
 
   /** Does the same without waiting, while the account is still being read. */
   public Supplier<Page> begin(
       Call call, NamedUser user, Supplier<PrivateAccount> account, Stretch stretch, int size) {
-    Supplier<Page> page =
-        call.caller().proves(user.name())
-            ? call.begin(
-                then ->
-                    read(
-                        call,
-                        TalkReader.withMessages(call.readerAs(user.name())),
-                        stretch,
-                        size,
-                        then))
-            : () -> Page.empty(size);
-    return () -> {
-      PrivateAccount known = account.get();
-      call.<Reader>await(then -> talks.ifProven(call, user, known, then));
-      return page.get();
-    };
+    return talks.begin(call, user, account, read(user.name(), stretch, size));
   }
 
-  private void read(
-      PendingCall call, Reader reader, Stretch stretch, int size, Consumer<Page> then) {
+  private Query<Page> read(String user, Stretch stretch, int size) {
     int most = Math.min(size, TalkMethods.AT_ONCE);
-    Lookup lookup =
-        new Lookup()
-            .talksWithNews()
-            .part(stretch.behind(), stretch.upTo(), stretch.oldest(), most + 1);
-    Consumer<Lookup.Found> answer =
-        found -> {
-          int room = found.reply().getTalksList().size() > most ? most : size;
-          talks.show(
-              call,
-              reader,
-              found.reply().getTalksList(),
-              found.commands(),
-              shown -> then.accept(new Page(room, found.commands(), shown.messages())));
-        };
-    talks.ask(reader, lookup, call::isPending, answer);
+    return new Lookup()
+        .talksWithNews()
+        .part(stretch.behind(), stretch.upTo(), stretch.oldest(), most + 1)
+        .flatMap(
+            found -> {
+              int room = found.reply().getTalksCount() > most ? most : size;
+              return talks
+                  .show(user, found.reply().getTalksList(), found.commands())
+                  .map(shown -> new Page(room, found.commands(), shown.messages()));
+            });
   }
 
   /**
    * Finds which of the newest talks with news between two indexes are unread, and returns their
    * ids. Ends the call unless the caller is signed in as this user.
    */
-  public void findUnread(
-      PendingCall call,
-      NamedUser user,
-      PrivateAccount account,
-      long after,
-      long upTo,
-      Consumer<List<Long>> then) {
+  public Query<List<Long>> findUnread(
+      PendingCall call, NamedUser user, PrivateAccount account, long after, long upTo) {
     Lookup lookup = new Lookup().talksWithNews().part(after, upTo, false, TalkMethods.AT_ONCE);
-    Consumer<Lookup.Found> answer =
-        found ->
-            then.accept(
+    return talks
+        .ifProven(call, user, account, lookup)
+        .map(
+            found ->
                 found.reply().getTalksList().stream()
                     .filter(talk -> talk.getNewsIndex() > talk.getReadIndex())
                     .map(parley.proto.store.Talk::getTalk)
                     .toList());
-    talks.ifProven(
-        call, user, account, reader -> talks.ask(reader, lookup, call::isPending, answer));
   }
 
   /**
-   * Counts a user's unread talks, up to 100. Only streams that have proved this user may get the
-   * number. Never answers if the user is out: all streams in this name end then.
+   * Counts the reader's unread talks, up to 100. Only streams that have proved this user may get
+   * the number.
    */
-  public void countUnread(String user, BooleanSupplier isWanted, IntConsumer then) {
-    talks.ask(
-        TalkReader.withMessages(Reader.of(user, () -> {})),
-        new Lookup().unreadTalks(),
-        isWanted,
-        found -> then.accept(found.reply().getUnreadTalks()));
+  public static Query<Integer> countUnread() {
+    return new Lookup()
+        .unreadTalks()
+        .as(TalkReader::withMessages)
+        .map(found -> found.reply().getUnreadTalks());
   }
 }

@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import parley.frontend.call.FrontendServices;
+import java.util.function.Supplier;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.StreamCall;
@@ -21,6 +18,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
@@ -38,7 +36,7 @@ import parley.proto.v1.TalkMessage;
  * answer is at least as new as this frontend's timeline. Owned by the loop.
  */
 public final class TalkReader {
-  private final FrontendServices services;
+
   private final PersonalRulesCache personal;
 
   /**
@@ -50,8 +48,7 @@ public final class TalkReader {
    */
   record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople, int hiddenPeople) {}
 
-  public TalkReader(FrontendServices services, PersonalRulesCache personal) {
-    this.services = services;
+  public TalkReader(PersonalRulesCache personal) {
     this.personal = personal;
   }
 
@@ -66,7 +63,10 @@ public final class TalkReader {
    * token of this user.
    */
   Reader reader(Call call, NamedUser user) {
-    PrivateAccount account = call.actAs(user);
+    return reader(call, user, call.actAs(user));
+  }
+
+  Reader reader(Call call, NamedUser user, PrivateAccount account) {
     return call.await(then -> ifProven(call, user, account, then));
   }
 
@@ -86,6 +86,25 @@ public final class TalkReader {
       String text = "Messages need a password, because anybody can use the name {name} now.";
       call.fail(CallError.unmet(ErrorReason.MESSAGES_NEED_PASSWORD, text, user));
     }
+  }
+
+  /** Runs a query with the user's messages. Ends the call instead, unless it is proven. */
+  <T> Query<T> ifProven(PendingCall call, NamedUser user, PrivateAccount account, Query<T> query) {
+    return Query.<Reader>step((isWanted, then) -> ifProven(call, user, account, then))
+        .flatMap(proven -> query.as(reader -> proven));
+  }
+
+  /** Does the same while the account is still being read. The answer waits for the check. */
+  <T> Supplier<T> begin(
+      Call call, NamedUser user, Supplier<PrivateAccount> account, Query<T> query) {
+    Supplier<T> answer =
+        call.caller().proves(user.name())
+            ? call.begin(withMessages(call.readerAs(user.name())), query)
+            : null;
+    return () -> {
+      reader(call, user, account.get());
+      return answer.get();
+    };
   }
 
   private static boolean isProven(PendingCall call, NamedUser user, PrivateAccount account) {
@@ -156,11 +175,6 @@ public final class TalkReader {
         Maps.transformValues(Maps.filterValues(commands, kind::isInstance), kind::cast));
   }
 
-  /** Asks for talks and messages. There are none until all hosts know them. */
-  void ask(Reader reader, Lookup lookup, BooleanSupplier isWanted, Consumer<Lookup.Found> then) {
-    services.replicas().ask(reader, lookup, isWanted, then);
-  }
-
   /**
    * Returns an answer with exactly one talk of the reader. The error does not tell whether the talk
    * exists, nor its id.
@@ -191,25 +205,15 @@ public final class TalkReader {
     return found instanceof Command.InTalk named ? named.talkAt(index) : index;
   }
 
-  Shown show(
-      Call call, Reader reader, List<parley.proto.store.Talk> talks, Map<Long, Command> commands) {
-    return call.await(then -> show(call, reader, talks, commands, then));
-  }
-
   /**
    * Converts commands of talks for a reader. They may name people who have no seat any more. Only
    * those cost further questions, because the talks tell whom else a block hides.
    */
-  void show(
-      PendingCall call,
-      Reader reader,
-      List<parley.proto.store.Talk> talks,
-      Map<Long, Command> commands,
-      Consumer<Shown> then) {
+  Query<Shown> show(String user, List<parley.proto.store.Talk> talks, Map<Long, Command> commands) {
     Map<Long, Command.InTalk> inTalks = only(Command.InTalk.class, commands);
     Set<String> gone = new TreeSet<>();
     inTalks.values().forEach(command -> gone.addAll(command.others()));
-    gone.remove(reader.caller());
+    gone.remove(user);
     Set<String> hidden = new HashSet<>();
     for (parley.proto.store.Talk talk : talks) {
       talk.getOthersList().forEach(gone::remove);
@@ -217,52 +221,29 @@ public final class TalkReader {
     }
     hidden.addAll(gone);
     List<String> asked = gone.stream().limit(Queries.PROFILES_MAX).toList();
-    sortOut(
-        call,
-        reader,
-        asked,
-        (known, deleted) -> {
-          known.forEach(hidden::remove);
-          deleted.forEach(hidden::remove);
+    // A block hides those who exist for the host, but whom the reader does not see.
+    Query<List<String>> deletedPeople =
+        Queries.profiles(asked, user)
+            .and(
+                Queries.profiles(asked, "").as(reader -> Reader.HOST),
+                (known, existing) -> {
+                  List<String> deleted = new ArrayList<>(asked);
+                  existing.forEach(one -> deleted.remove(one.getName()));
+                  known.stream()
+                      .filter(one -> !one.getBlockedByViewer())
+                      .forEach(seen -> hidden.remove(seen.getName()));
+                  deleted.forEach(hidden::remove);
+                  return deleted;
+                });
+    return deletedPeople.and(
+        personal.of(user),
+        (deleted, rules) -> {
           Map<Long, TalkMessage> messages = new HashMap<>();
           inTalks.forEach(
               (index, command) ->
-                  messages.put(index, TalkMapping.encode(index, command, hidden::contains)));
-          personal.read(
-              reader.caller(),
-              call::isPending,
-              rules -> {
-                messages.replaceAll((index, message) -> rules.mark(message));
-                then.accept(new Shown(messages, deleted, hidden.size()));
-              });
+                  messages.put(
+                      index, rules.mark(TalkMapping.encode(index, command, hidden::contains))));
+          return new Shown(messages, deleted, hidden.size());
         });
-  }
-
-  /**
-   * @param then takes those users whom the reader sees, and those who were deleted. A block hides
-   *     the rest
-   */
-  private void sortOut(
-      PendingCall call,
-      Reader reader,
-      List<String> names,
-      BiConsumer<List<String>, List<String>> then) {
-    BiConsumer<List<Profile>, List<Profile>> answer =
-        (known, existing) -> {
-          List<String> deleted = new ArrayList<>(names);
-          existing.forEach(user -> deleted.remove(user.getName()));
-          Stream<Profile> seen = known.stream().filter(user -> !user.getBlockedByViewer());
-          then.accept(seen.map(Profile::getName).toList(), deleted);
-        };
-    profiles(
-        call,
-        reader,
-        names,
-        known -> profiles(call, Reader.HOST, names, existing -> answer.accept(known, existing)));
-  }
-
-  /** Reads those of some users who exist for the reader. */
-  void profiles(PendingCall call, Reader reader, List<String> names, Consumer<List<Profile>> then) {
-    services.ask(call, reader, Queries.profiles(names, reader.muting()), then);
   }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import parley.frontend.call.EncodedMarshaller;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.StreamCall;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
@@ -15,6 +14,7 @@ import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -43,9 +43,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
               "GET /v1/users/{user}/home/events",
               new EncodedMarshaller()));
 
-  private final FrontendServices services;
   private final LiveFilters filters;
-  private final ReadBarrier readings;
   private final OpenWatches openWatches;
   private final Inboxes inboxes;
   private final NoticeRouter notices;
@@ -65,7 +63,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private Selection selection;
 
   private boolean withInbox;
-  private Inboxes.Owner inboxOwner;
+  private UnreadCount.Owner inboxOwner;
   private boolean withFilters;
   private boolean withAnnouncements;
   private boolean withHiddenGroups;
@@ -89,9 +87,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private long announcementIndex;
 
   public HomeTimelineWatch(
-      FrontendServices services,
       PersonalRulesCache personal,
-      ReadBarrier readings,
       UserNames userNames,
       OpenWatches openWatches,
       Inboxes inboxes,
@@ -99,10 +95,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       TalkReader talks,
       EditedPostReader editedPosts,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
-    super(services, readings, userNames, client);
-    this.services = services;
+    super(userNames, client);
     this.filters = new LiveFilters(personal, this);
-    this.readings = readings;
     this.openWatches = openWatches;
     this.inboxes = inboxes;
     this.notices = notices;
@@ -124,7 +118,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithLists());
     withInbox = request.getWithInbox();
     inboxOwner =
-        new Inboxes.Owner(
+        new UnreadCount.Owner(
             user.name(),
             request.getWithMessages(),
             request.getWithPostAlerts(),
@@ -138,23 +132,14 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
     if (request.getCursor().isEmpty()) {
-      readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
+      whenCurrent(() -> admit(services.timeline()::appliedIndex));
     } else {
       isResumed = true;
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
-      readings.whenReached(this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
+      ReadBarrier.whenReached(
+          this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
     }
-  }
-
-  @Override
-  protected void onFurther(WatchHomeTimelineRequest request) {
-    throw new IllegalStateException("a message has come that was not requested");
-  }
-
-  @Override
-  protected void onLast() {
-    // Every such call begins with a half-close.
   }
 
   @Override
@@ -264,16 +249,12 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void readSeat(long talk, Consumer<Boolean> then) {
-    services.ask(
-        this,
-        ofTalks,
-        new Lookup().talk(talk),
-        found -> then.accept(found.reply().getTalksCount() > 0));
+    ask(ofTalks, new Lookup().talk(talk), found -> then.accept(found.reply().getTalksCount() > 0));
   }
 
   @Override
   public void whenCurrent(Runnable then) {
-    services.access().whenCurrent(this::isPending, then);
+    super.whenCurrent(then);
   }
 
   @Override

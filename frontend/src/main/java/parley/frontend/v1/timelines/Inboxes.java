@@ -8,14 +8,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Pacer;
+import parley.frontend.replicas.Query;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.notifications.UnreadCount;
+import parley.frontend.v1.notifications.UnreadCount.Owner;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.talks.TalkNews;
@@ -58,8 +63,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   private final FrontendLoop loop;
   private final PersonalRulesCache personal;
-  private final UnreadCount counts;
-  private final TalkNews talks;
+  private final FrontendServices services;
+
   private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
   private final Set<UserInbox> counting = new LinkedHashSet<>();
@@ -68,31 +73,16 @@ public final class Inboxes implements NoticeListener, AccessListener {
   /** The inboxes by the hash of each key that they count. Exact keys would take far more memory. */
   private final ListMultimap<Integer, UserInbox> byBucket = ArrayListMultimap.create();
 
-  /**
-   * @param withMessages only for home timelines that have proved this user
-   * @param withGroups likewise
-   */
-  record Owner(
-      String user,
-      boolean withMessages,
-      boolean withPostAlerts,
-      boolean withTimedEvents,
-      boolean withReportResults,
-      boolean withGroups,
-      boolean withAnnouncements) {}
-
   private enum State {
     IDLE,
     COUNTING,
     PAUSING
   }
 
-  public Inboxes(
-      FrontendLoop loop, PersonalRulesCache personal, UnreadCount counts, TalkNews talks) {
+  public Inboxes(FrontendLoop loop, PersonalRulesCache personal, FrontendServices services) {
     this.loop = loop;
     this.personal = personal;
-    this.counts = counts;
-    this.talks = talks;
+    this.services = services;
     this.pacer =
         new Pacer<>(
             loop, INBOXES_PER_SECOND, () -> counting.size() < COUNTING_MAX, UserInbox::onTurn);
@@ -202,15 +192,6 @@ public final class Inboxes implements NoticeListener, AccessListener {
     onNoticed(user);
   }
 
-  @Override
-  public void onAccountChanged(String user, boolean hasNewPassword) {}
-
-  @Override
-  public void onUserRemoved(String user) {}
-
-  @Override
-  public void onSettingsChanged() {}
-
   /** Returns a number for a user that no index has. Two users may have the same one. */
   private static long key(String user) {
     return Integer.MIN_VALUE + (long) user.hashCode();
@@ -289,29 +270,19 @@ public final class Inboxes implements NoticeListener, AccessListener {
             if (owner.withPostAlerts()) {
               alerts.put(this, rules);
             }
-            counts.read(
-                owner.user(),
-                rules,
-                owner.withPostAlerts(),
-                owner.withTimedEvents(),
-                owner.withReportResults(),
-                owner.withGroups(),
-                owner.withAnnouncements(),
+            Query<Integer> talks =
+                owner.withMessages() ? TalkNews.countUnread() : Query.answered(0);
+            // If a replica refuses the user, all streams in this name end.
+            services.ask(
+                Reader.of(owner.user(), () -> {}),
+                UnreadCount.read(services, owner, rules).and(talks, Map::entry),
                 this::isWanted,
-                this::countTalks);
+                both -> onCounted(both.getKey(), both.getValue()));
           });
     }
 
     private boolean isWanted() {
       return !watches.isEmpty();
-    }
-
-    private void countTalks(UnreadCount.Unread unread) {
-      if (owner.withMessages()) {
-        talks.countUnread(owner.user(), this::isWanted, count -> onCounted(unread, count));
-      } else {
-        onCounted(unread, 0);
-      }
     }
 
     private void onCounted(UnreadCount.Unread unread, int unreadTalks) {

@@ -14,6 +14,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.CallError;
@@ -89,12 +90,13 @@ public record SearchMethods(FrontendServices services, Pages pages) {
               all ? which.setEverybody(true) : which.setAuthor(author.name()),
               stretch,
               size,
-              pages.details(call, viewer),
+              pages.details(call, viewer).withUsers(request.getWithUsers()),
               () -> CallError.noUser(author),
               page ->
                   call.reply(
                       SearchPostsResponse.newBuilder()
                           .addAllPosts(page.posts())
+                          .addAllUsers(page.users())
                           .setNextPageToken(page.nextPageToken())
                           .setIncomplete(page.stoppedAt().isPresent())
                           .setResumeAfter(page.stoppedAt().orElse(0))
@@ -153,22 +155,20 @@ public record SearchMethods(FrontendServices services, Pages pages) {
           }
           String me = viewer.mayActAs() ? viewer.name() : call.reader().caller();
           Reader reader = wish.from(me).isEmpty() ? viewer.reader(call) : call.reader();
-          pages.posts(
-              call,
-              viewer,
-              new PostingPage.Selection(
-                  wish.tags().stream().map(PostingKind::tag).toList(),
-                  // A profile never shows the posts of groups.
-                  wish.author().isEmpty() ? reader : call.reader().withoutGroups(),
-                  posting -> wish.accepts(posting, me),
-                  size,
-                  PageSize.BYTES_MAX),
-              stretch,
+          PostDetails details = pages.details(call, viewer).withUsers(request.getWithUsers());
+          PostingPage tagged =
+              new PostingPage(wish.tags().stream().map(PostingKind::tag).toList(), size)
+                  .where(posting -> wish.accepts(posting, me));
+          call.ask(
+              // A profile never shows the posts of groups.
+              wish.author().isEmpty() ? reader : call.reader().withoutGroups(),
+              Pages.posts(tagged, details, stretch),
               page ->
                   call.reply(
                       SearchPostsResponse.newBuilder()
-                          .addAllPosts(page.posts())
-                          .setNextPageToken(page.nextPageToken())
+                          .addAllPosts(page.entries())
+                          .addAllUsers(details.users())
+                          .setNextPageToken(stretch.token(page.next()))
                           .build()));
         });
   }

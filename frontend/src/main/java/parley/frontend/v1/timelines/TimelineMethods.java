@@ -43,8 +43,7 @@ import parley.proto.v1.ParleyGrpc;
  * Alice reads page 1 at index 500, and then follows Bob. Page 2 has no posts by Bob. When she reads
  * page 1 again, all his posts are there.
  */
-public record TimelineMethods(
-    FrontendServices services, ReadBarrier readings, Pages pages, TalkReader talks) {
+public record TimelineMethods(FrontendServices services, Pages pages, TalkReader talks) {
   public static final List<Rpc<TimelineMethods>> CALLS =
       List.of(
           Rpc.onLoop(
@@ -122,7 +121,7 @@ public record TimelineMethods(
               .provenId(call.caller(), user.name())
               .ifPresentOrElse(
                   read,
-                  () -> readings.whenAdmitted(call, user, account -> read.accept(account.id())));
+                  () -> ReadBarrier.whenAdmitted(call, user, account -> read.accept(account.id())));
         });
   }
 
@@ -141,8 +140,7 @@ public record TimelineMethods(
             then.run();
           }
         };
-    services.ask(
-        call,
+    call.ask(
         call.readerAs(request.getUser()),
         Queries.records(request.getUser(), List.of(RecordKind.LIST), List.of(list)),
         check);
