@@ -100,10 +100,7 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
 
   /** Reads a post with its newest text, unless it is deleted, or for a group or for followers. */
   public Optional<Command.Post> publicPost(long index) {
-    return ask(new Lookup().command(index))
-        .logged(index)
-        .filter(found -> found.group().isNone())
-        .map(LoggedPost::post);
+    return ask(Lookup.post(index)).filter(found -> found.group().isNone()).map(LoggedPost::post);
   }
 
   /** Returns the cluster's identity, which a restore changes. */

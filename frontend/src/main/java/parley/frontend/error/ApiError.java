@@ -2,6 +2,7 @@ package parley.frontend.error;
 
 import com.google.common.base.Ascii;
 import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
@@ -14,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -146,5 +148,19 @@ public class ApiError extends RuntimeException {
             });
     boolean cut = value.codePointCount(0, value.length()) > SHOWN_CHARS;
     return shown.append(cut ? "…'" : "'").toString();
+  }
+
+  /** Returns a detail of an error of {@code parley.v1}. */
+  public static <T extends Message> Optional<T> detail(Throwable why, Class<T> kind) {
+    try {
+      for (Any detail : StatusProto.fromThrowable(why).getDetailsList()) {
+        if (detail.is(kind)) {
+          return Optional.of(detail.unpack(kind));
+        }
+      }
+      return Optional.empty();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("this frontend's own errors cannot be read", e);
+    }
   }
 }

@@ -1,13 +1,12 @@
 package parley.frontend.error;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
-import io.grpc.protobuf.StatusProto;
+import io.grpc.StatusRuntimeException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.ErrorReason;
 
@@ -38,27 +37,25 @@ public final class AppErrors {
   }
 
   public static ErrorReason reason(Throwable error) {
-    return detail(error, ErrorInfo.class)
+    return ApiError.detail(error, ErrorInfo.class)
         .map(info -> ErrorReason.valueOf(info.getReason()))
         .orElse(ErrorReason.ERROR_REASON_UNSPECIFIED);
   }
 
-  public static boolean hasCode(Throwable error, Status.Code code) {
-    return Status.fromThrowable(error).getCode() == code;
-  }
-
-  /** Returns a detail of an error of {@code parley.v1}. */
-  public static <T extends Message> Optional<T> detail(Throwable why, Class<T> kind) {
+  /** Makes an attempt, and returns empty if it fails with one of these codes. */
+  public static <T> Optional<T> unless(Set<Status.Code> codes, Supplier<T> attempt) {
     try {
-      for (Any detail : StatusProto.fromThrowable(why).getDetailsList()) {
-        if (detail.is(kind)) {
-          return Optional.of(detail.unpack(kind));
-        }
+      return Optional.of(attempt.get());
+    } catch (StatusRuntimeException e) {
+      if (!codes.contains(e.getStatus().getCode())) {
+        throw e;
       }
       return Optional.empty();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("this frontend's own errors cannot be read", e);
     }
+  }
+
+  public static boolean hasCode(Throwable error, Status.Code code) {
+    return Status.fromThrowable(error).getCode() == code;
   }
 
   /** Makes the reason for an error a sentence, because apps and pages show it alone. */

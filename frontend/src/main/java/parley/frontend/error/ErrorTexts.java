@@ -51,7 +51,7 @@ public final class ErrorTexts {
 
   private static Optional<Text> byReason(
       Throwable error, BiFunction<ErrorReason, UnaryOperator<String>, Text> texts) {
-    return AppErrors.detail(error, ErrorInfo.class)
+    return ApiError.detail(error, ErrorInfo.class)
         .map(
             info ->
                 texts.apply(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));

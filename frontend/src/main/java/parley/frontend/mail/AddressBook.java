@@ -2,7 +2,6 @@ package parley.frontend.mail;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +21,7 @@ import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.RecordPage;
+import parley.frontend.replicas.StoredValues;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.StoredEmail;
@@ -64,11 +64,7 @@ public final class AddressBook implements NoticeListener {
 
   /** Decodes an {@link RecordKind#EMAIL} record. An erased one has no address. */
   public static StoredEmail decode(RecordsReply.Record stored) {
-    try {
-      return StoredEmail.parseFrom(stored.getValue());
-    } catch (InvalidProtocolBufferException partlyErased) {
-      return StoredEmail.getDefaultInstance();
-    }
+    return StoredValues.decode(StoredEmail.parser(), stored.getValue());
   }
 
   /** Calls back once the book has every change that this frontend has applied. Sync first. */

@@ -1,6 +1,5 @@
 package parley.frontend.mail;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -9,6 +8,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Steps;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
@@ -26,12 +26,8 @@ public final class MailJobs {
   /** A stored job, with the index of its last write. */
   public record Job(String owner, long key, long index, MailJob value) {
     static Job of(String owner, RecordsReply.Record stored) {
-      try {
-        return new Job(
-            owner, stored.getKey(), stored.getIndex(), MailJob.parseFrom(stored.getValue()));
-      } catch (InvalidProtocolBufferException partlyErased) {
-        return new Job(owner, stored.getKey(), stored.getIndex(), MailJob.getDefaultInstance());
-      }
+      MailJob value = StoredValues.decode(MailJob.parser(), stored.getValue());
+      return new Job(owner, stored.getKey(), stored.getIndex(), value);
     }
 
     /** Returns false if the job has expired, or a restore has voided it. */

@@ -1,8 +1,9 @@
 package parley.frontend.mail;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 import parley.frontend.background.HostSteps;
+import parley.frontend.replicas.StoredValues;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
@@ -28,8 +29,7 @@ public final class Verifications {
    */
   static Optional<Long> expire(HostSteps host, String user) {
     Optional<RecordsReply.Record> stored = host.record(user, RecordKind.MAIL_STATE, REQUESTS_KEY);
-    MailRequests requests =
-        stored.map(Verifications::decode).orElse(MailRequests.getDefaultInstance());
+    MailRequests requests = decode(stored);
     if (requests.getPending().getAddress().isEmpty()) {
       return Optional.empty();
     }
@@ -45,14 +45,12 @@ public final class Verifications {
   }
 
   static boolean isPending(RecordsReply.Record stored) {
-    return !decode(stored).getPending().getAddress().isEmpty();
+    return !decode(Optional.of(stored)).getPending().getAddress().isEmpty();
   }
 
-  private static MailRequests decode(RecordsReply.Record stored) {
-    try {
-      return MailRequests.parseFrom(stored.getValue());
-    } catch (InvalidProtocolBufferException partlyErased) {
-      return MailRequests.getDefaultInstance();
-    }
+  /** Decodes the record under {@link #REQUESTS_KEY}. A missing one has no fields. */
+  public static MailRequests decode(Optional<RecordsReply.Record> stored) {
+    return StoredValues.decode(
+        MailRequests.parser(), stored.map(RecordsReply.Record::getValue).orElse(ByteString.EMPTY));
   }
 }

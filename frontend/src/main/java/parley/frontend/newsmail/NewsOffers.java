@@ -1,6 +1,5 @@
 package parley.frontend.newsmail;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import parley.frontend.mail.NewsSource;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.StoredValues;
 import parley.frontend.v1.push.NewsItem;
 import parley.frontend.v1.push.NewsItem.Kind;
 import parley.frontend.v1.push.UnreadNews;
@@ -174,11 +174,7 @@ final class NewsOffers implements NewsSource {
   }
 
   private static MailProgress decode(RecordsReply.Record stored) {
-    try {
-      return MailProgress.parseFrom(stored.getValue());
-    } catch (InvalidProtocolBufferException partlyErased) {
-      return MailProgress.getDefaultInstance();
-    }
+    return StoredValues.decode(MailProgress.parser(), stored.getValue());
   }
 
   /** The log refuses the write only for a removed or suspended member, whom the sender skips. */

@@ -5,6 +5,7 @@ import com.google.rpc.ErrorInfo;
 import io.grpc.StatusRuntimeException;
 import java.util.Map;
 import java.util.Optional;
+import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
 import parley.frontend.web.Request;
 import parley.proto.v1.ErrorReason;
@@ -24,7 +25,7 @@ public record SecondStep(String username, String ticket, String methods) {
   public static Optional<SecondStep> after(Throwable error, Request form) {
     ErrorReason reason = AppErrors.reason(error);
     if (reason == ErrorReason.SECOND_FACTOR_REQUIRED) {
-      return AppErrors.detail(error, ErrorInfo.class)
+      return ApiError.detail(error, ErrorInfo.class)
           .map(ErrorInfo::getMetadataMap)
           .map(it -> new SecondStep(it.get("name"), it.get("ticket"), it.get("methods")));
     }

@@ -1,7 +1,6 @@
 package parley.frontend.oidc;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.nimbusds.jwt.SignedJWT;
 import java.text.ParseException;
 import java.util.Objects;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
 import parley.frontend.background.HostSteps;
+import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
@@ -38,14 +38,9 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
   }
 
   private Optional<Stored> decode(String user, RecordsReply.Record found) {
-    try {
-      return Optional.of(StoredRefreshToken.parseFrom(found.getValue()))
-          .filter(
-              value -> value.getIssuer().equals(settings.issuer()) && !value.getToken().isBlank())
-          .map(value -> new Stored(user, value.getToken(), value.getStoredMs(), found.getIndex()));
-    } catch (InvalidProtocolBufferException halfErased) {
-      return Optional.empty();
-    }
+    return Optional.of(StoredValues.decode(StoredRefreshToken.parser(), found.getValue()))
+        .filter(value -> value.getIssuer().equals(settings.issuer()) && !value.getToken().isBlank())
+        .map(value -> new Stored(user, value.getToken(), value.getStoredMs(), found.getIndex()));
   }
 
   /**

@@ -109,6 +109,11 @@ public final class Lookup extends Query<Lookup.Found> {
         : new Lookup().commands(indexes);
   }
 
+  /** Asks for the post at exactly this index. */
+  public static Query<Optional<LoggedPost>> post(long index) {
+    return new Lookup().command(index).map(found -> found.logged(index));
+  }
+
   /** Asks for the newest index of this list, or for the {@link #part} of it. */
   public Lookup list(long key) {
     request.addKeys(key);

@@ -26,7 +26,9 @@ import parley.log.Outcome;
 import parley.log.Precondition;
 import parley.log.Standing;
 import parley.log.TextLinks;
+import parley.proto.store.GroupMembersReply;
 import parley.proto.store.HistoryReply;
+import parley.proto.store.Profile;
 
 /**
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
@@ -124,7 +126,7 @@ public final class PostReferences {
           if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
             then.accept(new CommandLane.Found(commands, Optional.empty()));
           } else {
-            new Search(commands, origin, isWanted, then).findUsers();
+            new Search(commands, origin, isWanted, then).start();
           }
         });
   }
@@ -160,70 +162,63 @@ public final class PostReferences {
       this.then = then;
     }
 
-    void findUsers() {
+    void start() {
       List<String> names =
           commands.stream()
               .flatMap(command -> names(command).stream())
               .flatMap(name -> TextLinks.local(name, origin.host()).stream())
               .distinct()
               .toList();
-      if (names.isEmpty()) {
-        findAnswered();
-        return;
-      }
-      ask(
-          Queries.named(names),
-          found -> {
-            // Administrators know users who wait, whose names may pass to somebody else.
-            found.stream()
-                .filter(user -> Standing.of(user.getStandingValue()) != Standing.WAITING)
-                .forEach(user -> users.put(user.getName(), user.getName()));
-            findGroups(names.stream().filter(name -> !users.containsKey(name)).toList());
-          });
+      List<Long> answered = posts().flatMap(post -> postsIn(post).stream()).toList();
+      Query<Lookup.Found> references =
+          Queries.named(names)
+              .flatMap(found -> addUsers(names, found))
+              .flatMap(this::addGroups)
+              .flatMap(
+                  found -> {
+                    found.stream()
+                        .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
+                        .forEach(user -> outsiders.remove(user.getProfile().getName()));
+                    return Lookup.of(answered);
+                  });
+      // The author can only mention and answer what the author sees.
+      Runnable refuse =
+          () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
+      Reader author = Reader.of(commands.get(0).user(), refuse);
+      replicas.ask(
+          readsGroups() && !origin.group().isNone() ? author.withGroups() : author,
+          references,
+          isWanted,
+          this::onAnswered);
     }
 
-    private void findGroups(List<String> names) {
-      ask(
-          Queries.groupsEver(readsGroups() ? names : List.of()),
-          found -> {
-            found.forEach(group -> groups.put(group.ref().name(), group.ref().name()));
-            findOutsiders();
-          });
+    /** Takes the users, and asks which of the other names are groups. */
+    private Query<List<GroupView>> addUsers(List<String> names, List<Profile> found) {
+      // Administrators know users who wait, whose names may pass to somebody else.
+      found.stream()
+          .filter(user -> Standing.of(user.getStandingValue()) != Standing.WAITING)
+          .forEach(user -> users.put(user.getName(), user.getName()));
+      return Queries.groupsEver(
+          names.stream().filter(name -> readsGroups() && !users.containsKey(name)).toList());
     }
 
-    private void findOutsiders() {
+    /** Takes the groups, and asks which of the users are in the lane's group. */
+    private Query<List<GroupMembersReply.Member>> addGroups(List<GroupView> found) {
+      found.forEach(group -> groups.put(group.ref().name(), group.ref().name()));
       // Followers-only posts may name anybody. Only readers get the notification.
       if (!origin.group().isNone() && !origin.group().isFollowers()) {
         outsiders.addAll(users.values());
       }
-      ask(
-          Queries.members(origin.group(), List.copyOf(outsiders)),
-          found -> {
-            found.stream()
-                .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
-                .forEach(user -> outsiders.remove(user.getProfile().getName()));
-            findAnswered();
-          });
+      return Queries.members(origin.group(), List.copyOf(outsiders));
     }
 
-    private void findAnswered() {
-      List<Long> answered = posts().flatMap(post -> postsIn(post).stream()).toList();
-      if (answered.isEmpty()) {
-        complete(index -> PostPlace.NONE);
-        return;
+    private void onAnswered(Lookup.Found found) {
+      if (found.reply().getCutBehind() > 0 && commands.size() > 1) {
+        // The answered posts are too large for one answer. A single one always fits.
+        find(commands.subList(0, 1), origin, isWanted, then);
+      } else {
+        complete(found::post);
       }
-      Lookup lookup = new Lookup();
-      answered.forEach(lookup::command);
-      ask(
-          lookup,
-          found -> {
-            if (found.reply().getCutBehind() > 0 && commands.size() > 1) {
-              // The answered posts are too large for one answer. A single one always fits.
-              find(commands.subList(0, 1), origin, isWanted, then);
-            } else {
-              complete(found::post);
-            }
-          });
     }
 
     private void complete(LongFunction<PostPlace> answered) {
@@ -330,20 +325,6 @@ public final class PostReferences {
           Queries.newestPosts(post.author(), origin.group(), asOf, NEWEST),
           isWanted,
           decide);
-    }
-
-    /**
-     * Returns the questions of the author, who can only mention and answer what the author sees.
-     */
-    private <T> void ask(Query<T> query, Consumer<T> onAnswer) {
-      Runnable refuse =
-          () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
-      Reader author = Reader.of(commands.get(0).user(), refuse);
-      replicas.ask(
-          readsGroups() && !origin.group().isNone() ? author.withGroups() : author,
-          query,
-          isWanted,
-          onAnswer);
     }
 
     private boolean readsGroups() {

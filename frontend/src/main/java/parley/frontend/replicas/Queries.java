@@ -317,6 +317,11 @@ public final class Queries {
     return groups(GroupsRequest.newBuilder().addAllNames(names).addAllIds(ids)).map(GroupView::all);
   }
 
+  /** Finds the group with an id, if it exists. */
+  public static Query<Optional<GroupView>> group(int id) {
+    return groups(List.of(), List.of(id)).map(found -> found.stream().findFirst());
+  }
+
   /** Finds groups by name. Includes deleted ones, which have only a {@link GroupView#ref}. */
   public static Query<List<GroupView>> groupsEver(List<String> names) {
     return groups(GroupsRequest.newBuilder().addAllNames(names).setWithDeleted(true))

@@ -229,7 +229,7 @@ public final class ParleyService implements AutoCloseable {
     this.editedPosts = new EditedPostReader(loop, services, personal);
     this.pages = new Pages(loop, services, personal);
     this.passwords = new Passwords(services.platform(), loop);
-    this.sender = new PostSender(services);
+    this.sender = new PostSender();
     this.talks = new TalkReader(personal);
     this.notices =
         new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);

@@ -2,16 +2,11 @@ package parley.frontend.web;
 
 import com.google.common.base.CaseFormat;
 import com.google.gson.JsonObject;
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +35,7 @@ final class Errors {
     JsonObject body = Response.errorBody(status.getCode().name(), message, field(refusal));
 
     ErrorInfo info =
-        detail(refusal, ErrorInfo.class)
+        ApiError.detail(refusal, ErrorInfo.class)
             .orElse(
                 ErrorInfo.newBuilder().setReason(generalReason(status.getCode()).name()).build());
     body.addProperty("reason", info.getReason());
@@ -54,7 +49,7 @@ final class Errors {
           answer.with(
               "retry-after",
               Long.toString(
-                  detail(refusal, RetryInfo.class)
+                  ApiError.detail(refusal, RetryInfo.class)
                       .map(retry -> retry.getRetryDelay().getSeconds())
                       .orElse(1L)));
       default -> answer;
@@ -90,23 +85,9 @@ final class Errors {
 
   /** Returns the name of the wrong field in JSON; empty if the error is about no field. */
   private static String field(StatusRuntimeException refusal) {
-    return detail(refusal, BadRequest.class)
+    return ApiError.detail(refusal, BadRequest.class)
         .map(wrong -> wrong.getFieldViolations(0).getField())
         .map(name -> CaseFormat.LOWER_UNDERSCORE.to(CaseFormat.LOWER_CAMEL, name))
         .orElse("");
-  }
-
-  private static <T extends Message> Optional<T> detail(
-      StatusRuntimeException refusal, Class<T> kind) {
-    try {
-      for (Any detail : StatusProto.fromThrowable(refusal).getDetailsList()) {
-        if (detail.is(kind)) {
-          return Optional.of(detail.unpack(kind));
-        }
-      }
-      return Optional.empty();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("this frontend's own errors cannot be read", e);
-    }
   }
 }

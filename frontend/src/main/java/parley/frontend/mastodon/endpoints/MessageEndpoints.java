@@ -82,17 +82,12 @@ final class MessageEndpoints {
     if (request.viewer().isEmpty()) {
       return Optional.empty();
     }
-    try {
-      ListMessagesResponse page = list(request, index, PageLinks.only(index), 1);
-      return texts(page)
-          .findFirst()
-          .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople()));
-    } catch (StatusRuntimeException e) {
-      if (NO_MESSAGE.contains(e.getStatus().getCode())) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return AppErrors.unless(NO_MESSAGE, () -> list(request, index, PageLinks.only(index), 1))
+        .flatMap(
+            page ->
+                texts(page)
+                    .findFirst()
+                    .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople())));
   }
 
   /**

@@ -96,11 +96,6 @@ final class NotificationEndpoints {
     return request.await(() -> NotificationLookup.readWithoutMessagesAsync(request, range, 1));
   }
 
-  private static ListNotificationsResponse read(
-      AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
-    return request.await(() -> NotificationLookup.readAsync(request, range, limit, kinds));
-  }
-
   /** Returns the pages that answer a request. Reading them blocks. */
   static ForwardPage.Source<Notification> source(
       AppRequest request, ListNotificationsRequest.Builder question) {
@@ -147,7 +142,10 @@ final class NotificationEndpoints {
 
   static Response clear(AppRequest request) {
     ListNotificationsResponse newest =
-        read(request, Range.getDefaultInstance(), 1, NotificationLookup.KINDS);
+        request.await(
+            () ->
+                NotificationLookup.readAsync(
+                    request, Range.getDefaultInstance(), 1, NotificationLookup.KINDS));
     return newest.getNotificationsCount() == 0
         ? Response.json(object())
         : clear(request, newest.getNotifications(0).getIndex());

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
@@ -68,16 +69,13 @@ final class RelationshipEndpoints {
         ListRelationshipsRequest.newBuilder()
             .setUser(request.self())
             .addAllIds(Lists.transform(users, User::getId));
-    try {
-      return request
-          .call(ParleyGrpc.getListRelationshipsMethod(), which.build())
-          .getRelationshipsList();
-    } catch (StatusRuntimeException e) {
-      if (!AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED)) {
-        throw e;
-      }
-      return Collections.nCopies(users.size(), Relationship.getDefaultInstance());
-    }
+    return AppErrors.unless(
+            Set.of(Status.Code.UNAUTHENTICATED),
+            () ->
+                request
+                    .call(ParleyGrpc.getListRelationshipsMethod(), which.build())
+                    .getRelationshipsList())
+        .orElse(Collections.nCopies(users.size(), Relationship.getDefaultInstance()));
   }
 
   private static JsonObject entity(AppRequest request, User user) {

@@ -103,7 +103,7 @@ final class ScheduleEndpoints {
     return Response.json(Json.object());
   }
 
-  private static Stream<ScheduledPost> all(AppRequest request) {
+  static Stream<ScheduledPost> all(AppRequest request) {
     var own = ListScheduledPostsRequest.newBuilder().setUser(request.self()).build();
     return request
         .call(ParleyGrpc.getListScheduledPostsMethod(), own)

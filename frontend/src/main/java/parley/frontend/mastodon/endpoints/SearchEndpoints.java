@@ -3,8 +3,10 @@ package parley.frontend.mastodon.endpoints;
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import parley.frontend.mastodon.entities.AccountEntities;
 import parley.frontend.mastodon.entities.JsonText;
@@ -48,11 +50,12 @@ final class SearchEndpoints {
     }
     List<JsonText> statuses = List.of();
     if (wants(request, "statuses")) {
+      List<User> authors = new ArrayList<>();
       List<Post> posts =
           isLink
               ? address.map(at -> at.posts(request)).orElse(List.of())
-              : posts(request, pageLinks, budget);
-      statuses = request.statuses(posts, List.of());
+              : posts(pageLinks, budget, authors);
+      statuses = request.statuses(posts, authors);
     }
     boolean lacksPosts = budget.hasTimedOut();
     JsonArray tags =
@@ -88,7 +91,8 @@ final class SearchEndpoints {
   }
 
   /** Finds the newest posts with the words in the query, of everybody or of one account. */
-  private static List<Post> posts(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
+  private static List<Post> posts(PageLinks pageLinks, SearchBudget budget, List<User> authors) {
+    AppRequest request = pageLinks.request();
     SearchPostsRequest.Builder search =
         SearchPostsRequest.newBuilder()
             .setQuery(request.value("q"))
@@ -109,7 +113,7 @@ final class SearchEndpoints {
       }
       search.setAuthor(author.get(0).getName());
     }
-    return pageLinks.results(matches(budget, search, SEARCH_PAGES_MAX));
+    return pageLinks.results(matches(budget, search.setWithUsers(true), SEARCH_PAGES_MAX, authors));
   }
 
   private static List<Post> postsIn(Group group, PageLinks pageLinks, SearchBudget budget) {
@@ -132,13 +136,22 @@ final class SearchEndpoints {
             SEARCH_PAGES_MAX));
   }
 
-  /** Returns the list of posts that a search finds. */
+  /**
+   * Returns the list of posts that a search finds.
+   *
+   * @param authors receives the users who come with the time of their last post
+   */
   static ForwardPage.Source<Post> matches(
-      SearchBudget budget, SearchPostsRequest.Builder search, int pagesMax) {
+      SearchBudget budget, SearchPostsRequest.Builder search, int pagesMax, List<User> authors) {
+    Function<SearchPostsResponse, List<Post>> posts =
+        page -> {
+          page.getUsersList().stream().filter(User::hasLastPostTime).forEach(authors::add);
+          return page.getPostsList();
+        };
     return budget.source(
         ParleyGrpc.getSearchPostsMethod(),
         search.build(),
-        SearchPostsResponse::getPostsList,
+        posts,
         SearchPostsResponse::getIncomplete,
         pagesMax);
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import parley.common.InvitationCode;
+import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
 import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Language;
@@ -91,7 +92,7 @@ final class SignUpEndpoints {
         && status.getCode() != Status.Code.ALREADY_EXISTS) {
       return Optional.empty();
     }
-    return AppErrors.detail(why, BadRequest.class)
+    return ApiError.detail(why, BadRequest.class)
         .map(wrong -> FIELDS.get(wrong.getFieldViolations(0).getField()))
         .map(field -> refusal(field, kind(why), ErrorTexts.explain(why, language)));
   }

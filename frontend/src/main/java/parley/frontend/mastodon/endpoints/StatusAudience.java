@@ -7,8 +7,6 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.Routes;
-import parley.proto.v1.ListScheduledPostsRequest;
-import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
 /**
@@ -113,9 +111,9 @@ final class StatusAudience {
   /** Does the same before a change of the scheduled status whose id is in the path. */
   static Routes.Handler keepingScheduled(Routes.Handler change) {
     return request -> {
-      var own = ListScheduledPostsRequest.newBuilder().setUser(request.self()).build();
+      request.self();
       long id = request.id();
-      request.call(ParleyGrpc.getListScheduledPostsMethod(), own).getScheduledPostsList().stream()
+      ScheduleEndpoints.all(request)
           .filter(scheduled -> scheduled.getId() == id)
           .forEach(scheduled -> checkUnchanged(request, scheduled.getPost()));
       return change.answer(request);

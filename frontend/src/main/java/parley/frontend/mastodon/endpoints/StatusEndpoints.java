@@ -229,7 +229,7 @@ final class StatusEndpoints {
     }
     if (!parent.getFollowersOf().isEmpty()
         && !request.value("visibility").equals(MessageEntities.DIRECT)) {
-      return writeForFollowers(request, address.text(), parent.getIndex());
+      return writePost(request, address.text(), parent.getIndex(), true);
     }
     return write(request, address, parent.getIndex());
   }
@@ -265,30 +265,27 @@ final class StatusEndpoints {
                 "To post to followers only, lock your account first. To write to a group, begin"
                     + " with its name, as in @class5b."));
       }
-      return writeForFollowers(request, address.text(), replyTo);
+      return writePost(request, address.text(), replyTo, true);
     }
     StatusAudience.checkLocalOnly(request);
-    CreatePostRequest draft = Draft.post(request, address.text()).setReplyTo(replyTo).build();
-    return AllowedMentions.forPost(
-        request,
-        draft.getText(),
-        () ->
-            ScheduleEndpoints.scheduleOrPost(
-                request,
-                SchedulePostRequest.newBuilder().setPost(draft),
-                () -> request.call(ParleyGrpc.getCreatePostMethod(), draft)));
+    return writePost(request, address.text(), replyTo, false);
   }
 
-  private static Response writeForFollowers(AppRequest request, String text, long replyTo) {
+  private static Response writePost(
+      AppRequest request, String text, long replyTo, boolean isForFollowers) {
     CreatePostRequest draft = Draft.post(request, text).setReplyTo(replyTo).build();
+    var method =
+        isForFollowers
+            ? ParleyGrpc.getCreateFollowersPostMethod()
+            : ParleyGrpc.getCreatePostMethod();
+    var scheduled =
+        SchedulePostRequest.newBuilder().setFollowersOnly(isForFollowers).setPost(draft);
     return AllowedMentions.forPost(
         request,
         draft.getText(),
         () ->
             ScheduleEndpoints.scheduleOrPost(
-                request,
-                SchedulePostRequest.newBuilder().setFollowersOnly(true).setPost(draft),
-                () -> request.call(ParleyGrpc.getCreateFollowersPostMethod(), draft)));
+                request, scheduled, () -> request.call(method, draft)));
   }
 
   static Response remove(AppRequest request) {

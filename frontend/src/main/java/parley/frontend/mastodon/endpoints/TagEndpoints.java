@@ -4,10 +4,12 @@ import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,6 +45,9 @@ final class TagEndpoints {
 
   private static final int FOLLOWED_PAGE_MAX = 200;
   private static final int TRENDING_PAGE_MAX = 20;
+
+  private static final Set<Status.Code> REFUSED =
+      Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.NOT_FOUND);
 
   private TagEndpoints() {}
 
@@ -104,14 +109,7 @@ final class TagEndpoints {
   }
 
   static <T> List<T> emptyIfRefused(Supplier<List<T>> read) {
-    try {
-      return read.get();
-    } catch (StatusRuntimeException e) {
-      return switch (e.getStatus().getCode()) {
-        case UNAUTHENTICATED, PERMISSION_DENIED, NOT_FOUND -> List.of();
-        default -> throw e;
-      };
-    }
+    return AppErrors.unless(REFUSED, read).orElse(List.of());
   }
 
   private static Response call(AppRequest request, MethodDescriptor<TagRequest, Tag> method) {
@@ -192,7 +190,8 @@ final class TagEndpoints {
 
   private static List<Post> posts(
       SearchBudget budget, SearchPostsRequest.Builder search, int count) {
-    ForwardPage.Source<Post> source = SearchEndpoints.matches(budget, search, PAGES_MAX);
+    ForwardPage.Source<Post> source =
+        SearchEndpoints.matches(budget, search, PAGES_MAX, new ArrayList<>());
     return ForwardPage.find(source, count, "").items();
   }
 

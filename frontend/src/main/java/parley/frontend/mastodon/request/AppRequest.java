@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Language;
 import parley.frontend.mastodon.entities.AccountEntities;
@@ -134,7 +135,7 @@ public record AppRequest(
 
   /** Returns whether the call failed because the token's user was removed. */
   public boolean isFromNobody(Throwable notFound) {
-    return AppErrors.detail(notFound, ResourceInfo.class)
+    return ApiError.detail(notFound, ResourceInfo.class)
         .filter(missing -> missing.getResourceName().equals(user))
         .isPresent();
   }

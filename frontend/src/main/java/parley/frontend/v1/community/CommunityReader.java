@@ -69,14 +69,9 @@ public final class CommunityReader {
     return call.ask(reader, Queries.community(digest(call, code)));
   }
 
-  /** See {@link Queries#workingInvitations}. */
-  static CommunityView withInvitations(Call call, Reader reader, String name) {
-    return call.ask(reader, Queries.workingInvitations(name));
-  }
-
-  /** Does the same with a host's rights. The caller must not see the answer. */
+  /** Reads {@link Queries#workingInvitations} as a host. The caller must not see the answer. */
   public static CommunityView withInvitationsAsHost(Call call, String name) {
-    return withInvitations(call, Reader.HOST, name);
+    return call.ask(Reader.HOST, Queries.workingInvitations(name));
   }
 
   /** Fails unless the caller is an administrator, an operator or staff. */

@@ -288,9 +288,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     List<CommunityReply.Invitation> rest =
         (withFinished
                 ? stored(call, 0)
-                : CommunityReader.withInvitations(call, call.reader(), group)
-                    .reply()
-                    .getInvitationsList())
+                : call.ask(Queries.workingInvitations(group)).reply().getInvitationsList())
             .stream()
                 .filter(one -> withFinished || !isFinished(one))
                 .filter(one -> one.getIndex() <= stretch.upTo())

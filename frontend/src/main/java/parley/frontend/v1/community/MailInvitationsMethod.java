@@ -110,7 +110,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
 
   /** A former administrator who is staff may still have mailed links that work. */
   private static Set<String> inviters(Call call) {
-    CommunityView community = CommunityReader.withInvitations(call, call.reader(), "");
+    CommunityView community = call.ask(Queries.workingInvitations(""));
     Set<String> names = new TreeSet<>(community.reply().getAdministratorsList());
     community.reply().getInvitationsList().stream()
         .filter(invitation -> !invitation.getGroupsList().isEmpty())

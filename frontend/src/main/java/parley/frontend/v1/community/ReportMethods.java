@@ -151,9 +151,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     if (!call.readerAs(user.name()).readsGroups()) {
       return call.commands(Reader.HOST, named);
     }
-    Lookup lookup = new Lookup();
-    named.forEach(lookup::command);
-    Lookup.Found found = call.ask(Reader.HOST.withGroups(), lookup);
+    Lookup.Found found = call.ask(Reader.HOST.withGroups(), Lookup.of(named));
     List<Integer> ids =
         found.entries().values().stream()
             .map(Entry::group)

@@ -101,7 +101,7 @@ final class PasswordResets {
     while (true) {
       Optional<RecordsReply.Record> stored =
           host.record(user, RecordKind.MAIL_STATE, Verifications.REQUESTS_KEY);
-      MailRequests old = EmailRecords.decode(stored);
+      MailRequests old = Verifications.decode(stored);
       if (MailLimits.waitMs(old.getResetMsList(), host.nowMs()) > 0) {
         return false;
       }

@@ -1,13 +1,12 @@
 package parley.frontend.v1.factors;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.StoredValues;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CommandResult;
 import parley.log.Command;
@@ -29,23 +28,15 @@ record Factors(
     StoredFactors stored,
     FactorUsage usage,
     ByteString codeSecret) {
+  /** Factors that were replaced while a backup ran are zeros in it. None of them works then. */
   static Factors of(String user, PrivateAccount account) {
     SetSecondFactors read = account.reply().getSecondFactors();
     return new Factors(
         user,
         account,
-        decode(read.getFactors(), StoredFactors.getDefaultInstance(), StoredFactors.parser()),
-        decode(read.getUsage(), FactorUsage.getDefaultInstance(), FactorUsage.parser()),
+        StoredValues.decode(StoredFactors.parser(), read.getFactors()),
+        StoredValues.decode(FactorUsage.parser(), read.getUsage()),
         read.getCodeSecret());
-  }
-
-  /** Factors that were replaced while a backup ran are zeros in it. None of them works then. */
-  private static <T> T decode(ByteString value, T erased, Parser<T> parser) {
-    try {
-      return parser.parseFrom(value);
-    } catch (InvalidProtocolBufferException e) {
-      return erased;
-    }
   }
 
   Factors with(UnaryOperator<StoredFactors.Builder> change) {

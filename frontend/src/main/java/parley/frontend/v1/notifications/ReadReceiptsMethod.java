@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
@@ -17,7 +18,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
@@ -53,14 +53,13 @@ public record ReadReceiptsMethod(Pages pages) {
     long from = pages.resume(call, ResumeToken.READ_RECEIPTS, request.getPageToken());
     call.actAs(author);
     Reader reader = call.readerAs(author.name());
-    Lookup.Found found = call.ask(reader, new Lookup().command(index));
-    if (!(found.commands().get(index) instanceof Command.Post post
-        && post.author().equals(author.name())
-        && More.decode(post.more()).isAnnouncement())) {
-      throw CallError.noPost("index", author.name(), index);
-    }
+    LoggedPost found =
+        call.ask(reader, Lookup.post(index))
+            .filter(it -> it.post().author().equals(author.name()))
+            .filter(it -> More.decode(it.post().more()).isAnnouncement())
+            .orElseThrow(() -> CallError.noPost("index", author.name(), index));
     long version = AnnouncementReader.version(call, reader, index);
-    return new Audience(call, reader, found.group(index), version)
+    return new Audience(call, reader, found.group(), version)
         .receipts(from, size, request.getPageToken().isEmpty());
   }
 

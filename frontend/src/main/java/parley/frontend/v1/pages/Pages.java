@@ -107,6 +107,14 @@ public final class Pages {
         found.getMore() ? kind.of(call.cluster(), found.getNext(), asOf) : "");
   }
 
+  /** Reads a page of a list that only its user may read, with the relations to that user. */
+  public Users ownUsers(
+      Call call, ResumeToken kind, NamedUser user, String pageToken, UsersRequest.Builder which) {
+    long from = resume(call, kind, pageToken);
+    call.actAs(user);
+    return users(call, kind, user, from, which.setViewer(user.name()));
+  }
+
   /** Continues when this frontend has the part of the timeline that a request wants. */
   public void whenHere(
       PendingCall call, ResumeToken kind, String pageToken, Range range, Consumer<Stretch> then) {

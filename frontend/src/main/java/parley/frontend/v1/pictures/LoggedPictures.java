@@ -15,7 +15,6 @@ import parley.frontend.pictures.PictureSource;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.proto.v1.ErrorReason;
@@ -105,7 +104,7 @@ public final class LoggedPictures implements PictureSource {
   /** Searches the file's list after an index. Other files may share it, as its key is a hash. */
   private void search(String name, long afterIndex, CompletableFuture<Boolean> result) {
     long asOf = services.timeline().appliedIndex();
-    if (asOf == 0 || !services.knows(EntryCodec.PICTURE_FORMAT)) {
+    if (asOf == 0) {
       result.complete(false);
       return;
     }

@@ -82,12 +82,12 @@ public record EditMethod(Pages pages, PostSender sender) {
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
-      Lookup.Found found = call.ask(call.readerAs(author.name()), new Lookup().command(index));
-      GroupRef group = found.group(index);
-      if (!(found.commands().get(index) instanceof Command.Post post
-          && post.author().equals(author.name()))) {
-        throw gone;
-      }
+      LoggedPost found =
+          call.ask(call.readerAs(author.name()), Lookup.post(index))
+              .filter(it -> it.post().author().equals(author.name()))
+              .orElseThrow(() -> gone);
+      Command.Post post = found.post();
+      GroupRef group = found.group();
       More before = More.decode(post.more());
       More wanted =
           PostMapping.readMore(

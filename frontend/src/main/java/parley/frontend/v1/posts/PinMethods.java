@@ -10,6 +10,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
@@ -107,17 +108,12 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   /** Returns a post's group if the caller manages it, even if the caller blocks the author. */
   private static Optional<GroupRef> managedGroup(Call call, long index) {
-    Lookup.Found found = call.ask(Reader.HOST.withGroups(), new Lookup().command(index));
-    GroupRef group = found.group(index);
-    if (!call.caller().readsGroups()
-        || group.isNone()
-        || !(found.commands().get(index) instanceof Command.Post)) {
-      return Optional.empty();
-    }
-    return call.ask(Queries.groups(List.of(), List.of(group.id()))).stream()
+    return call.ask(Reader.HOST.withGroups(), Lookup.post(index))
+        .map(LoggedPost::group)
+        .filter(group -> call.caller().readsGroups() && !group.isNone())
+        .flatMap(group -> call.ask(Queries.group(group.id())))
         .filter(GroupView::isManager)
-        .map(GroupView::ref)
-        .findFirst();
+        .map(GroupView::ref);
   }
 
   private static void drop(Call call, NamedUser user, GroupRef group, long index) {

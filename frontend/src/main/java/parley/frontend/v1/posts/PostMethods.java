@@ -280,30 +280,32 @@ public record PostMethods(
    */
   private static Optional<LoggedPost> findInGroup(Call call, NamedUser author, long index) {
     Principal caller = call.caller();
-    if (!call.knows(EntryCodec.GROUP_FORMAT) || !caller.readsGroups() && !caller.administers()) {
+    if (!caller.readsGroups() && !caller.administers()) {
       return Optional.empty();
     }
-    Lookup.Found found = call.ask(Reader.HOST.withGroups(), new Lookup().command(index));
-    GroupRef group = found.group(index);
-    if (group.isNone()
-        || !(found.commands().get(index) instanceof Command.Post post)
-        || !post.author().equals(author.name())) {
-      return Optional.empty();
-    }
+    return call.ask(Reader.HOST.withGroups(), Lookup.post(index))
+        .filter(found -> !found.group().isNone() && found.post().author().equals(author.name()))
+        .filter(found -> mayDelete(call, found));
+  }
+
+  private static boolean mayDelete(Call call, LoggedPost found) {
+    Principal caller = call.caller();
+    GroupRef group = found.group();
+    boolean isAuthor = caller.readsGroups() && caller.proves(found.post().author());
     boolean hasRole =
         caller.readsGroups()
-            && call.ask(Queries.groups(List.of(), List.of(group.id()))).stream()
-                .anyMatch(it -> it.isManager() || it.isMember() && caller.proves(author.name()));
-    if (!hasRole && caller.readsGroups() && caller.proves(author.name())) {
+            && call.ask(Queries.group(group.id()))
+                .filter(it -> it.isManager() || it.isMember() && isAuthor)
+                .isPresent();
+    if (!hasRole && isAuthor) {
       call.requireFormat(EntryCodec.STRICT_FORMAT);
-      return Optional.of(new LoggedPost(index, post, group));
     }
-    if (hasRole || caller.administers() && call.isReported(index)) {
-      return Optional.of(new LoggedPost(index, post, group));
+    if (hasRole || isAuthor || caller.administers() && call.isReported(found.index())) {
+      return true;
     }
-    if (!group.isFollowers() && call.commands(call.reader(), List.of(index)).containsKey(index)) {
+    if (!group.isFollowers() && call.ask(Lookup.post(found.index())).isPresent()) {
       throw GroupAccess.notManager(group);
     }
-    return Optional.empty();
+    return false;
   }
 }

@@ -86,20 +86,18 @@ public record QuoteMethods(Pages pages) {
             .at("index");
     while (true) {
       long readIndex = call.asOf();
-      Lookup.Found found = call.ask(call.readerAs(user), new Lookup().command(index));
-      if (!(found.commands().get(index) instanceof Command.Post post)) {
-        throw noQuote;
-      }
-      More more = More.decode(post.more());
+      LoggedPost found =
+          call.ask(call.readerAs(user), Lookup.post(index)).orElseThrow(() -> noQuote);
+      More more = More.decode(found.post().more());
       if (more.isQuoteDetached()) {
-        return new LoggedPost(index, post, found.group(index));
+        return found;
       }
       if (!more.quotedAuthor().equals(user)) {
         throw noQuote;
       }
       More detached = more.withQuoteDetached();
       call.submitAsFrontend(
-              found.group(index), Command.EditPost.amending(index, post, detached, readIndex))
+              found.group(), Command.EditPost.amending(index, found.post(), detached, readIndex))
           .failWith(noQuote, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
           .check(Outcome.OUT_OF_SEQUENCE);
       call.sync();

@@ -56,16 +56,14 @@ public record BlockMethods(Pages pages) {
 
   private ListBlockedResponse listBlocked(Call call, ListBlockedRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    int size = PageSize.of(request.getPageSize());
-    long from = pages.resume(call, ResumeToken.BLOCKED, request.getPageToken());
-    call.actAs(user);
+
     UsersRequest.Builder which =
         UsersRequest.newBuilder()
             .setBlockedBy(user.name())
-            .setViewer(user.name())
-            .setLimit(size)
+            .setLimit(PageSize.of(request.getPageSize()))
             .setWithLastPosts(request.getWithLastPosts());
-    Pages.Users page = pages.users(call, ResumeToken.BLOCKED, user, from, which);
+    Pages.Users page =
+        pages.ownUsers(call, ResumeToken.BLOCKED, user, request.getPageToken(), which);
     return ListBlockedResponse.newBuilder()
         .addAllUsers(page.users())
         .setNextPageToken(page.nextPageToken())

@@ -60,16 +60,14 @@ public record LockMethods(Pages pages) {
 
   private ListFollowRequestsResponse list(Call call, ListFollowRequestsRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    int size = PageSize.of(request.getPageSize());
-    long from = pages.resume(call, ResumeToken.FOLLOW_REQUESTS, request.getPageToken());
-    call.actAs(user);
+
     UsersRequest.Builder which =
         UsersRequest.newBuilder()
             .setRequestingViewer(true)
-            .setViewer(user.name())
-            .setLimit(size)
+            .setLimit(PageSize.of(request.getPageSize()))
             .setWithLastPosts(request.getWithLastPosts());
-    Pages.Users page = pages.users(call, ResumeToken.FOLLOW_REQUESTS, user, from, which);
+    Pages.Users page =
+        pages.ownUsers(call, ResumeToken.FOLLOW_REQUESTS, user, request.getPageToken(), which);
     return ListFollowRequestsResponse.newBuilder()
         .addAllUsers(page.users())
         .setNextPageToken(page.nextPageToken())

@@ -75,16 +75,13 @@ public record MuteMethods(Pages pages) {
 
   private ListMutedResponse listMuted(Call call, ListMutedRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    int size = PageSize.of(request.getPageSize());
-    long from = pages.resume(call, ResumeToken.MUTED, request.getPageToken());
-    call.actAs(user);
+
     UsersRequest.Builder which =
         UsersRequest.newBuilder()
             .setMutedBy(user.name())
-            .setViewer(user.name())
-            .setLimit(size)
+            .setLimit(PageSize.of(request.getPageSize()))
             .setWithLastPosts(request.getWithLastPosts());
-    Pages.Users page = pages.users(call, ResumeToken.MUTED, user, from, which);
+    Pages.Users page = pages.ownUsers(call, ResumeToken.MUTED, user, request.getPageToken(), which);
     return ListMutedResponse.newBuilder()
         .addAllUsers(page.users())
         .setNextPageToken(page.nextPageToken())

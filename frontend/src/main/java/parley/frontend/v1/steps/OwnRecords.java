@@ -1,7 +1,6 @@
 package parley.frontend.v1.steps;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
+import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
@@ -59,15 +59,9 @@ public final class OwnRecords<T extends Message> {
       return new OwnRecords<>(call, owner, this);
     }
 
-    /**
-     * Decodes a value. One that a crash left half erased counts as erased, and so has no fields.
-     */
+    /** See {@link StoredValues#decode}. */
     public T decode(ByteString value) {
-      try {
-        return parser.parseFrom(value);
-      } catch (InvalidProtocolBufferException e) {
-        return decode(ByteString.EMPTY);
-      }
+      return StoredValues.decode(parser, value);
     }
   }
 

@@ -19,16 +19,11 @@ public final class PostSender {
   /** The limit for commands under way, including those whose clients have given up. */
   public static final int UNDER_WAY_MAX = 10_000;
 
-  private final FrontendServices services;
   private int underWay;
-
-  public PostSender(FrontendServices services) {
-    this.services = services;
-  }
 
   /** Sends the command of a request with a field {@code text}, and waits for its outcome. */
   public CommandResult submit(Call call, Destination to, Command command) {
-    services.checkFits("text", call.caller(), to, command);
+    call.services().checkFits("text", call.caller(), to, command);
     return call.outcomes(
             1, listener -> send(call.unary(), to, command, Precondition.ANY_DEFAULTS, listener))
         .get(0);
@@ -49,6 +44,7 @@ public final class PostSender {
     if (!call.isPending()) {
       return;
     }
+    FrontendServices services = call.services();
     if (underWay == UNDER_WAY_MAX) {
       call.fail(OpenCalls.TOO_MANY);
       return;

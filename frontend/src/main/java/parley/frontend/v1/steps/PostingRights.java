@@ -1,6 +1,5 @@
 package parley.frontend.v1.steps;
 
-import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
@@ -25,7 +24,7 @@ public final class PostingRights {
   public static Outcome predict(Call call, String author, Destination to, boolean isReply) {
     GroupRef audience = to.group();
     if (!audience.isNone() && !audience.isFollowers()) {
-      return call.ask(Queries.groups(List.of(), List.of(audience.id()))).stream()
+      return call.ask(Queries.group(audience.id()))
           .map(
               it ->
                   WriteRule.inGroup(
@@ -33,7 +32,6 @@ public final class PostingRights {
                       it.reply().getManagersOnly(),
                       it.reply().getDeleting(),
                       to.isDeed()))
-          .findFirst()
           .orElse(Outcome.NO_SUCH_GROUP);
     }
     Profile own =

@@ -1,9 +1,8 @@
 package parley.frontend.v1.steps;
 
-import java.nio.ByteBuffer;
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Longs;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 
@@ -33,13 +32,9 @@ public final class RequestIds {
 
   /** Returns the writer for a request_id; never 0, which stands for none. */
   public static long writer(String requestId) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(requestId.getBytes(StandardCharsets.UTF_8));
-      long writer = ByteBuffer.wrap(digest).getLong();
-      return writer == 0 ? 1 : writer;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    long writer =
+        Longs.fromByteArray(
+            Hashing.sha256().hashString(requestId, StandardCharsets.UTF_8).asBytes());
+    return writer == 0 ? 1 : writer;
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.StreamCall;
 import parley.frontend.delivery.Destinations;
+import parley.frontend.delivery.Fanout;
 import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.NoticeRouter;
 import parley.frontend.delivery.Selection;
@@ -62,14 +63,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   /** The kinds of posts that the client wants. */
   private Selection selection;
 
-  private boolean withInbox;
+  /** What the client has asked for; null before its request. */
+  private WatchHomeTimelineRequest wanted;
+
   private UnreadCount.Owner inboxOwner;
-  private boolean withFilters;
-  private boolean withAnnouncements;
-  private boolean withHiddenGroups;
-  private boolean withEditedPosts;
-  private boolean fewerNotices;
-  private boolean isResumed;
 
   /** The notice of an edit that all later events wait for; null if there is none. */
   private byte[] editNotice;
@@ -116,7 +113,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithOwn(),
             request.getWithMessages(),
             request.getWithLists());
-    withInbox = request.getWithInbox();
+    wanted = request;
     inboxOwner =
         new UnreadCount.Owner(
             user.name(),
@@ -126,15 +123,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithReportResults(),
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());
-    withFilters = request.getWithFilters();
-    withEditedPosts = withFilters && request.getWithEditedPosts();
-    fewerNotices = selection.withBoosts() && request.getFewerNotices();
-    withAnnouncements = request.getWithAnnouncements();
-    withHiddenGroups = request.getWithHiddenGroups();
     if (request.getCursor().isEmpty()) {
       whenCurrent(() -> admit(services.timeline()::appliedIndex));
     } else {
-      isResumed = true;
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
       ReadBarrier.whenReached(
@@ -146,7 +137,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   protected void onEnd() {
     unregister.run();
     if (subscription != null) {
-      services.timeline().fanout().close(subscription);
+      fanout().close(subscription);
       notices.remove(user.name(), subscription);
       inboxes.close(inboxOwner, this);
     }
@@ -158,7 +149,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     maybeSendInbox();
     if (subscription != null) {
       notices.onReady(subscription);
-      services.timeline().fanout().onReady(subscription);
+      fanout().onReady(subscription);
     }
   }
 
@@ -173,39 +164,32 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
-    client()
-        .send(
-            filters.mark(
-                HomeTimelineMessages.addressed(
-                    HomeTimelineMessages.post(services.timeline().cluster(), index, post), to)));
-    sentLately = true;
+    send(
+        filters.mark(
+            HomeTimelineMessages.addressed(HomeTimelineMessages.post(cluster(), index, post), to)));
   }
 
   @Override
   public void deliverBoost(
       long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
-    client()
-        .send(
-            filters.mark(
-                HomeTimelineMessages.addressed(
-                    HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post),
-                    to)));
-    sentLately = true;
+    send(
+        filters.mark(
+            HomeTimelineMessages.addressed(
+                HomeTimelineMessages.boost(cluster(), index, boost, post), to)));
   }
 
   @Override
   public void deliverNotice(long index, byte[] notice) {
-    client().send(HomeTimelineMessages.notice(services.timeline().cluster(), notice, index));
-    sentLately = true;
+    send(HomeTimelineMessages.notice(cluster(), notice, index));
   }
 
   @Override
   public void deliverEdit(long index, TimelineEvent.Edited edit) {
-    if (!withEditedPosts) {
+    if (!wanted.getWithFilters() || !wanted.getWithEditedPosts()) {
       deliverNotice(index, edit.notice());
       return;
     }
-    editNotice = HomeTimelineMessages.notice(services.timeline().cluster(), edit.notice(), index);
+    editNotice = HomeTimelineMessages.notice(cluster(), edit.notice(), index);
     editedPosts.read(
         this,
         user.name(),
@@ -221,11 +205,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       return;
     }
     if (editedPost instanceof EditedPostReader.Shown shown) {
-      client()
-          .send(
-              HomeTimelineMessages.editWith(
-                  editNotice, filters.mark(shown.post(), shown.root()), shown.followsAuthor()));
-      sentLately = true;
+      send(
+          HomeTimelineMessages.editWith(
+              editNotice, filters.mark(shown.post(), shown.root()), shown.followsAuthor()));
     }
     editNotice = null;
     editedPost = null;
@@ -233,18 +215,14 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others) {
-    long cluster = services.timeline().cluster();
-    client()
-        .send(
-            filters.mark(
-                HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others)));
-    sentLately = true;
+    send(
+        filters.mark(
+            HomeTimelineMessages.messageWith(cluster(), message.encoded(), index, others)));
   }
 
   @Override
   public void deliverGroupsChanged(long index) {
-    client().send(HomeTimelineMessages.groupsChanged(services.timeline().cluster(), index));
-    sentLately = true;
+    send(HomeTimelineMessages.groupsChanged(cluster(), index));
   }
 
   @Override
@@ -280,7 +258,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   /** Keeps an announcement for {@link #maybeSendInbox}. Returns whether the client wants it. */
   boolean noteAnnouncement(long index, GroupRef group) {
-    boolean isWanted = withAnnouncements && isIn(group);
+    boolean isWanted = wanted.getWithAnnouncements() && isIn(group);
     if (isWanted) {
       announcementIndex = index;
     }
@@ -312,11 +290,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
    */
   private void tick() {
     if (!sentLately && isReady()) {
-      client()
-          .send(
-              HomeTimelineMessages.cursor(
-                  services.timeline().cluster(),
-                  services.timeline().fanout().position(subscription)));
+      client().send(HomeTimelineMessages.cursor(cluster(), fanout().position(subscription)));
     }
     sentLately = false;
   }
@@ -336,7 +310,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
         account -> {
           if (account.isProtected() && inboxOwner.withGroups()) {
             selection =
-                selection.with(withHiddenGroups ? Selection.Groups.ALL : Selection.Groups.IN_HOME);
+                selection.with(
+                    wanted.getWithHiddenGroups() ? Selection.Groups.ALL : Selection.Groups.IN_HOME);
             // This also covers the removal of the password, which ends all memberships.
             endWithToken();
           }
@@ -361,24 +336,36 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       return;
     }
     become(State.OPEN);
-    subscription = services.timeline().fanout().subscribeFrom(index, followees, selection, this);
-    client().send(HomeTimelineMessages.cursor(services.timeline().cluster(), index));
-    sentLately = true;
-    unregister =
-        openWatches.add(
-            user.name(), services.timeline().fanout().blocksOf(subscription), this::tick);
-    if (withFilters) {
+    subscription = fanout().subscribeFrom(index, followees, selection, this);
+    send(HomeTimelineMessages.cursor(cluster(), index));
+    unregister = openWatches.add(user.name(), fanout().blocksOf(subscription), this::tick);
+    if (wanted.getWithFilters()) {
       filters.start(user.name());
     }
+    boolean fewerNotices = wanted.getWithBoosts() && wanted.getFewerNotices();
     if (fewerNotices) {
       notices.add(user.name(), subscription);
     }
-    services.timeline().fanout().start(subscription);
-    if (withInbox) {
+    fanout().start(subscription);
+    if (wanted.getWithInbox()) {
       inboxes.open(inboxOwner, this);
     }
-    if (fewerNotices && isResumed) {
+    if (fewerNotices && !wanted.getCursor().isEmpty()) {
       notices.onResumed(subscription);
     }
+  }
+
+  /** Sends a message that moves the client's cursor. */
+  private void send(byte[] message) {
+    client().send(message);
+    sentLately = true;
+  }
+
+  private long cluster() {
+    return services.timeline().cluster();
+  }
+
+  private Fanout fanout() {
+    return services.timeline().fanout();
   }
 }

@@ -2,7 +2,6 @@ package parley.frontend.v1.email.state;
 
 import static parley.frontend.mail.Verifications.REQUESTS_KEY;
 
-import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +16,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.OwnRecords;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Outcome;
@@ -34,8 +32,6 @@ import parley.proto.v1.Community;
  * users must not read their verification code: sync and authorize the caller first.
  */
 public record EmailRecords(Call call, String user) {
-  private static final OwnRecords.Type<MailRequests> REQUESTS =
-      new OwnRecords.Type<>(RecordKind.MAIL_STATE, MailRequests.parser(), "email requests");
 
   private static final long NOTICE_MS = TimeUnit.DAYS.toMillis(14);
   private static final long NOTICE_MAIL_MS = TimeUnit.DAYS.toMillis(2);
@@ -48,12 +44,7 @@ public record EmailRecords(Call call, String user) {
   }
 
   public MailRequests requests() {
-    return decode(read(RecordKind.MAIL_STATE, REQUESTS_KEY));
-  }
-
-  /** Decodes the record under {@link Verifications#REQUESTS_KEY}. A missing one has no fields. */
-  public static MailRequests decode(Optional<RecordsReply.Record> stored) {
-    return REQUESTS.decode(stored.map(RecordsReply.Record::getValue).orElse(ByteString.EMPTY));
+    return Verifications.decode(read(RecordKind.MAIL_STATE, REQUESTS_KEY));
   }
 
   /** Returns the command that replaces this record, unless it has changed since it was read. */
@@ -72,7 +63,7 @@ public record EmailRecords(Call call, String user) {
   public MailRequests update(UnaryOperator<MailRequests.Builder> change) {
     while (true) {
       Optional<RecordsReply.Record> stored = read(RecordKind.MAIL_STATE, REQUESTS_KEY);
-      MailRequests old = decode(stored);
+      MailRequests old = Verifications.decode(stored);
       MailRequests value = change.apply(old.toBuilder()).build();
       if (value.equals(old) || write(replace(user, stored, value)).check(Outcome.OUT_OF_SEQUENCE)) {
         return value;
