@@ -24,6 +24,7 @@ import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.OwnHost;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
+import parley.proto.store.StatusReply;
 
 /**
  * Answers {@code /metrics} for Prometheus with the state of all processes of this host.
@@ -101,7 +102,9 @@ record HostMetrics(
           view.own().damaged()
               || view.hosts().stream()
                   .anyMatch(
-                      host -> host.id() == cluster.ownHost() && host.role().equals("suspended"));
+                      host ->
+                          host.id() == cluster.ownHost()
+                              && host.reply().getRole().equals("suspended"));
       metrics.gauge("storage_damaged", "1 while the host's data needs repair.", damaged ? 1 : 0);
       metrics.counter(
           "storage_repairs", "How often the host has repaired its data.", view.own().repairs());
@@ -191,42 +194,47 @@ record HostMetrics(
     }
 
     void addHost(ClusterWatch.Host host) {
+      StatusReply reply = host.reply();
       gauge("disk_free_bytes", "What room the host's disk has left.", host.diskFreeBytes());
       if (!host.answers()) {
         return;
       }
       GaugeSnapshot.Builder info = gauge("release", "Always 1; the label says which one runs.");
-      add(info, Labels.of("version", host.version()), 1);
+      add(info, Labels.of("version", reply.getVersion()), 1);
       all.metricSnapshot(info.build());
       gauge(
-          "primary", "1 where the host is the primary and takes commands.", host.serving() ? 1 : 0);
-      gauge("epoch", "Of the primary that the host knows.", host.epoch());
+          "primary",
+          "1 where the host is the primary and takes commands.",
+          reply.getStatus().getServing() ? 1 : 0);
+      gauge("epoch", "Of the primary that the host knows.", reply.getStatus().getEpoch());
       gauge("lag_commands", "How many commands the host is behind the primary.", host.lag());
       gauge(
           "graph_memory_ratio",
           "How much of the memory for users and follows is taken.",
-          host.memoryPercent() / 100.0);
-      gauge("data_bytes", "What the host's data takes.", host.dataBytes());
-      gauge("pictures", "Pictures whose files the host has.", host.pictures());
-      gauge("picture_bytes", "What these files take.", host.pictureBytes());
+          reply.getMemoryPercent() / 100.0);
+      gauge("data_bytes", "What the host's data takes.", reply.getDataBytes());
+      gauge("pictures", "Pictures whose files the host has.", reply.getPictures());
+      gauge("picture_bytes", "What these files take.", reply.getPictureBytes());
       gauge(
           "pictures_to_copy",
           "Pictures that the host has still to copy from others.",
-          host.picturesToCopy());
+          reply.getPicturesToCopy());
       gauge(
-          "pictures_lost", "Pictures and documents whose files no host has.", host.picturesLost());
+          "pictures_lost",
+          "Pictures and documents whose files no host has.",
+          reply.getPicturesLost());
       gauge(
           "backup_age_seconds",
           "Time without a complete daily backup; NaN if the host makes none.",
-          host.backups().map(backups -> (double) backups.ageSeconds()).orElse(Double.NaN));
+          reply.hasBackups() ? (double) reply.getBackups().getAgeSeconds() : Double.NaN);
       gauge(
           "backups_ended",
           "1 if no host makes daily backups any more, until an operator confirms that.",
-          host.backupsEnded() ? 1 : 0);
+          reply.getBackupsEnded() ? 1 : 0);
       gauge(
           "search_lag_commands",
           "How many commands the search index is behind the log.",
-          host.searchLag());
+          reply.getSearchLag());
     }
 
     String text() {

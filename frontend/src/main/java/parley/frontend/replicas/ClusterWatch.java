@@ -18,10 +18,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.loop.FrontendLoop;
-import parley.proto.store.BackupStatus;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
-import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
 
 /**
@@ -68,54 +66,16 @@ public final class ClusterWatch {
    *
    * @param problem what is wrong, in one line for people; empty if nothing is
    * @param zooKeeper the role of its ZooKeeper peer; known for this frontend's own host only
-   * @param role the role of its replica; empty if the replica does not answer, and all that follows
-   *     is then unknown
-   * @param serving whether it is the primary and takes commands
    * @param lag how many commands it is behind the replica that has applied most
-   * @param memoryPercent how much of the memory for users and follows is taken
-   * @param syncUs how long one write to its log takes, in microseconds
-   * @param pictures the number of its picture files
-   * @param pictureBytes the part of {@code dataBytes} that these files take
-   * @param picturesToCopy the number of files that it must still copy from other hosts
-   * @param searchLag how many commands its search index is behind its log
-   * @param searchNotice a line about its search index that is no problem; usually empty
-   * @param picturesLost the number of files that no host has
-   * @param backups empty unless it makes daily backups
+   * @param reply has no fields if its replica does not answer
    */
   public record Host(
-      int id,
-      String problem,
-      String zooKeeper,
-      long diskFreeBytes,
-      String role,
-      boolean serving,
-      long epoch,
-      long appliedIndex,
-      long committedSlot,
-      long lag,
-      long sessions,
-      int memoryPercent,
-      String version,
-      long dataBytes,
-      int syncUs,
-      long pictures,
-      long pictureBytes,
-      long picturesToCopy,
-      long searchLag,
-      String searchNotice,
-      long picturesLost,
-      boolean backupsEnded,
-      Optional<Backups> backups) {
-
+      int id, String problem, String zooKeeper, long diskFreeBytes, long lag, StatusReply reply) {
     /** Returns whether the host's timeline service answers. */
     public boolean answers() {
-      return !role.isEmpty();
+      return !reply.getRole().isEmpty();
     }
   }
-
-  /** A host's daily backups, as {@code parley.v1.Cluster.Backups} describes them. */
-  public record Backups(
-      int days, boolean exists, long ageSeconds, boolean overdue, boolean hasCommand) {}
 
   /**
    * An event in the cluster.
@@ -274,7 +234,6 @@ public final class ClusterWatch {
   private Host host(int id, long applied) {
     boolean isOwn = id == replicas.ownHost();
     StatusReply reply = replies.getOrDefault(id, StatusReply.getDefaultInstance());
-    StatusUpdate statusUpdate = reply.getStatus();
     String problem = isOwn ? ownProblem() : replicaProblem(id);
     return new Host(
         id,
@@ -283,34 +242,8 @@ public final class ClusterWatch {
             .collect(Collectors.joining("; ")),
         isOwn ? own.zooKeeper() : "",
         isOwn && own.diskFreeBytes() > 0 ? own.diskFreeBytes() : reply.getDiskFreeBytes(),
-        reply.getRole(),
-        statusUpdate.getServing(),
-        statusUpdate.getEpoch(),
-        statusUpdate.getAppliedIndex(),
-        statusUpdate.getCommittedSlot(),
-        replies.containsKey(id) ? applied - statusUpdate.getAppliedIndex() : 0,
-        reply.getSessions(),
-        reply.getMemoryPercent(),
-        reply.getVersion(),
-        reply.getDataBytes(),
-        reply.getSyncUs(),
-        reply.getPictures(),
-        reply.getPictureBytes(),
-        reply.getPicturesToCopy(),
-        reply.getSearchLag(),
-        reply.getSearchNotice(),
-        reply.getPicturesLost(),
-        reply.getBackupsEnded(),
-        reply.hasBackups() ? Optional.of(backups(reply.getBackups())) : Optional.empty());
-  }
-
-  private static Backups backups(BackupStatus status) {
-    return new Backups(
-        status.getDays(),
-        status.getExists(),
-        status.getAgeSeconds(),
-        status.getOverdue(),
-        status.getHasCommand());
+        replies.containsKey(id) ? applied - reply.getStatus().getAppliedIndex() : 0,
+        reply);
   }
 
   private String replicaProblem(int id) {

@@ -12,6 +12,8 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Rpc;
+import parley.proto.store.BackupStatus;
+import parley.proto.store.StatusReply;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -97,27 +99,30 @@ public record ClusterMethods(
     }
     for (ClusterWatch.Host host : view.hosts()) {
       Cluster.Host.Builder added = cluster.addHostsBuilder();
-      host.backups().map(ClusterMethods::backups).ifPresent(added::setBackups);
+      StatusReply reply = host.reply();
+      if (reply.hasBackups()) {
+        added.setBackups(backups(reply.getBackups()));
+      }
       added
           .setId(host.id())
           .setAddress(addresses.getOrDefault(host.id(), ""))
-          .setRole(host.role())
+          .setRole(reply.getRole())
           .setLag(host.lag())
-          .setMemoryPercent(host.memoryPercent())
+          .setMemoryPercent(reply.getMemoryPercent())
           .setWebAddress(pages.getOrDefault(host.id(), ""))
           .setProblem(host.problem())
-          .setVersion(host.version())
-          .setServing(host.serving())
-          .setEpoch(host.epoch())
-          .setAppliedIndex(host.appliedIndex())
-          .setCommittedSlot(host.committedSlot())
-          .setSessions(host.sessions())
-          .setDataBytes(host.dataBytes())
+          .setVersion(reply.getVersion())
+          .setServing(reply.getStatus().getServing())
+          .setEpoch(reply.getStatus().getEpoch())
+          .setAppliedIndex(reply.getStatus().getAppliedIndex())
+          .setCommittedSlot(reply.getStatus().getCommittedSlot())
+          .setSessions(reply.getSessions())
+          .setDataBytes(reply.getDataBytes())
           .setDiskFreeBytes(host.diskFreeBytes())
-          .setSyncUs(host.syncUs())
+          .setSyncUs(reply.getSyncUs())
           .setZooKeeper(host.zooKeeper())
-          .setPicturesToCopy(host.picturesToCopy())
-          .setSearchNotice(host.searchNotice());
+          .setPicturesToCopy(reply.getPicturesToCopy())
+          .setSearchNotice(reply.getSearchNotice());
     }
     view.events().forEach(event -> cluster.addEvents(event(event)));
     return cluster.build();
@@ -130,13 +135,13 @@ public record ClusterMethods(
     return joining.build();
   }
 
-  private static Cluster.Backups backups(ClusterWatch.Backups backups) {
+  private static Cluster.Backups backups(BackupStatus backups) {
     return Cluster.Backups.newBuilder()
-        .setDays(backups.days())
-        .setExists(backups.exists())
-        .setAgeSeconds(backups.ageSeconds())
-        .setOverdue(backups.overdue())
-        .setHasCommand(backups.hasCommand())
+        .setDays(backups.getDays())
+        .setExists(backups.getExists())
+        .setAgeSeconds(backups.getAgeSeconds())
+        .setOverdue(backups.getOverdue())
+        .setHasCommand(backups.getHasCommand())
         .build();
   }
 

@@ -181,11 +181,8 @@ final class GroupsQuery {
 
   private int unread(int group, long afterIndex) {
     if (readPosts >= READ_POSTS_MAX) {
-      long[] key = {PostingKind.GROUP.key(group)};
-      return reads
-          .lists(new TimelineReads.Lists(key, afterIndex, reads.appliedIndex(), UNREAD_MAX, false))
-          .get(0)
-          .size();
+      IndexRange unread = new IndexRange(afterIndex, reads.appliedIndex(), false);
+      return unread.list(reads, PostingKind.GROUP.key(group), UNREAD_MAX).size();
     }
     return reads
         .posts(

@@ -3,7 +3,6 @@ package parley.timelineservice.query;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -251,23 +250,15 @@ final class LookupQuery {
         .forEach(
             (author, since) -> {
               long followed = followsSince(viewer, author);
-              long after = Math.max(since, request.getBehindIndex());
+              IndexRange range = IndexRange.of(request).within(since, Long.MAX_VALUE);
               if (followed > 0
                   && followed < since
-                  && after < request.getUpToIndex()
+                  && !range.isEmpty()
                   && visibility.shows(author)) {
-                reads
-                    .lists(
-                        new TimelineReads.Lists(
-                            alertKeys(author),
-                            after,
-                            request.getUpToIndex(),
-                            request.getLimit(),
-                            request.getOldest()))
-                    .forEach(posts::addAll);
+                range.lists(reads, alertKeys(author), request.getLimit()).forEach(posts::addAll);
               }
             });
-    posts.sort(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder());
+    posts.sort(IndexRange.of(request).order());
     return posts.subList(0, Math.min(posts.size(), request.getLimit()));
   }
 

@@ -59,11 +59,9 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
 
   /** Returns the next voters by the indexes of their votes. A deleted user has an empty name. */
   Map<Long, String> voters(long post, long afterIndex, int limit) {
-    long[] key = {PostingKind.VOTES.key(post)};
     TreeMap<Long, String> voters = new TreeMap<>();
-    reads
-        .lists(new TimelineReads.Lists(key, afterIndex, upToIndex, limit, true))
-        .get(0)
+    new IndexRange(afterIndex, upToIndex, true)
+        .list(reads, PostingKind.VOTES.key(post), limit)
         .forEach(vote -> voters.put(vote, ""));
     reads
         .commands(new TreeSet<>(voters.keySet()))
@@ -72,9 +70,8 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
   }
 
   List<Integer> ownChoices(long post) {
-    long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
-    List<Long> candidates =
-        reads.lists(new TimelineReads.Lists(key, post, upToIndex, CANDIDATES_MAX, false)).get(0);
+    long key = PostingKind.MY_VOTES.mine(visibility.callerId(), post);
+    List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
     for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(candidates))) {
       if (found.entry().command() instanceof Command.Vote vote
           && vote.index() == post

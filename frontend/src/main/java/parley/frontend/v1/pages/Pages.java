@@ -9,7 +9,6 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
-import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Queries;
@@ -193,28 +192,6 @@ public final class Pages {
       PostDetails details,
       Supplier<ApiError> unknown,
       Consumer<TimelinePage> then) {
-    PostPage.Source source =
-        (request, isWanted, page) ->
-            services.ask(
-                reader,
-                Queries.history(request),
-                () -> call.isPending() && isWanted.getAsBoolean(),
-                found -> {
-                  if (found.getUnknownUser()) {
-                    call.fail(unknown.get());
-                  } else {
-                    page.accept(found);
-                  }
-                });
-    // Blocks hide posts from a signed-in user, even if the request names no viewer.
-    boolean mayMeetBlocks =
-        call.caller() instanceof Principal.SignedIn
-            && (which.hasEverybody() || which.hasGroup() || which.getWithBoosts());
-    boolean leavesOut =
-        !which.getWords().isEmpty()
-            || which.getFewerReplies()
-            || !reader.muting().isEmpty()
-            || mayMeetBlocks;
-    new PostPage(which, size, leavesOut, source, details, then).start(stretch, loop);
+    new PostPage(call, reader, which, size, details, unknown, then).start(stretch, loop);
   }
 }

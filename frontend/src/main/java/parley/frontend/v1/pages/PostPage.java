@@ -4,9 +4,15 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
+import parley.frontend.replicas.Reader;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.v1.Post;
@@ -33,15 +39,14 @@ final class PostPage {
   /** A boosted post is left out if it is among the last 40 posts already. */
   private static final int NEAR = 40;
 
-  /** Reads posts for a page, and passes on the answer unless its user or group is unknown. */
-  interface Source {
-    void read(
-        HistoryRequest.Builder request, BooleanSupplier isWanted, Consumer<HistoryReply> then);
-  }
-
+  private final PendingCall call;
+  private final Reader reader;
+  private final Supplier<ApiError> unknown;
   private final int size;
+
+  /** Whether a replica may have to read many posts to find a few. */
   private final boolean leavesOut;
-  private final Source source;
+
   private final PostDetails details;
   private final Consumer<TimelinePage> then;
 
@@ -64,23 +69,28 @@ final class PostPage {
   private boolean isTurnOver;
   private boolean hasEnded;
 
-  /**
-   * @param which selects the posts, but not their range
-   * @param leavesOut whether a replica may have to read many posts to find a few
-   */
+  /** See {@link Pages#timeline}. */
   PostPage(
+      PendingCall call,
+      Reader reader,
       HistoryRequest.Builder which,
       int size,
-      boolean leavesOut,
-      Source source,
       PostDetails details,
+      Supplier<ApiError> unknown,
       Consumer<TimelinePage> then) {
+    this.call = call;
+    this.reader = reader;
     this.rest = which.setDetails(details.request());
     this.size = size;
-    this.leavesOut = leavesOut;
-    this.source = source;
     this.details = details;
+    this.unknown = unknown;
     this.then = then;
+    // Blocks hide posts from a signed-in user, even if the request names no viewer.
+    boolean mayMeetBlocks =
+        call.caller() instanceof Principal.SignedIn
+            && (which.hasEverybody() || which.hasGroup() || which.getWithBoosts());
+    leavesOut =
+        isSearch() || which.getFewerReplies() || !reader.muting().isEmpty() || mayMeetBlocks;
   }
 
   /** Reads the page. A search for words may have a time limit. */
@@ -105,7 +115,8 @@ final class PostPage {
     if (rest.hasReader()) {
       rest.setFollowedByIndex(stretch.asOf());
     }
-    source.read(rest.setLimit(asked).setOpenEnded(stretch.isOpen()), () -> !hasEnded, this::add);
+    Query<HistoryReply> next = Queries.history(rest.setLimit(asked).setOpenEnded(stretch.isOpen()));
+    call.services().ask(reader, next, () -> call.isPending() && !hasEnded, this::add);
   }
 
   /**
@@ -124,6 +135,10 @@ final class PostPage {
   }
 
   private void add(HistoryReply found) {
+    if (found.getUnknownUser()) {
+      call.fail(unknown.get());
+      return;
+    }
     answers++;
     stretch = stretch.closedAt(found.getIndex());
     readIndex = found.getReadIndex();

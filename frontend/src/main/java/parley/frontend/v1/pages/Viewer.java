@@ -25,10 +25,6 @@ public record Viewer(String name, int id, boolean mayActAs) {
     }
   }
 
-  public boolean isSomebody() {
-    return id >= 0;
-  }
-
   /** Returns who reads for this viewer: the caller, without what the viewer has muted. */
   public Reader reader(PendingCall call) {
     return call.reader().withoutMutedBy(mayActAs ? name : "");

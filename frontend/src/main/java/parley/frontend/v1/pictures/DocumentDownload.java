@@ -3,9 +3,9 @@ package parley.frontend.v1.pictures;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.InputRules;
@@ -15,7 +15,9 @@ import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureFile;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.OpeningStream;
@@ -85,38 +87,31 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   private void find(long index, int position) {
     ApiError missing =
         CallError.nothingAt(ErrorReason.DOCUMENT_NOT_FOUND, "document " + position, index);
-    Consumer<Lookup.Found> then =
+    // Authors keep their own documents after leaving a group.
+    Query<Optional<Command>> own =
+        Lookup.post(index)
+            .as(caller -> Reader.HOST.withGroups())
+            .map(
+                found ->
+                    found
+                        .<Command>map(LoggedPost::post)
+                        .filter(post -> post.user().equals(reader.caller())));
+    Query<Optional<Command>> readable =
+        new Lookup()
+            .command(index)
+            .map(found -> Optional.ofNullable(found.commands().get(index)))
+            .flatMap(
+                found -> found.isEmpty() && reader.readsGroups() ? own : Query.answered(found));
+    ask(
+        reader,
+        readable,
         found ->
-            Stream.ofNullable(found.commands().get(index))
+            found.stream()
                 .flatMap(command -> Picture.shownBy(command).stream())
                 .filter(Picture::document)
                 .skip(position)
                 .findFirst()
-                .ifPresentOrElse(document -> open(document, missing), () -> fail(missing));
-    Consumer<Lookup.Found> ifOwn =
-        found -> {
-          if (found.commands().get(index) instanceof Command.Post post
-              && post.author().equals(reader.caller())) {
-            then.accept(found);
-          } else {
-            fail(missing);
-          }
-        };
-    lookUp(
-        reader,
-        index,
-        found -> {
-          if (found.commands().containsKey(index) || !reader.readsGroups()) {
-            then.accept(found);
-          } else {
-            // Authors keep their own documents after leaving a group.
-            lookUp(Reader.HOST.withGroups(), index, ifOwn);
-          }
-        });
-  }
-
-  private void lookUp(Reader as, long index, Consumer<Lookup.Found> then) {
-    ask(as, new Lookup().command(index), then);
+                .ifPresentOrElse(document -> open(document, missing), () -> fail(missing)));
   }
 
   private void open(Picture document, ApiError missing) {

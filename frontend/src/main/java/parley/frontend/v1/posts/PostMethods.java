@@ -224,12 +224,9 @@ public record PostMethods(
    */
   private void replyWithOriginal(UnaryCall<?, Post> call, LoggedPost unplaced) {
     Command.Post post = unplaced.post();
-    ResentPostLookup.findSingle(
-        call,
-        post.author(),
-        unplaced.group(),
-        post.key().writer(),
-        found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
+    new ResentPostLookup(call, post.author(), unplaced.group(), post.key().writer())
+        .findSingle(
+            found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
   }
 
   /** Reads the post before it removes it, because the state machine does not know who wrote it. */

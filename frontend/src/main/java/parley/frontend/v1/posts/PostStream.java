@@ -235,17 +235,14 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private void maybeFind() {
     if (acknowledgements.maybeSearch()) {
       long upTo = acknowledgements.mustFindUpTo();
-      ResentPostLookup.find(
-          this,
-          author,
-          GroupRef.NONE,
-          writer,
-          // Without this limit, the stream's own new posts could hide the earlier ones.
-          acknowledgements::mustFindBefore,
-          found -> {
-            acknowledgements.onFound(found, upTo);
-            loop.atEndOfTurn(acknowledge);
-          });
+      new ResentPostLookup(this, author, GroupRef.NONE, writer)
+          .find(
+              // Without this limit, the stream's own new posts could hide the earlier ones.
+              acknowledgements::mustFindBefore,
+              found -> {
+                acknowledgements.onFound(found, upTo);
+                loop.atEndOfTurn(acknowledge);
+              });
     }
   }
 

@@ -17,73 +17,50 @@ import parley.proto.store.HistoryReply;
 /**
  * Finds the earlier posts of one writer among the newest posts of its author, or of its group.
  * Clients need them when they repeat a post that was already committed. Owned by the loop.
+ *
+ * @param call the search ends with this call
+ * @param author a user who exists
  */
-final class ResentPostLookup {
+record ResentPostLookup(PendingCall call, String author, GroupRef group, long writer) {
   /** The number of the author's posts to search. */
   static final int NEWEST = 1_024;
 
   /** A client mostly repeats one of its last posts. */
   private static final int LIKELY = 16;
 
-  private ResentPostLookup() {}
-
   /**
    * Searches once, in everything that was committed before this call.
    *
-   * @param call the search ends with this call
-   * @param author a user who exists
    * @param before returns an index behind the posts to find; called once this frontend is up to
    *     date
    * @param then takes the writer's posts by sequence, unless the call has ended
    */
-  static void find(
-      PendingCall call,
-      String author,
-      GroupRef group,
-      long writer,
-      LongSupplier before,
-      Consumer<Map<Long, LoggedPost>> then) {
-    search(call, author, group, writer, before, NEWEST, then);
+  void find(LongSupplier before, Consumer<Map<Long, LoggedPost>> then) {
+    search(before, NEWEST, then);
   }
 
   /** Does the same for a writer with a single post, and stops early if that post is recent. */
-  static void findSingle(
-      PendingCall call,
-      String author,
-      GroupRef group,
-      long writer,
-      Consumer<Map<Long, LoggedPost>> then) {
+  void findSingle(Consumer<Map<Long, LoggedPost>> then) {
     LongSupplier anywhere = () -> Long.MAX_VALUE;
     search(
-        call,
-        author,
-        group,
-        writer,
         anywhere,
         LIKELY,
         found -> {
           if (found.isEmpty()) {
-            find(call, author, group, writer, anywhere, then);
+            find(anywhere, then);
           } else {
             then.accept(found);
           }
         });
   }
 
-  private static void search(
-      PendingCall call,
-      String author,
-      GroupRef group,
-      long writer,
-      LongSupplier before,
-      int limit,
-      Consumer<Map<Long, LoggedPost>> then) {
+  private void search(LongSupplier before, int limit, Consumer<Map<Long, LoggedPost>> then) {
     Consumer<HistoryReply> answer =
         recent -> {
           if (recent.getUnknownUser()) {
             call.fail(CallError.noUser(new NamedUser("author", author)));
           } else {
-            then.accept(bySequence(LoggedPost.all(recent), author, writer));
+            then.accept(bySequence(LoggedPost.all(recent)));
           }
         };
     call.whenCurrent(
@@ -94,8 +71,7 @@ final class ResentPostLookup {
         });
   }
 
-  private static Map<Long, LoggedPost> bySequence(
-      List<LoggedPost> posts, String author, long writer) {
+  private Map<Long, LoggedPost> bySequence(List<LoggedPost> posts) {
     Map<Long, LoggedPost> found = new HashMap<>();
     for (LoggedPost post : posts) {
       if (post.post().key().writer() == writer && post.post().author().equals(author)) {
