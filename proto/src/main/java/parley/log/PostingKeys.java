@@ -345,9 +345,4 @@ public final class PostingKeys {
     vote.choices().forEach(choice -> keys.add(PostingKind.optionVotes(vote.index(), choice)));
     return keys.build().toArray();
   }
-
-  /** Tells whether a key is among the keys of a command. */
-  public static boolean contains(long[] keys, long key) {
-    return Arrays.stream(keys).anyMatch(one -> one == key);
-  }
 }

@@ -508,11 +508,6 @@ public final class Frontend implements AutoCloseable {
     return warnings;
   }
 
-  /** Returns whether clients should use this host. Use the result only on the loop. */
-  public Availability availability() {
-    return availability;
-  }
-
   /** Returns the port for gRPC. */
   public int port() {
     return server.ports().get(0);

@@ -114,14 +114,11 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
    */
   public void ifHasRecord(String user, RecordKind kind, Runnable action) {
     Query<List<RecordsReply.Record>> records = Queries.records(user, List.of(kind), List.of());
-    Runnable ask =
-        () ->
-            services.ask(
-                reader(),
-                records,
-                () -> true,
-                found -> found.stream().findAny().ifPresent(any -> action.run()));
-    services.reads().whenCurrent(() -> true, ask);
+    Consumer<List<RecordsReply.Record>> ifAny =
+        found -> found.stream().findAny().ifPresent(any -> action.run());
+    services
+        .reads()
+        .whenCurrent(() -> true, () -> services.ask(reader(), records, () -> true, ifAny));
   }
 
   public void pause(int ms) {

@@ -74,6 +74,13 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
     checkBytes(what, name, nameBytesMax);
   }
 
+  /** Does the same for a field that may be empty. */
+  public void checkAskedIfAny(String field, String name) {
+    if (!name.isEmpty()) {
+      checkAsked(field, name);
+    }
+  }
+
   /** Refuses fields that a profile cannot have. */
   public void checkProfile(String displayName, String about) {
     checkLabel("display_name", displayName);

@@ -1,8 +1,8 @@
 package parley.frontend.call;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.cache.LruMap;
 
 /**
  * Keeps one token bucket for each key, for the 30,000 keys used last. Any other key starts with a
@@ -20,13 +20,7 @@ public final class TokenBuckets<K> {
   private final long atOnceNanos;
 
   /** When the bucket of each key will be full again. */
-  private final Map<K, Long> evenNanos =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<K, Long> eldest) {
-          return size() > REMEMBERED_MAX;
-        }
-      };
+  private final Map<K, Long> evenNanos = new LruMap<>(REMEMBERED_MAX);
 
   /** The last key that took a token while its bucket was at least half full. */
   private K modest;

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.mail.smtp.MailAddress;
@@ -75,6 +77,11 @@ public final class AddressBook implements NoticeListener {
     }
     steps.add(() -> then.accept(this));
     advance();
+  }
+
+  /** Does the same on a blocking thread, and returns what a function reads from the book. */
+  public <T> T read(HostSteps host, Function<AddressBook, T> read) {
+    return host.await(result -> whenCurrent(book -> result.complete(read.apply(book))));
   }
 
   /** Returns the users with this address, ordered by name. Includes suspended ones. */

@@ -210,9 +210,7 @@ record MailWorker(
   }
 
   private Result sendNews(Task task) {
-    boolean isSubscriber =
-        host.await(
-            is -> addresses.whenCurrent(book -> is.complete(book.isSubscriber(task.owner()))));
+    boolean isSubscriber = addresses.read(host, book -> book.isSubscriber(task.owner()));
     NewsSource.Offer offer =
         isSubscriber ? news.offer(host, task.owner()) : new NewsSource.Nothing();
     if (offer instanceof NewsSource.Later later) {

@@ -36,8 +36,7 @@ record RecipientPages(HostSteps host, AddressBook addresses) {
    * left.
    */
   List<FollowUp> resume() {
-    int subscribers =
-        host.await(count -> addresses.whenCurrent(book -> count.complete(book.subscriberCount())));
+    int subscribers = addresses.read(host, AddressBook::subscriberCount);
     if (subscribers <= UNPACED_MAX) {
       return List.of(new FollowUp(first(GroupRef.NONE), 0));
     }
@@ -58,11 +57,7 @@ record RecipientPages(HostSteps host, AddressBook addresses) {
 
   List<FollowUp> subscribers(Task task) {
     List<String> page =
-        host.await(
-            found ->
-                addresses.whenCurrent(
-                    book ->
-                        found.complete(book.subscribersAfter(task.owner(), SUBSCRIBERS_AT_ONCE))));
+        addresses.read(host, book -> book.subscribersAfter(task.owner(), SUBSCRIBERS_AT_ONCE));
     List<FollowUp> next = checks(page);
     if (page.size() == SUBSCRIBERS_AT_ONCE) {
       long pauseMs = task.type() == TaskType.CATCH_UP ? CATCH_UP_PAUSE_MS : 0;
@@ -79,10 +74,7 @@ record RecipientPages(HostSteps host, AddressBook addresses) {
     List<String> names =
         page.getMembersList().stream().map(one -> one.getProfile().getName()).toList();
     List<String> subscribers =
-        host.await(
-            found ->
-                addresses.whenCurrent(
-                    book -> found.complete(names.stream().filter(book::isSubscriber).toList())));
+        addresses.read(host, book -> names.stream().filter(book::isSubscriber).toList());
     List<FollowUp> next = checks(subscribers);
     if (page.getMore()) {
       next.add(new FollowUp(new Task(TaskType.GROUP, task.owner(), task.key(), page.getNext()), 0));

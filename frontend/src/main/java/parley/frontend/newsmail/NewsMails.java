@@ -55,4 +55,6 @@ public final class NewsMails implements NoticeListener {
   }
 
   /** Does nothing, because each attempt reads the items again. */
+  @Override
+  public void onRemoved(String author, long post) {}
 }

@@ -1,6 +1,5 @@
 package parley.frontend.replicas;
 
-import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -184,19 +183,7 @@ public final class ClusterWatch {
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
         .status(
             StatusRequest.newBuilder().setWithMetrics(withMetrics).build(),
-            new LoopCall<>(loop, LoopCall.AUTOMATIC) {
-              private Optional<StatusReply> reply = Optional.empty();
-
-              @Override
-              void onMessage(StatusReply message) {
-                reply = Optional.of(message);
-              }
-
-              @Override
-              void onEnd(Status status) {
-                asker.accept(reply);
-              }
-            });
+            LoopCall.unary(loop, (reply, status) -> asker.accept(reply)));
   }
 
   private void tell() {

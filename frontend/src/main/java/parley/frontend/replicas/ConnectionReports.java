@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -105,21 +106,16 @@ public final class ConnectionReports {
   private void send(ManagedChannel store, ConnectionReport report) {
     HandoverGrpc.newStub(store)
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
-        .reportConnections(
-            report,
-            new LoopCall<>(loop, LoopCall.AUTOMATIC) {
-              @Override
-              void onMessage(FormerConnections former) {
-                if (former.getConnectionsCount() > 0 && ticksHeld <= HANDOVER_TICKS) {
-                  onStranded.accept(
-                      former.getConnectionsList().stream().filter(stranded::add).toList());
-                }
-              }
+        .reportConnections(report, LoopCall.unary(loop, this::onReported));
+  }
 
-              @Override
-              void onEnd(Status status) {
-                LOG.trace("A report of connections has ended with {}", status);
-              }
-            });
+  private void onReported(Optional<FormerConnections> reply, Status status) {
+    LOG.trace("A report of connections has ended with {}", status);
+    reply
+        .filter(former -> former.getConnectionsCount() > 0 && ticksHeld <= HANDOVER_TICKS)
+        .ifPresent(
+            former ->
+                onStranded.accept(
+                    former.getConnectionsList().stream().filter(stranded::add).toList()));
   }
 }

@@ -3,7 +3,9 @@ package parley.frontend.replicas;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 
 /**
  * A call to a timeline service whose events arrive on the loop. Nothing arrives after the call's
@@ -28,6 +30,27 @@ abstract class LoopCall<ReqT, RespT> implements ClientResponseObserver<ReqT, Res
   LoopCall(Executor loop, int firstRequest) {
     this.loop = loop;
     this.firstRequest = firstRequest;
+  }
+
+  /**
+   * Creates a call with one reply.
+   *
+   * @param then takes the reply, which is empty if the call has failed, and the status
+   */
+  static <Q, A> LoopCall<Q, A> unary(Executor loop, BiConsumer<Optional<A>, Status> then) {
+    return new LoopCall<>(loop, AUTOMATIC) {
+      private Optional<A> reply = Optional.empty();
+
+      @Override
+      void onMessage(A message) {
+        reply = Optional.of(message);
+      }
+
+      @Override
+      void onEnd(Status status) {
+        then.accept(reply.filter(any -> status.isOk()), status);
+      }
+    };
   }
 
   /** Takes a message. */

@@ -1,7 +1,6 @@
 package parley.frontend.replicas;
 
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -28,7 +27,7 @@ public final class OtherHosts {
   private final Replicas replicas;
   private final ReplicaChannels frontends;
   private final Availability availability;
-  private final Map<Integer, Probe> probes = new HashMap<>();
+  private final Map<Integer, LoopCall<?, ?>> probes = new HashMap<>();
 
   /** The latest answers by host, without the hosts whose latest probe failed. */
   private final Map<Integer, ServingStatus> answers = new HashMap<>();
@@ -78,33 +77,18 @@ public final class OtherHosts {
     ticksWithoutPrimary = 0;
   }
 
-  private Probe probe(int host) {
-    Probe probe = new Probe(host);
+  private LoopCall<?, ?> probe(int host) {
+    LoopCall<HealthCheckRequest, HealthCheckResponse> probe =
+        LoopCall.unary(
+            loop,
+            (reply, status) -> {
+              probes.remove(host);
+              reply.ifPresentOrElse(
+                  answer -> answers.put(host, answer.getStatus()), () -> answers.remove(host));
+            });
     HealthGrpc.newStub(frontends.byHost().get(host))
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
         .check(HealthCheckRequest.getDefaultInstance(), probe);
     return probe;
-  }
-
-  private final class Probe extends LoopCall<HealthCheckRequest, HealthCheckResponse> {
-    private final int host;
-
-    Probe(int host) {
-      super(loop, AUTOMATIC);
-      this.host = host;
-    }
-
-    @Override
-    void onMessage(HealthCheckResponse answer) {
-      answers.put(host, answer.getStatus());
-    }
-
-    @Override
-    void onEnd(Status status) {
-      probes.remove(host);
-      if (!status.isOk()) {
-        answers.remove(host);
-      }
-    }
   }
 }

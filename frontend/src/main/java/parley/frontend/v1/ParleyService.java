@@ -243,7 +243,7 @@ public final class ParleyService implements AutoCloseable {
     uploads.start();
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
-    pushSender.start(notifications::readForPhones, personal);
+    pushSender.start(notifications, personal);
     AccountMails.register(mail);
     mail.composeWith(MailJob.Kind.INVITATION, new InvitationMails());
     mail.start();
@@ -268,7 +268,7 @@ public final class ParleyService implements AutoCloseable {
 
   /** Returns the reader behind notification mails. */
   public UnreadNews unreadNews() {
-    return new UnreadNews(services, notifications::readForPhones, new TalkNews(talks), personal);
+    return new UnreadNews(services, notifications, new TalkNews(talks), personal);
   }
 
   /** Returns the service for the server. */

@@ -78,11 +78,7 @@ final class ReactionEndpoints {
     return Post.newBuilder().setIndex(index).setAuthor(request.self()).build();
   }
 
-  static void remove(AppRequest request, Reaction reaction, Post post) {
-    remove(request, reaction, post.getIndex());
-  }
-
-  private static boolean remove(AppRequest request, Reaction reaction, long index) {
+  static boolean remove(AppRequest request, Reaction reaction, long index) {
     return request
         .call(
             ParleyGrpc.getRemoveReactionMethod(),

@@ -311,7 +311,7 @@ final class StatusEndpoints {
             ? status(request, shown, "text", RedraftText.of(post))
             : status(request, shown);
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {
-      ReactionEndpoints.remove(request, Reaction.BOOST, post);
+      ReactionEndpoints.remove(request, Reaction.BOOST, post.getIndex());
     } else {
       delete(request, post);
     }

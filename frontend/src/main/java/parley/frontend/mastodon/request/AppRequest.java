@@ -471,21 +471,17 @@ public record AppRequest(
     if (missing.isEmpty()) {
       return CompletableFuture.completedStage(entities);
     }
-    return concat(
-            Lists.partition(missing, USERS_MAX).stream()
-                .map(some -> usersAsync(BatchGetUsersRequest.newBuilder().addAllNames(some))))
-        .thenApply(read -> entities(Stream.concat(known.stream(), read.stream()).toList()));
+    CompletionStage<List<User>> all = CompletableFuture.completedStage(known);
+    for (List<String> some : Lists.partition(missing, USERS_MAX)) {
+      all =
+          all.thenCombine(
+              usersAsync(BatchGetUsersRequest.newBuilder().addAllNames(some)),
+              (earlier, read) -> Stream.concat(earlier.stream(), read.stream()).toList());
+    }
+    return all.thenApply(this::entities);
   }
 
   private static List<String> missing(Stream<String> names, Entities entities) {
     return names.filter(name -> !entities.users().containsKey(name)).distinct().toList();
-  }
-
-  private static <T> CompletionStage<List<T>> concat(Stream<CompletionStage<List<T>>> parts) {
-    return parts
-        .reduce(
-            (head, tail) ->
-                head.thenCombine(tail, (a, b) -> Stream.concat(a.stream(), b.stream()).toList()))
-        .orElse(CompletableFuture.completedStage(List.of()));
   }
 }

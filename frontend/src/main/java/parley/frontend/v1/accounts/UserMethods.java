@@ -11,7 +11,6 @@ import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Standings;
-import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
@@ -77,7 +76,7 @@ public record UserMethods(Pages pages) {
 
   private User get(Call call, GetUserRequest request) {
     NamedUser user = call.user("name", request.getName());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     return Profiles.current(call, user, request.getViewer());
   }
 
@@ -97,7 +96,7 @@ public record UserMethods(Pages pages) {
         ids.add((int) (id - 1));
       }
     }
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     call.sync();
     List<User> users =
         Profiles.read(
@@ -113,10 +112,8 @@ public record UserMethods(Pages pages) {
   private ListUsersResponse list(Call call, ListUsersRequest request) {
     int size = PageSize.of(request.getPageSize());
     call.rules().checkLabel("query", request.getQuery());
-    if (!request.getGroup().isEmpty()) {
-      call.rules().checkAsked("group", request.getGroup());
-    }
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("group", request.getGroup());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     if (request.getOrderValue() != 0 || request.getSkip() != 0) {
       return directory(call, request, size);
     }

@@ -63,9 +63,7 @@ public record DeedsMethod(Pages pages) {
       deed.setGroup(posting.group().name())
           .setText("%s (group %s)".formatted(deed.getText(), posting.group().name()));
     }
-    if (posting.deed().timeMs() != 0) {
-      deed.setTime(PostMapping.time(posting.deed().timeMs()));
-    }
+    PostMapping.timeIfAny(posting.deed().timeMs()).ifPresent(deed::setTime);
     return deed.build();
   }
 

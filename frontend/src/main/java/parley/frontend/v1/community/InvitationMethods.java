@@ -432,9 +432,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             .setUsed(invitation.getUsed())
             .setFinished(isFinished(invitation))
             .setFirstLabel(invitation.getFirstLabel());
-    if (invitation.getTimeMs() != 0) {
-      encoded.setCreateTime(PostMapping.time(invitation.getTimeMs()));
-    }
+    PostMapping.timeIfAny(invitation.getTimeMs()).ifPresent(encoded::setCreateTime);
     return encoded.build();
   }
 
@@ -445,9 +443,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             .setBy(invitation.getBy())
             .setForUser(invitation.getFor())
             .addAllGroups(invitation.getGroupsList());
-    if (invitation.getUntilMs() != 0) {
-      encoded.setEndTime(PostMapping.time(invitation.getUntilMs()));
-    }
+    PostMapping.timeIfAny(invitation.getUntilMs()).ifPresent(encoded::setEndTime);
     return encoded.build();
   }
 }

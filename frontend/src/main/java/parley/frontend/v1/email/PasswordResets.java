@@ -70,9 +70,7 @@ final class PasswordResets {
    * tell the user uma whether somebody has it.
    */
   private List<String> find(String nameOrAddress) {
-    List<String> owners =
-        host.await(
-            found -> addresses.whenCurrent(book -> found.complete(book.owners(nameOrAddress))));
+    List<String> owners = addresses.read(host, book -> book.owners(nameOrAddress));
     Optional<String> named = host.named(UserHandle.name(nameOrAddress)).map(Profile::getName);
     return Stream.concat(owners.stream(), named.stream()).distinct().toList();
   }

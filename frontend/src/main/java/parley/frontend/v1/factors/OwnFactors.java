@@ -166,9 +166,7 @@ record OwnFactors(Call call, NamedUser user) {
       if (stored.hasDiscoverable()) {
         passkey.setDiscoverable(stored.getDiscoverable());
       }
-      if (usedMs != 0) {
-        passkey.setLastUseTime(PostMapping.time(usedMs));
-      }
+      PostMapping.timeIfAny(usedMs).ifPresent(passkey::setLastUseTime);
     }
     return described.build();
   }

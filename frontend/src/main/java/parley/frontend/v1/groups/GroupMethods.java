@@ -226,7 +226,7 @@ public record GroupMethods(Pages pages) {
 
   private ListPostsResponse listPosts(Call call, ListGroupPostsRequest request) {
     int size = PageSize.of(request.getPageSize());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     call.rules().checkText("query", request.getQuery());
     String tag = request.getTag().isEmpty() ? "" : InputRules.tag("tag", request.getTag());
     Stretch stretch =
@@ -295,9 +295,7 @@ public record GroupMethods(Pages pages) {
             .setHideFromHome(group.reply().getHideFromHome())
             .setReadIndex(group.reply().getReadIndex())
             .setUnreadCount(group.reply().getUnread());
-    if (group.reply().getCreatedMs() != 0) {
-      encoded.setCreateTime(PostMapping.time(group.reply().getCreatedMs()));
-    }
+    PostMapping.timeIfAny(group.reply().getCreatedMs()).ifPresent(encoded::setCreateTime);
     return encoded.build();
   }
 }

@@ -36,7 +36,7 @@ public record AnnouncementsMethod(Pages pages) {
   private static final int LISTED_MAX = 100;
 
   private ListAnnouncementsResponse list(Call call, ListAnnouncementsRequest request) {
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     int size = PageSize.of(request.getPageSize());
     Stretch range = pages.range(call, ResumeToken.ANNOUNCEMENTS, request.getPageToken());
     Slice<Posting> page =

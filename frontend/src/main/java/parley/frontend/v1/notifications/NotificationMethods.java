@@ -31,7 +31,6 @@ import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.personal.PersonalRulesCache;
-import parley.frontend.v1.push.NotificationPages;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
@@ -219,7 +218,12 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
         .toList();
   }
 
-  /** See {@link NotificationPages#read}. */
+  /**
+   * Reads one page as ListNotifications does with messages, but with cleared notifications and
+   * without counts. Ends the call instead, unless it has a token of this user.
+   *
+   * @param kinds empty for all. Notifications of other kinds cost nothing
+   */
   public Query<Slice<Notification>> readForPhones(
       PendingCall call, String user, PrivateAccount account, Stretch stretch, Set<Kind> kinds) {
     return talkNews
@@ -289,9 +293,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       notification.setMessage(news.messages().get(posting.index()));
     }
     long timeMs = posting.deed().isNone() ? posting.command().timeMs() : posting.deed().timeMs();
-    if (timeMs != 0) {
-      notification.setTime(PostMapping.time(timeMs));
-    }
+    PostMapping.timeIfAny(timeMs).ifPresent(notification::setTime);
     ScheduledPosts.in(posting.command())
         .ifPresent(failed -> notification.setTime(PostMapping.time(failed.getFailureMs())));
     posting.post().map(detailed).ifPresent(notification::setPost);

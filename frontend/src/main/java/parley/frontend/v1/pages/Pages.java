@@ -152,7 +152,7 @@ public final class Pages {
       String pageToken,
       Range range,
       BiConsumer<Stretch, Viewer> then) {
-    Viewer.check(services.rules(), viewer);
+    services.rules().checkAskedIfAny("viewer", viewer);
     whenHere(
         call,
         kind,

@@ -5,6 +5,7 @@ import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
@@ -106,6 +107,11 @@ public final class PostMapping {
         .setSeconds(ms / 1_000)
         .setNanos((int) (ms % 1_000) * 1_000_000)
         .build();
+  }
+
+  /** Does the same for a field in which 0 stands for no time. */
+  public static Optional<Timestamp> timeIfAny(long ms) {
+    return ms == 0 ? Optional.empty() : Optional.of(time(ms));
   }
 
   /** Returns the fields that most posts lack: those beside the text. */

@@ -97,9 +97,7 @@ public final class Profiles {
       user.setStanding(Standings.encode(Standing.of(profile.getStandingValue())));
     }
     user.setPostCount(profile.getPosts());
-    if (profile.getMutedUntilMs() != 0) {
-      user.setMuteEndTime(PostMapping.time(profile.getMutedUntilMs()));
-    }
+    PostMapping.timeIfAny(profile.getMutedUntilMs()).ifPresent(user::setMuteEndTime);
     if (profile.hasPicture()) {
       user.setPicture(PictureMethods.encode(Picture.of(profile.getPicture())));
     }
@@ -110,12 +108,8 @@ public final class Profiles {
     details
         .fields()
         .forEach(field -> user.addFieldsBuilder().setName(field.name()).setValue(field.value()));
-    if (profile.getLastPostMs() != 0) {
-      user.setLastPostTime(PostMapping.time(profile.getLastPostMs()));
-    }
-    if (profile.getCreatedMs() != 0) {
-      user.setCreateTime(PostMapping.time(profile.getCreatedMs()));
-    }
+    PostMapping.timeIfAny(profile.getLastPostMs()).ifPresent(user::setLastPostTime);
+    PostMapping.timeIfAny(profile.getCreatedMs()).ifPresent(user::setCreateTime);
     return user.build();
   }
 }

@@ -3,7 +3,6 @@ package parley.frontend.v1.pages;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
@@ -17,13 +16,6 @@ import parley.frontend.v1.steps.Call;
  */
 public record Viewer(String name, int id, boolean mayActAs) {
   public static final Viewer NOBODY = new Viewer("", -1, false);
-
-  /** Refuses names that no user can have. An empty name stands for nobody. */
-  public static void check(InputRules rules, String name) {
-    if (!name.isEmpty()) {
-      rules.checkAsked("viewer", name);
-    }
-  }
 
   /** Returns who reads for this viewer: the caller, without what the viewer has muted. */
   public Reader reader(PendingCall call) {

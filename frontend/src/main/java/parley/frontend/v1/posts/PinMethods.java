@@ -129,7 +129,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   private ListPostsResponse list(Call call, ListPinnedPostsRequest request) {
     NamedUser owner = call.user("owner", request.getOwner());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     call.sync();
     List<Long> pins = pins(call, resolve(call, owner));
     PostDetails details =

@@ -8,7 +8,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PollMapping;
-import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -50,7 +49,7 @@ public record PollMethods() {
 
   private Poll get(Call call, GetPollRequest request) {
     InputRules.checkIndex("index", request.getIndex());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     return current(call, request.getIndex(), request.getViewer());
   }
 

@@ -47,7 +47,7 @@ public record QuoteMethods(Pages pages) {
   private ListQuotesResponse list(Call call, ListQuotesRequest request) {
     long index = request.getIndex();
     InputRules.checkIndex("index", index);
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     int size = PageSize.of(request.getPageSize());
     Stretch stretch =
         pages.range(call, ResumeToken.QUOTES, request.getPageToken(), request.getRange());

@@ -221,7 +221,7 @@ public record ReactionMethods(Pages pages) {
     NamedUser user = call.user("user", request.getUser());
     React.Kind kind = kind(request.getReactionValue());
     int size = PageSize.of(request.getPageSize());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     Stretch stretch = pages.range(call, ResumeToken.REACTED_POSTS, request.getPageToken());
     Viewer viewer = Viewer.find(call, request.getViewer());
     PostingPage reacted =
@@ -251,7 +251,7 @@ public record ReactionMethods(Pages pages) {
 
   private ListReactorsResponse listReactors(Call call, ListReactorsRequest request) {
     InputRules.checkIndex("index", request.getIndex());
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     React.Kind kind = kind(request.getReactionValue());
     if (kind == React.Kind.BOOKMARK) {
       throw new InvalidInput("reaction", "bookmarks are private: ask for LIKE or BOOST");

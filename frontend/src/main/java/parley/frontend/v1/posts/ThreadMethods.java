@@ -57,7 +57,7 @@ public record ThreadMethods(Pages pages) {
   }
 
   private PostDetails details(Call call, String viewer) {
-    Viewer.check(call.rules(), viewer);
+    call.rules().checkAskedIfAny("viewer", viewer);
     call.sync();
     return pages.details(call, Viewer.find(call, viewer));
   }
@@ -77,7 +77,7 @@ public record ThreadMethods(Pages pages) {
   private GetThreadResponse getThread(Call call, GetThreadRequest request) {
     long index = request.getIndex();
     InputRules.checkIndex("index", index);
-    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkAskedIfAny("viewer", request.getViewer());
     String token = request.getPageToken();
     int size = pageSize(request);
     boolean isSliced =

@@ -14,6 +14,7 @@ import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
+import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
@@ -29,7 +30,8 @@ import parley.proto.v1.Notification;
  *
  * @param call is signed in as the user
  */
-record NewsReader(NotificationPages pages, PendingCall call, String user, PrivateAccount account) {
+record NewsReader(
+    NotificationMethods notifications, PendingCall call, String user, PrivateAccount account) {
 
   static final Set<Notification.Kind> ALL_KINDS = Set.of();
   static final Set<Notification.Kind> URGENT_KINDS =
@@ -85,7 +87,9 @@ record NewsReader(NotificationPages pages, PendingCall call, String user, Privat
     Stretch stretch =
         new Stretch(
             ResumeToken.NOTIFICATIONS, call.services().timeline().cluster(), behind, upTo, upTo);
-    return pages.read(call, user, account, stretch, kinds).flatMap(this::wordNotifications);
+    return notifications
+        .readForPhones(call, user, account, stretch, kinds)
+        .flatMap(this::wordNotifications);
   }
 
   private Query<Slice<Entry<Notification>>> wordNotifications(Slice<Notification> page) {

@@ -10,6 +10,7 @@ import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
+import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -17,7 +18,8 @@ import parley.log.RecordKind;
 
 /**
  * Sends push notifications while this host is the primary, with one {@link Shift} for each term. If
- * two terms overlap, a notification may repeat. Owned by the loop.
+ * two terms overlap, a notification may repeat. It ignores removals, because each round reads its
+ * news again. Owned by the loop.
  */
 public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoCloseable {
   private static final int NAMED_SERVICES_MAX = 3;
@@ -45,10 +47,10 @@ public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoC
   }
 
   /** Begins to listen, unless push is off. Call it before the loop starts, or on the loop. */
-  public void start(NotificationPages pages, PersonalRulesCache personal) {
+  public void start(NotificationMethods notifications, PersonalRulesCache personal) {
     if (settings.isOn()) {
       services.timeline().onNotices(this);
-      shifts = () -> new Shift(loop, services, personal, pages, settings, client);
+      shifts = () -> new Shift(loop, services, personal, notifications, settings, client);
       role.run(EntryCodec.TALK_FORMAT, this);
     }
   }
@@ -140,7 +142,6 @@ public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoC
     }
   }
 
-  /** Needs to do nothing, because each round reads its news again. */
   /** Ends all connections to push services. Call it after the loop has ended. */
   @Override
   public void close() {

@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
+import parley.frontend.cache.LruMap;
 import parley.frontend.push.Answer;
 import parley.frontend.push.PushClient;
 
@@ -27,13 +28,7 @@ final class Reachability {
   private static final long LATELY_MS = TimeUnit.MINUTES.toMillis(90);
 
   private final Backoff pauses;
-  private final Map<String, Service> services =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Service> eldest) {
-          return size() > REMEMBERED_MAX;
-        }
-      };
+  private final Map<String, Service> services = new LruMap<>(REMEMBERED_MAX);
 
   private boolean isSilent;
 

@@ -1,11 +1,11 @@
 package parley.frontend.v1.push;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.cache.LruMap;
 import parley.frontend.push.Answer;
 
 /**
@@ -23,13 +23,7 @@ final class Refusals {
   private static final long NONE = 0;
 
   /** The least recently tried one is first. */
-  private final Map<String, Service> services =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Service> eldest) {
-          return size() > SERVICES_MAX;
-        }
-      };
+  private final Map<String, Service> services = new LruMap<>(SERVICES_MAX);
 
   /** A service that only refuses, with the HTTP status of its last response. */
   record Refusing(String service, int status) {}

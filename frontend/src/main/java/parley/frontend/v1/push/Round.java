@@ -26,6 +26,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.notifications.NotificationMethods;
 import parley.proto.store.AccountRequest;
 
 /**
@@ -50,7 +51,7 @@ final class Round implements PendingCall {
    */
   record Tools(
       FrontendServices services,
-      NotificationPages pages,
+      NotificationMethods notifications,
       Courier courier,
       SteadyTime time,
       RandomGenerator random,
@@ -125,7 +126,7 @@ final class Round implements PendingCall {
       return;
     }
     caller = ready.getFirst().principal(account.standing());
-    NewsReader news = new NewsReader(tools.pages(), this, user, account);
+    NewsReader news = new NewsReader(tools.notifications(), this, user, account);
     long behind = ready.stream().mapToLong(one -> one.phone().behind()).min().orElseThrow();
     ask(
         reader(),

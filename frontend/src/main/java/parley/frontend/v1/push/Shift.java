@@ -12,6 +12,7 @@ import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -72,7 +73,7 @@ final class Shift {
   private final FrontendServices services;
   private final PersonalRulesCache personal;
   private final SteadyTime time;
-  private final NotificationPages pages;
+  private final NotificationMethods notifications;
   private final Courier courier;
   private final Reachability reachability;
   private final PushQueue queue = new PushQueue();
@@ -104,13 +105,13 @@ final class Shift {
       FrontendLoop loop,
       FrontendServices services,
       PersonalRulesCache personal,
-      NotificationPages pages,
+      NotificationMethods notifications,
       PushSettings settings,
       PushTransport client) {
     this.loop = loop;
     this.services = services;
     this.personal = personal;
-    this.pages = pages;
+    this.notifications = notifications;
     this.time = new SteadyTime(services.time());
     this.reachability = new Reachability(loop.random());
     this.courier = new Courier(loop, services, time, settings, client, reachability);
@@ -151,7 +152,8 @@ final class Shift {
     }
     tools =
         Optional.of(
-            new Round.Tools(services, pages, courier, time, loop.random(), markIndex, () -> isOn));
+            new Round.Tools(
+                services, notifications, courier, time, loop.random(), markIndex, () -> isOn));
     if (queue.size() == 0) {
       hasReplayed = true;
     } else {

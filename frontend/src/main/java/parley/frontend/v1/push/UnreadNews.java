@@ -19,6 +19,7 @@ import parley.frontend.call.Principal;
 import parley.frontend.i18n.Language;
 import parley.frontend.push.PushMessage;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -35,7 +36,7 @@ import parley.proto.v1.Post;
  */
 public record UnreadNews(
     FrontendServices services,
-    NotificationPages pages,
+    NotificationMethods notifications,
     TalkNews talks,
     PersonalRulesCache personal) {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadNews.class);
@@ -80,7 +81,7 @@ public record UnreadNews(
       this.query = query;
       this.language = language;
       this.result = result;
-      news = new NewsReader(parts.pages, this, query.user, query.account);
+      news = new NewsReader(parts.notifications, this, query.user, query.account);
       lastIndex = parts.services.timeline().appliedIndex();
       seenIndex = query.account.seenIndex();
     }

@@ -88,9 +88,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private static final long LAST_MS = Timestamps.toMillis(Timestamps.MAX_VALUE);
 
   private ScheduledPost schedule(Call call, SchedulePostRequest request) {
-    if (!request.getGroup().isEmpty()) {
-      call.rules().checkAsked("group", request.getGroup());
-    }
+    call.rules().checkAskedIfAny("group", request.getGroup());
     if (!request.hasPost()) {
       throw new InvalidInput("post", ErrorReason.FIELD_EMPTY, "the request has no post");
     }

@@ -36,14 +36,8 @@ public final class GroupAccess {
 
   /** Does the same for a request that also has a field {@code user}, which may be empty. */
   public static GroupView find(Call call, String user, String name) {
-    checkUser(call, user);
+    call.rules().checkAskedIfAny("user", user);
     return find(call, name);
-  }
-
-  private static void checkUser(Call call, String user) {
-    if (!user.isEmpty()) {
-      call.rules().checkAsked("user", user);
-    }
   }
 
   /** Returns the ids of the groups in which the reader has a role. */
@@ -59,7 +53,7 @@ public final class GroupAccess {
    * name.
    */
   public static String requireUser(Call call, String user) {
-    checkUser(call, user);
+    call.rules().checkAskedIfAny("user", user);
     if (call.caller() instanceof Principal.SignedIn caller
         && (user.isEmpty() || caller.proves(user))) {
       return caller.name();

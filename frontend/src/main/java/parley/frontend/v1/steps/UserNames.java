@@ -5,7 +5,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.common.UserHandle;
+import parley.frontend.cache.LruMap;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
@@ -78,13 +78,7 @@ public final class UserNames {
    * Names as their users have chosen them. They stay right for ever, because nobody else can take
    * the name of a user who was once a member. The last used is at the end.
    */
-  private final Map<String, String> known =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-          return size() > KNOWN_MAX;
-        }
-      };
+  private final Map<String, String> known = new LruMap<>(KNOWN_MAX);
 
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
   public <Q extends Message> void find(PendingCall call, Q sent, Consumer<Q> then) {

@@ -28,9 +28,7 @@ public final class TalkMapping {
             .setTalk(command.talkAt(index))
             .setIndex(index)
             .addAllPeople(command.others().stream().filter(isHidden.negate()).toList());
-    if (command.timeMs() != 0) {
-      encoded.setCreateTime(PostMapping.time(command.timeMs()));
-    }
+    PostMapping.timeIfAny(command.timeMs()).ifPresent(encoded::setCreateTime);
     if (command instanceof Command.TalkMessage message) {
       More more = More.decode(message.more());
       more.copyPlainFieldsTo(encoded.setText(message.text()));

@@ -56,9 +56,7 @@ public record SearchMethods(FrontendServices services, Pages pages) {
   void search(UnaryCall<?, SearchPostsResponse> call, SearchPostsRequest request) {
     String words = request.getQuery();
     services.rules().checkText("query", words);
-    if (!request.getAuthor().isEmpty()) {
-      services.rules().checkAsked("author", request.getAuthor());
-    }
+    services.rules().checkAskedIfAny("author", request.getAuthor());
     if (!request.getTag().isEmpty()) {
       searchTag(call, request);
       return;
