@@ -12,18 +12,10 @@ import parley.log.Command;
 /**
  * Reads boosted posts from replicas. A live home timeline needs them, because a boost has only the
  * post's index.
+ *
+ * @param decoder encodes these posts like live ones
  */
-public final class OlderPosts implements PostSource {
-  private final ReplicaReader replicas;
-  private final EventDecoder decoder;
-
-  /**
-   * @param decoder encodes these posts like live ones
-   */
-  public OlderPosts(ReplicaReader replicas, EventDecoder decoder) {
-    this.replicas = replicas;
-    this.decoder = decoder;
-  }
+public record OlderPosts(ReplicaReader replicas, EventDecoder decoder) implements PostSource {
 
   @Override
   public void read(List<Long> indexes, Consumer<Map<Long, Optional<TimelineEvent.Posted>>> then) {

@@ -34,36 +34,21 @@ import parley.proto.store.Profile;
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
  * text mentions, and the authors of the posts that a post answers and quotes. It knows everything
  * that was committed before. Owned by the loop.
+ *
+ * @param logFormat see {@link Replicas#logFormat}
+ * @param submissionBytesMax see {@link CommandProducer}
  */
-public final class PostReferences {
+public record PostReferences(
+    AppliedTimeline timeline,
+    ReadIndex reads,
+    ReplicaReader replicas,
+    IntSupplier logFormat,
+    int submissionBytesMax) {
   /** The mentions of this many posts fit into one question. */
   static final int POSTS_MAX = Queries.PROFILES_MAX / TextLinks.NAMES_MAX;
 
   /** Looks for a repeated post among this many of its author's newest posts. */
   private static final int NEWEST = 1_024;
-
-  private final AppliedTimeline timeline;
-  private final ReadIndex reads;
-  private final ReplicaReader replicas;
-  private final IntSupplier logFormat;
-  private final int submissionBytesMax;
-
-  /**
-   * @param logFormat see {@link Replicas#logFormat}
-   * @param submissionBytesMax see {@link CommandProducer}
-   */
-  public PostReferences(
-      AppliedTimeline timeline,
-      ReadIndex reads,
-      ReplicaReader replicas,
-      IntSupplier logFormat,
-      int submissionBytesMax) {
-    this.timeline = timeline;
-    this.reads = reads;
-    this.replicas = replicas;
-    this.logFormat = logFormat;
-    this.submissionBytesMax = submissionBytesMax;
-  }
 
   /** Returns whether a command has references. Few posts do. */
   static boolean areIn(Command command) {

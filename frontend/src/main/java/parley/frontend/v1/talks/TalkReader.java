@@ -35,9 +35,7 @@ import parley.proto.v1.TalkMessage;
  * Opens a user's talks to a caller who has a token of this user, and asks replicas for them. Each
  * answer is at least as new as this frontend's timeline. Owned by the loop.
  */
-public final class TalkReader {
-
-  private final PersonalRulesCache personal;
+public record TalkReader(PersonalRulesCache personal) {
 
   /**
    * Commands of talks as one reader sees them.
@@ -47,10 +45,6 @@ public final class TalkReader {
    * @param hiddenPeople how many people of these commands and their talks a block hides
    */
   record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople, int hiddenPeople) {}
-
-  public TalkReader(PersonalRulesCache personal) {
-    this.personal = personal;
-  }
 
   /** Waits until this frontend is up to date, and returns the {@link #reader}. */
   public Reader currentReader(Call call, NamedUser user) {
