@@ -36,7 +36,7 @@ class OlderReplicasTest {
     cluster.frontend(1);
     Simulation.advance(Duration.ofSeconds(5));
     assertThat(readiness()).isEqualTo(503);
-    assertThat(store.roundTrips()).isZero();
+    assertThat(store.roundTrips()).as("only the settings, which the tail needs to start").isOne();
 
     if (byFormat) {
       store.setFormat(EntryCodec.PROTECTED_FORMAT + 1);

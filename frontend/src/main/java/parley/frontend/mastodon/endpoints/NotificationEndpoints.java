@@ -60,13 +60,17 @@ final class NotificationEndpoints {
     return MessageEndpoints.orMessage(
         request,
         id,
-        () -> entity(request, id, newest(request, PageLinks.only(id)).getNotificationsList()),
-        found -> entity(request, id, NotificationEntities.ofMessage(found.message(), self)));
+        () -> {
+          ListNotificationsResponse page = newest(request, PageLinks.only(id));
+          return entity(request, id, page.getNotificationsList(), page.getUsersList());
+        },
+        found ->
+            entity(request, id, NotificationEntities.ofMessage(found.message(), self), List.of()));
   }
 
   private static NotificationEntities entity(
-      AppRequest request, long id, List<Notification> found) {
-    NotificationEntities one = entities(request, found, List.of());
+      AppRequest request, long id, List<Notification> found, List<User> known) {
+    NotificationEntities one = entities(request, found, known);
     if (one.known().isEmpty()) {
       throw unknown(id);
     }
@@ -103,7 +107,8 @@ final class NotificationEndpoints {
       ListNotificationsRequest asked = ForwardPage.forPage(question.build(), size, token);
       ListNotificationsResponse page =
           request.await(() -> NotificationLookup.readAsync(request, asked));
-      return new ForwardPage<>(page.getNotificationsList(), page.getNextPageToken());
+      return new ForwardPage<>(
+          page.getNotificationsList(), page.getNextPageToken(), page.getUsersList());
     };
   }
 

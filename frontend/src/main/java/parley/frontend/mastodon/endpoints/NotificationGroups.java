@@ -72,11 +72,13 @@ final class NotificationGroups {
   }
 
   static Response one(AppRequest request) {
-    NotificationEntities found =
-        namesGroup(request)
-            ? NotificationEndpoints.entities(request, List.of(newestMember(request)), List.of())
-            : NotificationEndpoints.find(request, id(request));
-    return found.grouped().response();
+    if (!namesGroup(request)) {
+      return NotificationEndpoints.find(request, id(request)).grouped().response();
+    }
+    ForwardPage<Notification> newest = newestMember(request);
+    return NotificationEndpoints.entities(request, newest.items(), newest.users())
+        .grouped()
+        .response();
   }
 
   static Response accounts(AppRequest request) {
@@ -91,7 +93,7 @@ final class NotificationGroups {
     List<String> names = Lists.transform(page.items(), Notification::getUser);
     return links.answer(
         Lists.transform(page.items(), Notification::getIndex),
-        accountsOf(request.naming(names.stream()), names),
+        accountsOf(request.await(() -> request.namingAsync(names.stream(), page.users())), names),
         !page.next().isEmpty());
   }
 
@@ -99,7 +101,7 @@ final class NotificationGroups {
     if (!namesGroup(request)) {
       return NotificationEndpoints.dismiss(request, id(request));
     }
-    Notification newest = newestMember(request);
+    Notification newest = newestMember(request).items().get(0);
     return NotificationEndpoints.dismiss(request, newest.getIndex(), newest.getKind());
   }
 
@@ -111,16 +113,15 @@ final class NotificationGroups {
     return NotificationLookup.question(request, GROUPABLE).setGroupKey(request.http().part("id"));
   }
 
-  private static Notification newestMember(AppRequest request) {
-    return NotificationEndpoints.source(request, members(request).addAllGroupedKinds(GROUPABLE))
-        .read(1, "")
-        .items()
-        .stream()
-        .findFirst()
-        .orElseThrow(
-            () ->
-                AppErrors.notFound(
-                    "no notification has the group key " + request.http().part("id")));
+  /** Returns a page with exactly one notification. */
+  private static ForwardPage<Notification> newestMember(AppRequest request) {
+    ForwardPage<Notification> page =
+        NotificationEndpoints.source(request, members(request).addAllGroupedKinds(GROUPABLE))
+            .read(1, "");
+    if (page.items().isEmpty()) {
+      throw AppErrors.notFound("no notification has the group key " + request.http().part("id"));
+    }
+    return page;
   }
 
   private static List<JsonText> accountsOf(Entities named, List<String> names) {

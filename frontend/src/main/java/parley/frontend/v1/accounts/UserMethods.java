@@ -103,6 +103,7 @@ public record UserMethods(Pages pages) {
             call,
             ProfilesRequest.newBuilder()
                 .addAllNames(request.getNamesList())
+                .setAnyCase(true)
                 .addAllIds(ids)
                 .setWithLastPosts(request.getWithLastPosts()),
             request.getViewer());

@@ -22,6 +22,7 @@ import parley.log.Standing;
 import parley.proto.store.Profile;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddReportRequest;
+import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.SetPasswordRequest;
@@ -62,6 +63,10 @@ public final class UserNames {
 
   private static final FieldDescriptor FILE_NAME =
       AddDocumentRequest.Opening.getDescriptor().findFieldByName("name");
+
+  /** Its handler asks for these names in any case, which saves a call to a replica. */
+  private static final FieldDescriptor BATCH =
+      BatchGetUsersRequest.getDescriptor().findFieldByName("names");
 
   /** Requests whose name is a new one, or that of a picture or of the community. */
   private static final Set<Descriptor> OTHERS =
@@ -176,7 +181,7 @@ public final class UserNames {
     return OTHERS.contains(message)
         ? List.of()
         : message.getFields().stream()
-            .filter(field -> !field.equals(FILE_NAME))
+            .filter(field -> !field.equals(FILE_NAME) && !field.equals(BATCH))
             .filter(
                 field ->
                     field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
