@@ -23,9 +23,7 @@ public sealed interface Principal {
    * Returns whether the caller has shown a token of this very user. Only this opens the user's
    * talks. An operator's key does not, although it may act in any name.
    */
-  default boolean proves(String user) {
-    return false;
-  }
+  boolean proves(String user);
 
   /** Returns whether the caller may read in a closed community. */
   boolean isMember();
@@ -37,19 +35,13 @@ public sealed interface Principal {
    * Returns whether the caller must add a second factor. Until then, it has no administrator's
    * rights, and the {@link Gate} refuses its calls for members.
    */
-  default boolean needsSecondFactor() {
-    return false;
-  }
+  boolean needsSecondFactor();
 
   /** Returns whether the caller has shown a user's token, and has asked for groups. */
-  default boolean readsGroups() {
-    return false;
-  }
+  boolean readsGroups();
 
   /** Returns the same caller after asking for groups, which changes only a signed-in user. */
-  default Principal withGroups() {
-    return this;
-  }
+  Principal withGroups();
 
   /**
    * Returns who reads posts and users with this identity.
@@ -61,12 +53,35 @@ public sealed interface Principal {
   /** Returns the error for an action in the name of a user that was not allowed. */
   Status refusal(String user);
 
+  /** A caller without a user's token. Defaults in Principal could deadlock its initialization. */
+  sealed interface WithoutToken extends Principal {
+    @Override
+    default boolean proves(String user) {
+      return false;
+    }
+
+    @Override
+    default boolean needsSecondFactor() {
+      return false;
+    }
+
+    @Override
+    default boolean readsGroups() {
+      return false;
+    }
+
+    @Override
+    default Principal withGroups() {
+      return this;
+    }
+  }
+
   /**
    * A caller that has shown no valid identity.
    *
    * @param why what is wrong with the identity that it has shown; empty if it has shown none
    */
-  record Anybody(String why) implements Principal {
+  record Anybody(String why) implements WithoutToken {
     @Override
     public boolean mayActAs(String user) {
       return false;
@@ -94,7 +109,7 @@ public sealed interface Principal {
   }
 
   /** An operator of this host. */
-  record Operator() implements Principal {
+  record Operator() implements WithoutToken {
     @Override
     public boolean mayActAs(String user) {
       return true;
