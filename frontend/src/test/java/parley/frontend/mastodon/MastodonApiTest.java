@@ -560,6 +560,7 @@ class MastodonApiTest extends MastodonTest {
           GET /api/v1/statuses/999                             | 404 | 999
           GET /api/v1/statuses/last                            | 404 | nothing has the id last
           GET /api/v1/accounts/999                             | 404 | no user has the id 999
+          GET /api/v1/accounts/999/followers                   | 404 | no user has the id 999
           GET /api/v1/accounts/lookup?acct=nobody              | 404 | nobody
           GET /api/v1/nothing                                  | 404 | no GET /api/v1/nothing
           DELETE /api/v1/lists                                 | 404 | no DELETE /api/v1/lists

@@ -29,7 +29,9 @@ public final class CallError {
 
   /** The user does not exist, or is hidden from the caller. */
   public static ApiError noUser(NamedUser user) {
-    return ofUser(ErrorReason.USER_NOT_FOUND, "there is no user named '{name}'", user);
+    String template =
+        user.id().isPresent() ? "no user has the id {id}" : "there is no user named '{name}'";
+    return ofUser(ErrorReason.USER_NOT_FOUND, template, user);
   }
 
   /** The caller has not authenticated as this user. */
@@ -121,7 +123,7 @@ public final class CallError {
 
   /** Creates an error about whether a user exists. The template takes the name. */
   public static ApiError ofUser(ErrorReason reason, String template, NamedUser user) {
-    ApiError error = new ApiError(reason, template, user.name());
+    ApiError error = new ApiError(reason, template, user.asWritten());
     ResourceInfo.Builder who =
         ResourceInfo.newBuilder().setResourceType(USER_TYPE).setResourceName(user.name());
     return error.with(who.setDescription(error.getMessage()).build()).at(user.field());

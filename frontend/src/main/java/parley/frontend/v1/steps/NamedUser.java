@@ -41,9 +41,18 @@ public record NamedUser(String field, String name) {
 
   /** Returns the id, from 0, of a user who is identified by it. */
   public Optional<Integer> id() {
-    return field.endsWith("_id")
-        ? Optional.of(Ints.saturatedCast(Long.parseLong(name.substring(1)) - 1))
+    return isId()
+        ? Optional.of(Ints.saturatedCast(Long.parseLong(asWritten()) - 1))
         : Optional.empty();
+  }
+
+  /** Returns the name or the id, as the request has it. */
+  String asWritten() {
+    return isId() ? name.substring(1) : name;
+  }
+
+  private boolean isId() {
+    return field.endsWith("_id");
   }
 
   /** Fails if a replica has not found this user. */
