@@ -23,8 +23,9 @@ class PrincipalTest {
     List<Principal> others =
         List.of(Principal.ANYBODY, new Principal.Anybody("ann"), Principal.OPERATOR);
     assertThat(Principal.class.getPermittedSubclasses())
-        .containsExactlyInAnyOrder(
-            Principal.Anybody.class, Principal.Operator.class, Principal.SignedIn.class);
+        .containsExactlyInAnyOrder(Principal.WithoutToken.class, Principal.SignedIn.class);
+    assertThat(Principal.WithoutToken.class.getPermittedSubclasses())
+        .containsExactlyInAnyOrder(Principal.Anybody.class, Principal.Operator.class);
     assertThat(others).noneMatch(other -> other.proves("ann") || other.proves(""));
     assertThat(Principal.OPERATOR.mayActAs("ann")).isTrue();
   }
