@@ -107,7 +107,7 @@ final class CostComparison {
                     + (lastIndex - people / 2 - n * STRIDE % (people * 3L / 2))));
     requests.put("one post", get(reader, n -> "/api/v1/statuses/" + posts.get(n % posts.size())));
     requests.put(
-        "200 replies of a thread",
+        "the viral thread in an app",
         get(reader, n -> "/api/v1/statuses/" + build.testbed.manifest().viralPost() + "/context"));
     requests.put("notifications", get(ReadCosts::popular, n -> "/api/v1/notifications?limit=20"));
     requests.put(
