@@ -270,6 +270,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               "parley.frontend.app..",
+              "parley.frontend.clips..",
               "parley.frontend.https..",
               "parley.frontend.oidc..",
               "parley.frontend.mail..")

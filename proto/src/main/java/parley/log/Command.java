@@ -996,6 +996,16 @@ public sealed interface Command {
     public AddPicture(String name, Picture picture, long again) {
       this(name, picture, again, false, 0);
     }
+
+    /** Tells whether this command adds the converted files of the clip {@code again}. */
+    public boolean isConversion() {
+      return again != 0 && picture.upload() == 0 && picture.clip().isPresent();
+    }
+
+    /** Tells whether this is the first command that names some of its files. */
+    public boolean addsFiles() {
+      return again == 0 || isConversion();
+    }
   }
 
   /**

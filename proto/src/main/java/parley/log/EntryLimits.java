@@ -165,7 +165,8 @@ final class EntryLimits {
   private static void check(Picture picture) {
     checkSize("a picture's description", picture.about().length(), Picture.ABOUT_CHARS_MAX);
     checkSize("a picture's preview", picture.blurhash().length(), Picture.BLURHASH_CHARS_MAX);
-    checkDigest("a picture", picture.file());
+    checkSize("a picture", picture.files().size(), "files", Picture.CHUNKS_MAX + 2);
+    picture.files().forEach(file -> checkDigest("a picture", file));
   }
 
   private static void checkSize(String what, int characters, int max) {

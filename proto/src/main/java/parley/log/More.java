@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.proto.store.Clip;
 
 /**
  * The additions to a post's text, as one message that is copied whole. The log holds them as bytes
@@ -126,6 +127,13 @@ public record More(parley.proto.store.More message) {
     return message.getPicturesList().stream().map(Picture::of).toList();
   }
 
+  /** Returns the video or the sound file, which stands in the place of the pictures. */
+  public Optional<Clip> clip() {
+    return message.getPicturesCount() > 0 && message.getPictures(0).hasClip()
+        ? Optional.of(message.getPictures(0).getClip())
+        : Optional.empty();
+  }
+
   /** Returns the documents in the order in which they are listed. */
   public List<Picture> documents() {
     return message.getDocumentsList().stream().map(Picture::of).toList();
@@ -187,6 +195,9 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (clip().isPresent()) {
+      return EntryCodec.CLIP_FORMAT;
+    }
     if (isQuote()) {
       return EntryCodec.QUOTE_FORMAT;
     }

@@ -4,9 +4,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import parley.proto.store.Clip;
 
 /**
- * A picture in a post or a profile, or a document. The hosts store its file beside the log.
+ * A picture in a post or a profile, a clip, or a document. The hosts store its files beside the
+ * log.
  *
  * @param upload the index of the first {@link Command.AddPicture} of the file; 0 in that command
  *     itself
@@ -19,6 +23,8 @@ import java.util.List;
  * @param document whether the file is a document. {@code about} is then its file name in a post,
  *     and its type in an upload
  * @param preview whether a host has fetched it for a {@link LinkPreview}
+ * @param clip present for a video or a sound file. {@code file} then only identifies it, and {@code
+ *     bytes} is the length of its other {@link #files}
  */
 public record Picture(
     long upload,
@@ -30,7 +36,8 @@ public record Picture(
     String blurhash,
     boolean animated,
     boolean document,
-    boolean preview) {
+    boolean preview,
+    Optional<Clip> clip) {
 
   /** For a profile without a picture. */
   public static final Picture NONE = new Picture(0, ByteString.EMPTY, 0, 0, "", 0);
@@ -47,6 +54,12 @@ public record Picture(
   /** The longest description, in characters. */
   public static final int ABOUT_CHARS_MAX = 1_500;
 
+  /** The length of each part of a clip but the last. The log's format fixes it. */
+  public static final int CHUNK_BYTES = 4 << 20;
+
+  /** The most parts that a clip may have. */
+  public static final int CHUNKS_MAX = 64;
+
   /** The length of the longest blurhash, which has 9 × 9 components. */
   static final int BLURHASH_CHARS_MAX = 166;
 
@@ -60,7 +73,18 @@ public record Picture(
       int bytes,
       String blurhash,
       boolean animated) {
-    this(upload, file, width, height, about, bytes, blurhash, animated, false, false);
+    this(
+        upload,
+        file,
+        width,
+        height,
+        about,
+        bytes,
+        blurhash,
+        animated,
+        false,
+        false,
+        Optional.empty());
   }
 
   /** Creates a still picture without a preview. */
@@ -70,13 +94,46 @@ public record Picture(
 
   /** Creates a document for its first {@link Command.AddPicture}. */
   public static Picture ofDocument(ByteString file, String type, int bytes) {
-    return new Picture(0, file, 0, 0, type, bytes, "", false, true, false);
+    return new Picture(0, file, 0, 0, type, bytes, "", false, true, false, Optional.empty());
   }
 
   /** Creates the picture of a link preview. It has no id. */
   public static Picture ofPreview(
       ByteString file, int width, int height, int bytes, String blurhash) {
-    return new Picture(0, file, width, height, "", bytes, blurhash, false, false, true);
+    return new Picture(
+        0, file, width, height, "", bytes, blurhash, false, false, true, Optional.empty());
+  }
+
+  /** Creates a clip whose original waits at a host, for its first {@link Command.AddPicture}. */
+  public static Picture ofPendingClip(ByteString file, String about, int host) {
+    Clip clip = Clip.newBuilder().setHost(host).build();
+    return new Picture(0, file, 0, 0, about, 0, "", false, false, false, Optional.of(clip));
+  }
+
+  /** Creates a converted clip for the command that adds its files. It has no description. */
+  public static Picture ofClip(
+      ByteString file, int width, int height, int bytes, String blurhash, Clip clip) {
+    return new Picture(
+        0, file, width, height, "", bytes, blurhash, false, false, false, Optional.of(clip));
+  }
+
+  /** Tells whether this is a clip that is not converted yet. */
+  public boolean isPending() {
+    return clip.filter(it -> it.getChunksCount() == 0).isPresent();
+  }
+
+  /** Returns the SHA-256 of each file. Only a converted clip has more than one. */
+  public List<ByteString> files() {
+    return clip.isEmpty() || isPending()
+        ? List.of(file)
+        : Stream.concat(
+                Stream.of(file, clip.get().getPoster()), clip.get().getChunksList().stream())
+            .toList();
+  }
+
+  /** Returns the names of the {@link #files}. */
+  public List<String> names() {
+    return files().stream().map(Picture::name).toList();
   }
 
   /** Tells whether there is no picture. */
@@ -119,7 +176,7 @@ public record Picture(
   /** The same picture with another description. */
   public Picture withAbout(String other) {
     return new Picture(
-        upload, file, width, height, other, bytes, blurhash, animated, document, preview);
+        upload, file, width, height, other, bytes, blurhash, animated, document, preview, clip);
   }
 
   /** Returns what formats before {@link EntryCodec#AUDIENCE_FORMAT} hold of the picture. */
@@ -130,23 +187,25 @@ public record Picture(
   /** Returns the same picture with the index that identifies it for clients. */
   public Picture withUpload(long index) {
     return new Picture(
-        index, file, width, height, about, bytes, blurhash, animated, document, preview);
+        index, file, width, height, about, bytes, blurhash, animated, document, preview, clip);
   }
 
   /** Converts the picture to a message between hosts. */
   public parley.proto.store.Picture message() {
-    return parley.proto.store.Picture.newBuilder()
-        .setUpload(upload)
-        .setFile(file)
-        .setWidth(width)
-        .setHeight(height)
-        .setAbout(about)
-        .setBytes(bytes)
-        .setBlurhash(blurhash)
-        .setAnimated(animated)
-        .setDocument(document)
-        .setPreview(preview)
-        .build();
+    parley.proto.store.Picture.Builder message =
+        parley.proto.store.Picture.newBuilder()
+            .setUpload(upload)
+            .setFile(file)
+            .setWidth(width)
+            .setHeight(height)
+            .setAbout(about)
+            .setBytes(bytes)
+            .setBlurhash(blurhash)
+            .setAnimated(animated)
+            .setDocument(document)
+            .setPreview(preview);
+    clip.ifPresent(message::setClip);
+    return message.build();
   }
 
   /** Converts a message to a picture; an empty one to {@link #NONE}. */
@@ -161,7 +220,8 @@ public record Picture(
         message.getBlurhash(),
         message.getAnimated(),
         message.getDocument(),
-        message.getPreview());
+        message.getPreview(),
+        message.hasClip() ? Optional.of(message.getClip()) : Optional.empty());
   }
 
   /** Encodes the picture of a profile for the log. Empty for {@link #NONE}. */

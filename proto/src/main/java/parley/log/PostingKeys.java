@@ -56,12 +56,7 @@ public final class PostingKeys {
       case REACT -> ofReaction((React) command, group, ids);
       case VOTE -> ofVote((Command.Vote) command, ids);
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
-      case ADD_PICTURE ->
-          new long[] {
-            PostingKind.picture(((Command.AddPicture) command).picture().file()),
-            PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
-            PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
-          };
+      case ADD_PICTURE -> ofUpload((Command.AddPicture) command, ids);
       case SET_RETENTION_CLOCK ->
           new long[] {PostingKind.RETENTION_TICKS.key(PostingKind.EVERYBODY)};
       case END_POLL ->
@@ -162,8 +157,21 @@ public final class PostingKeys {
     return command instanceof Command.LeaveTalk ? talk.toArray() : NONE;
   }
 
+  private static long[] ofUpload(Command.AddPicture add, ToIntFunction<String> ids) {
+    LongStream.Builder keys = LongStream.builder();
+    add.picture().files().forEach(file -> keys.add(PostingKind.picture(file)));
+    keys.add(PostingKind.UPLOADS.key(ids.applyAsInt(add.name())));
+    keys.add(PostingKind.UPLOADS.key(PostingKind.EVERYBODY));
+    if (add.isConversion()) {
+      keys.add(PostingKind.conversion(add.again()));
+    }
+    return keys.build().distinct().toArray();
+  }
+
   private static LongStream picturesOf(Command command) {
-    return Picture.shownBy(command).stream().map(Picture::file).mapToLong(PostingKind::picture);
+    return Picture.shownBy(command).stream()
+        .flatMap(picture -> picture.files().stream())
+        .mapToLong(PostingKind::picture);
   }
 
   /** Returns the users that an entry notifies, without its sender and a reported user. */

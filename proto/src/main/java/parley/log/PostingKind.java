@@ -184,6 +184,11 @@ public enum PostingKind {
     return picture(ByteString.copyFrom(HexFormat.of().parseHex(name)));
   }
 
+  /** Returns the key of the entry that adds the converted files of the clip with this id. */
+  public static long conversion(long clip) {
+    return PICTURE.key(clip);
+  }
+
   /** Returns the key of the votes for an option, from 0, in the poll of the post at an index. */
   public static long optionVotes(long post, int option) {
     return OPTION_VOTES.key(post << OPTION_BITS | option);

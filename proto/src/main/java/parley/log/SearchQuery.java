@@ -14,6 +14,8 @@ import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import parley.proto.store.Clip;
 
 /**
  * A search as people type it: words, quoted phrases and operators. Each term matches as a
@@ -39,12 +41,12 @@ public final class SearchQuery {
   private static final Map<String, BiPredicate<Command.Post, More>> PROPERTIES =
       Map.of(
           "HAS:MEDIA", (post, more) -> !more.pictures().isEmpty(),
-          "HAS:IMAGE", (post, more) -> !more.pictures().isEmpty(),
+          "HAS:IMAGE", (post, more) -> !more.pictures().isEmpty() && more.clip().isEmpty(),
           "HAS:POLL", (post, more) -> more.poll().isPresent(),
           "HAS:LINK", SearchQuery::hasLink,
           "HAS:EMBED", SearchQuery::hasLink,
-          "HAS:VIDEO", (post, more) -> false,
-          "HAS:AUDIO", (post, more) -> false,
+          "HAS:VIDEO", (post, more) -> more.clip().filter(clip -> !clip.getSoundOnly()).isPresent(),
+          "HAS:AUDIO", (post, more) -> more.clip().filter(Clip::getSoundOnly).isPresent(),
           "HAS:QUOTE", (post, more) -> more.isQuote(),
           "IS:REPLY", (post, more) -> more.isReply(),
           "IS:SENSITIVE",
@@ -203,7 +205,8 @@ public final class SearchQuery {
 
   /** Returns whether only posts with pictures match. */
   public boolean needsMedia() {
-    return conditions.containsKey("HAS:MEDIA") || conditions.containsKey("HAS:IMAGE");
+    return Stream.of("HAS:MEDIA", "HAS:IMAGE", "HAS:VIDEO", "HAS:AUDIO")
+        .anyMatch(conditions::containsKey);
   }
 
   /** Returns whether only replies match. */

@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
@@ -38,6 +37,10 @@ import parley.frontend.call.OpenCalls;
 import parley.frontend.call.PostBudget;
 import parley.frontend.call.ThisHost;
 import parley.frontend.call.TokenRenewal;
+import parley.frontend.clips.ClipWriter;
+import parley.frontend.clips.ConversionQueue;
+import parley.frontend.clips.Conversions;
+import parley.frontend.clips.Spool;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.hw2.MessengerService;
@@ -166,7 +169,7 @@ public final class Frontend implements AutoCloseable {
    * @param voters the hosts that are not observers
    * @param listen the address for gRPC
    * @param listenForHttp the address for HTTP
-   * @param ownPictures the folder in which this host's timeline service keeps pictures
+   * @param files where this host keeps users' files, and how it converts them
    * @param operatorKey a client that sends this key may do everything; empty if there is no key
    * @param tls how connections are protected
    * @param ownHost reads the state of this host
@@ -179,7 +182,7 @@ public final class Frontend implements AutoCloseable {
       InetSocketAddress listen,
       InetSocketAddress listenForHttp,
       Settings settings,
-      PictureFolder ownPictures,
+      HostFiles files,
       String operatorKey,
       Tls tls,
       OwnHost ownHost,
@@ -191,7 +194,7 @@ public final class Frontend implements AutoCloseable {
         stores,
         voters,
         settings,
-        ownPictures,
+        files,
         operatorKey,
         tls,
         ownHost,
@@ -218,7 +221,7 @@ public final class Frontend implements AutoCloseable {
       Map<Integer, InetSocketAddress> stores,
       Set<Integer> voters,
       Settings settings,
-      PictureFolder ownPictures,
+      HostFiles files,
       String operatorKey,
       Tls tls,
       OwnHost ownHost,
@@ -233,7 +236,9 @@ public final class Frontend implements AutoCloseable {
     ReplicaChannels channels = environment.replicas();
     HostPictures pictures =
         new HostPictures(
-            platform, ownPictures, Maps.filterKeys(channels.byHost(), id -> id != host).values());
+            platform,
+            files.pictures(),
+            Maps.filterKeys(channels.byHost(), id -> id != host).values());
     long producerId = newProducerId();
     int silentMs = settings.primarySilentMs();
     String ownPage = settings.publicPage(stores.get(host).getHostString()).orElse("");
@@ -322,6 +327,14 @@ public final class Frontend implements AutoCloseable {
             page -> !page.isEmpty());
     PictureTranscoder transcoder = new PictureTranscoder(platform);
     PictureSender pictureSender = new PictureSender(loop, replicas);
+    HostSteps steps = new HostSteps(loop, services);
+    ConversionQueue queue =
+        new ConversionQueue(
+            loop,
+            settings.clips(),
+            new Spool(platform, files.uploads(), settings.diskReserve()),
+            new ClipWriter(steps, files.converter(), transcoder, pictureSender));
+    Conversions conversions = new Conversions(loop, host, queue, environment.otherFrontends());
     parley =
         new ParleyService(
             loop,
@@ -330,11 +343,11 @@ public final class Frontend implements AutoCloseable {
                 loop, cluster, access, host, addresses, pages, serviceSockets::notice),
             new PictureUploads(
                 loop, services, transcoder, pictureSender, (long) settings.picturesDayMb() << 20),
+            conversions,
             pictures,
             integrations.pushSettings(),
             integrations.push(),
             integrations.mail());
-    HostSteps steps = new HostSteps(loop, services);
     PrimaryRole role = new PrimaryRole(loop, timeline, replicas);
     PostTimer.start(steps, role);
     RetentionWorker.start(steps, role);
@@ -344,7 +357,7 @@ public final class Frontend implements AutoCloseable {
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
-    grpc = new GrpcServices(host, connections, definitions);
+    grpc = new GrpcServices(host, connections, definitions, conversions.service());
 
     if (!pages.isEmpty()) {
       WebSettings webSettings =

@@ -31,6 +31,7 @@ import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.ZooKeeperClient;
+import parley.frontend.clips.ClipConverter;
 import parley.frontend.https.CertificateRenewal;
 import parley.frontend.https.Challenges;
 import parley.frontend.https.Port80;
@@ -159,7 +160,10 @@ public final class FrontendMain {
           listen,
           forHttp,
           settings,
-          new PictureFolder(process.folder().pictures()),
+          new HostFiles(
+              new PictureFolder(process.folder().pictures()),
+              process.folder().uploads(),
+              ClipConverter.off("it has no converter")),
           operatorKey(process.folder(), host.at(settings.frontendPort())),
           tls,
           new HostView(

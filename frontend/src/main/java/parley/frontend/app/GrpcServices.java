@@ -10,21 +10,34 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.util.List;
+import java.util.stream.Stream;
 import parley.common.StrictRequests;
 
 /** Offers the public interfaces on gRPC servers, with gRPC's health and reflection services. */
 final class GrpcServices {
-  /** Limits requests to the health and reflection services, which contain only names. */
+  /** Limits requests to the other services, which contain only names. */
   private static final int QUESTION_BYTES_MAX = 16 << 10;
 
   private final int host;
   private final ServerTransportFilter connections;
   private final List<ServerServiceDefinition> services;
+  private final List<ServerServiceDefinition> forHosts;
   private final HealthStatusManager health = new HealthStatusManager();
 
-  /** The health service answers "not serving" until {@link #setServing} is called. */
+  /**
+   * The health service answers "not serving" until {@link #setServing} is called.
+   *
+   * @param forHosts services for the other frontends, which health checks do not list
+   */
   GrpcServices(
-      int host, ServerTransportFilter connections, List<ServerServiceDefinition> services) {
+      int host,
+      ServerTransportFilter connections,
+      List<ServerServiceDefinition> services,
+      ServerServiceDefinition... forHosts) {
+    this.forHosts =
+        Stream.of(forHosts)
+            .map(service -> StrictRequests.of(() -> service, QUESTION_BYTES_MAX))
+            .toList();
     this.host = host;
     this.connections = connections;
     this.services = services;
@@ -37,6 +50,7 @@ final class GrpcServices {
         .directExecutor()
         .addTransportFilter(connections)
         .addServices(services)
+        .addServices(forHosts)
         .addService(
             ServerInterceptors.intercept(
                 StrictRequests.of(health.getHealthService(), QUESTION_BYTES_MAX),

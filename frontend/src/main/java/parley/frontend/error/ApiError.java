@@ -95,6 +95,16 @@ public class ApiError extends RuntimeException {
             .build());
   }
 
+  /** Returns the reason for programs. */
+  public final ErrorReason reason() {
+    return reason;
+  }
+
+  /** Returns the values for programs. */
+  public final Map<String, String> metadata() {
+    return Map.copyOf(metadata);
+  }
+
   @Override
   public String getMessage() {
     return text;

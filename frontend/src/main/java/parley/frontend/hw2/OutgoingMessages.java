@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.pictures.ClipFile;
 import parley.frontend.replicas.EventDecoder;
 import parley.log.Command;
 import parley.log.More;
@@ -48,12 +49,22 @@ public record OutgoingMessages(String page) implements EventDecoder.PostEncoder 
         .toByteArray();
   }
 
-  /** Ends a quote with a link. All readers get the same one, so it does not name the author. */
+  /**
+   * Appends links to a clip and a quoted post. All readers get the same, so they name no author.
+   */
   private String text(Command.Post post) {
-    long quoted = More.decode(post.more()).quoteOf();
-    return quoted == 0
-        ? post.text()
-        : (post.text().stripTrailing() + " RE: " + page + "/posts/" + quoted).stripLeading();
+    More more = More.decode(post.more());
+    String text = post.text();
+    if (more.clip().isPresent()) {
+      String file =
+          more.pictures().get(0).name() + ClipFile.extension(more.clip().get().getSoundOnly());
+      text = append(text, page + "/media/" + file);
+    }
+    return more.isQuote() ? append(text, "RE: " + page + "/posts/" + more.quoteOf()) : text;
+  }
+
+  private static String append(String text, String link) {
+    return (text.stripTrailing() + " " + link).stripLeading();
   }
 
   /**

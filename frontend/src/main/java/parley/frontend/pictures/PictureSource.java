@@ -1,6 +1,7 @@
 package parley.frontend.pictures;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads picture files, from this host or from another one. */
@@ -12,4 +13,11 @@ public interface PictureSource {
    * @return empty if no host has the file; fails with a status of gRPC if a host does not answer
    */
   CompletionStage<Optional<byte[]>> read(String name);
+
+  /**
+   * Finds a converted clip by its name, and fails like {@link #read}, which returns its preview.
+   */
+  default CompletionStage<Optional<ClipFile>> clip(String name) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
 }

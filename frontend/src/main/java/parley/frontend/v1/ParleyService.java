@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
+import parley.frontend.clips.Conversions;
 import parley.frontend.delivery.NoticeRouter;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.mail.MailSender;
@@ -135,7 +136,11 @@ public final class ParleyService implements AutoCloseable {
                   call ->
                       new DocumentDownload(
                           s.loop, s.userNames, s.files, TalkReader.withOwnMessages(call), call)),
-          new Feature<>(PictureMethods.CALLS, s -> new PictureMethods(s.talks::readIfProven)),
+          new Feature<>(
+              PictureMethods.CALLS, s -> new PictureMethods(s.talks::readIfProven, s.conversions)),
+          new Feature<>(
+              PictureUploads.CLIP_CALLS,
+              s -> call -> s.uploads.openClip(s.userNames, s.conversions.queue(), call)),
           new Feature<>(
               TimelineMethods.CALLS, s -> new TimelineMethods(s.services, s.pages, s.talks)),
           new Feature<>(
@@ -168,7 +173,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
           new Feature<>(
               CommunityMethods.CALLS,
-              s -> new CommunityMethods(s.services, s.pushKeys, s.personal)),
+              s -> new CommunityMethods(s.services, s.pushKeys, s.personal, s.conversions.queue())),
           new Feature<>(ResetSecondFactorsMethod.CALLS, s -> new ResetSecondFactorsMethod()),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(
@@ -186,6 +191,7 @@ public final class ParleyService implements AutoCloseable {
   private final FrontendServices services;
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
+  private final Conversions conversions;
   private final HostPictures files;
   private final PushSettings pushSettings;
   private final PushSender pushSender;
@@ -210,6 +216,7 @@ public final class ParleyService implements AutoCloseable {
       FrontendServices services,
       ClusterMethods cluster,
       PictureUploads uploads,
+      Conversions conversions,
       HostPictures files,
       PushSettings pushSettings,
       PushSender pushSender,
@@ -218,6 +225,7 @@ public final class ParleyService implements AutoCloseable {
     this.services = services;
     this.cluster = cluster;
     this.uploads = uploads;
+    this.conversions = conversions;
     this.files = files;
     this.pushSettings = pushSettings;
     this.pushSender = pushSender;
@@ -310,6 +318,7 @@ public final class ParleyService implements AutoCloseable {
   @Override
   public void close() {
     handlers.close();
+    conversions.queue().close();
   }
 
   private record Feature<F>(List<Rpc<F>> calls, Function<ParleyService, F> factory) {

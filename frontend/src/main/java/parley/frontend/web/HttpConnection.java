@@ -406,7 +406,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
       ByteBuf content = context.alloc().ioBuffer(response.body().length);
       content.writeBytes(response.body());
       HttpResponse answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, content);
-      if (response.status() != 304 && response.status() != 204) {
+      if (response.status() != 304
+          && response.status() != 204
+          && response.framing() != Framing.FILE) {
         HttpUtil.setContentLength(answer, response.body().length);
       }
       finish(withHeaders(answer, response));

@@ -55,19 +55,19 @@ final class ParleyRoutes {
                     ? DocumentAnswer::download
                     : request -> watch(request, latest));
         case CLIENT_STREAMING ->
-            router.addStreamed(
-                route.path(),
-                "",
-                request -> upload(request, route.call() == ParleyGrpc.getAddDocumentMethod()));
+            router.addStreamed(route.path(), "", request -> upload(request, route.call()));
         default -> router.addStreamed(route.path(), "", PostStreamLines::answer);
       }
     }
   }
 
   /**
-   * Adds a picture or a document. The path and the query name its user, and the body is the file.
+   * Adds a picture, a clip or a document. The path and the query name its user, and the body is the
+   * file.
    */
-  private static CompletionStage<Response> upload(Request request, boolean isDocument) {
+  private static CompletionStage<Response> upload(Request request, MethodDescriptor<?, ?> call) {
+    boolean isDocument = call == ParleyGrpc.getAddDocumentMethod();
+    boolean isClip = call == ParleyGrpc.getAddClipMethod();
     if (request
         .header("content-type")
         .orElse("")
@@ -78,18 +78,22 @@ final class ParleyRoutes {
                   ErrorReason.MALFORMED_REQUEST,
                   "the body must be the %s itself, not a form; for example: curl --data-binary @%s"
                       .formatted(
-                          isDocument ? "document" : "picture",
-                          isDocument ? "letter.pdf" : "cat.jpg"))
+                          isDocument ? "document" : isClip ? "file" : "picture",
+                          isDocument ? "letter.pdf" : isClip ? "cat.mp4" : "cat.jpg"))
               .withStatus(415));
     }
-    UploadBody<?, ? extends Message> body = isDocument ? document(request) : picture(request);
+    UploadBody<?, ? extends Message> body =
+        isDocument ? document(request) : picture(request, isClip);
     return body.uploadWhole().thenApply(added -> Response.json(JsonMessages.print(added)));
   }
 
-  private static UploadBody<?, ? extends Message> picture(Request request) {
+  private static UploadBody<?, ? extends Message> picture(Request request, boolean isClip) {
     Opening.Builder opening = Opening.newBuilder();
     setFields(opening, request);
-    return UploadBody.picture(request, opening::build);
+    if (isClip) {
+      request.header("content-length").map(Longs::tryParse).ifPresent(opening::setSizeBytes);
+    }
+    return UploadBody.picture(request, start -> isClip, opening::build);
   }
 
   private static UploadBody<?, ? extends Message> document(Request request) {

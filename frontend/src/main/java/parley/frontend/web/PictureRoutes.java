@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.error.ApiError;
@@ -16,8 +17,10 @@ import parley.frontend.pictures.PictureSource;
 import parley.proto.v1.ErrorReason;
 
 /**
- * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. A user
- * without a picture has a letter at {@code /avatars/USERNAME}.
+ * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. For a
+ * clip, these are its preview, and {@code /media/NAME.mp4} or {@code .m4a} is the clip itself. The
+ * parameter {@code download} makes a browser save a file. A user without a picture has a letter at
+ * {@code /avatars/USERNAME}.
  */
 final class PictureRoutes {
   /**
@@ -29,6 +32,9 @@ final class PictureRoutes {
   /** Forbids a browser to run anything inside a file. */
   static final String NOTHING = "default-src 'none'; sandbox";
 
+  /** A browser's own player cannot load a file under {@link #NOTHING}. */
+  private static final String ONLY_MEDIA = "default-src 'none'; media-src 'self'";
+
   /** Further requests are told that the host is busy. */
   private static final int AVATARS_QUEUED_MAX = 4_096;
 
@@ -38,7 +44,7 @@ final class PictureRoutes {
     Executor drawing = platform.newPool("avatars", 1, AVATARS_QUEUED_MAX);
     PictureSource pictures =
         name -> source.read(name).thenApply(file -> file.filter(PictureFile::isPicture));
-    add(router, pictures, "/media/{name}", PictureFile::large);
+    router.add("GET /media/{name}", request -> media(request, source, pictures));
     add(router, pictures, "/media/{name}/small", PictureFile::small);
     add(router, name -> avatar(name, drawing), "/avatars/{name}", UnaryOperator.identity());
   }
@@ -56,32 +62,71 @@ final class PictureRoutes {
     router.add("GET " + path, request -> answer(request, source, part));
   }
 
+  private static CompletionStage<Response> media(
+      Request request, PictureSource clips, PictureSource pictures) {
+    String asked = request.part("name");
+    String name = asked.split("\\.", 2)[0];
+    if (!name.equals(asked)) {
+      return clips
+          .clip(name)
+          .thenCompose(
+              found ->
+                  answer(
+                      request,
+                      found.filter(clip -> asked.equals(name + clip.extension())),
+                      ONLY_MEDIA,
+                      clip -> ClipAnswer.of(request, clip, tag(request))));
+    }
+    if (!request.header("accept").orElse("").contains("text/html")) {
+      return answer(request, pictures, PictureFile::large);
+    }
+    // A client that knows no clips links to the preview, and the person who follows wants the clip.
+    return clips
+        .clip(name)
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedStage(
+                        Response.redirect(name + found.get().extension()))
+                    : answer(request, pictures, PictureFile::large));
+  }
+
   private static CompletionStage<Response> answer(
       Request request, PictureSource source, UnaryOperator<byte[]> part) {
-    // The name is a hash of the content, so it serves as the tag.
-    String tag = "\"" + request.part("name") + "\"";
-    boolean isKnown = request.header("if-none-match").orElse("").contains(tag);
     return source
         .read(request.part("name"))
-        .thenApply(
+        .thenCompose(
             found ->
-                found
-                    .map(
-                        file ->
-                            isKnown
-                                ? new Response(304, Map.of(), new byte[0], null)
-                                : picture(part.apply(file)))
-                    .map(
-                        shown ->
-                            shown
-                                .with("etag", tag)
-                                .with("cache-control", KEEP)
-                                .with(Web.POLICY, NOTHING))
-                    .orElseGet(
-                        () ->
-                            Errors.answer(
-                                ErrorReason.PICTURE_NOT_FOUND,
-                                "there is no such picture, or no longer")));
+                answer(
+                    request,
+                    found,
+                    NOTHING,
+                    file -> CompletableFuture.completedStage(picture(part.apply(file)))));
+  }
+
+  private static <F> CompletionStage<Response> answer(
+      Request request,
+      Optional<F> file,
+      String policy,
+      Function<F, CompletionStage<Response>> content) {
+    if (file.isEmpty()) {
+      return CompletableFuture.completedStage(
+          Errors.answer(ErrorReason.PICTURE_NOT_FOUND, "there is no such picture, or no longer"));
+    }
+    boolean isKnown = request.header("if-none-match").orElse("").contains(tag(request));
+    boolean isSaved = request.query().containsKey("download");
+    return (isKnown
+            ? CompletableFuture.completedStage(new Response(304, Map.of(), new byte[0], null))
+            : content.apply(file.get()))
+        .thenApply(
+            it ->
+                it.with("etag", tag(request)).with("cache-control", KEEP).with(Web.POLICY, policy))
+        .thenApply(it -> isSaved ? it.with("content-disposition", "attachment") : it);
+  }
+
+  /** The name is a hash, and its file never changes. */
+  private static String tag(Request request) {
+    return "\"" + request.part("name") + "\"";
   }
 
   private static Response picture(byte[] picture) {

@@ -417,7 +417,7 @@ public final class Request {
   }
 
   /** Charges the client for memory until this request ends. */
-  private void hold(long bytes) {
+  void hold(long bytes) {
     LongConsumer held = client.attributes().get(Connections.HELD);
     held.accept(bytes);
     var unused = ended.thenRun(() -> held.accept(-bytes));

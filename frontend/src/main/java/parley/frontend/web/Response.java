@@ -133,11 +133,10 @@ public record Response(
 
   /** Returns how the parts of a live answer are sent outside web sockets. */
   Framing framing() {
-    return switch (headers.getOrDefault(TYPE, "")) {
-      case "text/event-stream" -> Framing.EVENTS;
-      case FILE_TYPE -> Framing.FILE;
-      default -> Framing.LINES;
-    };
+    if (headers.containsKey("content-length")) {
+      return Framing.FILE;
+    }
+    return "text/event-stream".equals(headers.get(TYPE)) ? Framing.EVENTS : Framing.LINES;
   }
 
   /** Returns the same answer with another status. */

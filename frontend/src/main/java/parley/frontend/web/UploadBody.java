@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import parley.frontend.clips.ClipFormat;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
@@ -28,9 +30,9 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
- * Sends the files in a request's body to AddPicture or AddDocument, as fast as the service takes
- * them. It uploads one at a time, so a request never holds one upload place while it waits for
- * another. On the connection's thread only.
+ * Sends the files in a request's body to AddPicture, AddClip or AddDocument, as fast as the service
+ * takes them. It uploads one at a time, so a request never holds one upload place while it waits
+ * for another. On the connection's thread only.
  */
 final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   /** Stands for the field of a file that is the whole body. */
@@ -43,10 +45,21 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
       Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.CANCELLED);
 
   /** A file, with its messages that are not sent yet. */
-  private record Part<Q>(String field, Queue<Q> messages) {}
+  private static final class Part<Q> {
+    private final String field;
+    private final Queue<Q> messages = new ArrayDeque<>();
+
+    /** The first bytes, which decide about the call. */
+    private ByteString start = ByteString.EMPTY;
+
+    Part(String field, Q opening) {
+      this.field = field;
+      messages.add(opening);
+    }
+  }
 
   private final BodyStream body;
-  private final Supplier<ClientCall<Q, R>> calls;
+  private final Function<ByteString, ClientCall<Q, R>> calls;
   private final Supplier<Q> opening;
   private final Function<ByteString, Q> pieces;
   private final Deque<Part<Q>> parts = new ArrayDeque<>();
@@ -56,7 +69,7 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   /** Handles received parts of the body. */
   private Consumer<byte[]> reader = piece -> add(WHOLE, piece);
 
-  /** Uploads the first of the {@link #parts}. */
+  /** Uploads the first of the {@link #parts}; null until its start has arrived. */
   private ClientCall<Q, R> call;
 
   /** Why a file was refused, while the rest of the form is read. */
@@ -70,20 +83,21 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   private UploadBody(
       Request request,
-      MethodDescriptor<Q, R> method,
+      Function<ByteString, MethodDescriptor<Q, R>> method,
       Supplier<Q> opening,
       Function<ByteString, Q> pieces) {
     this.body = request.bodyStream();
-    this.calls = () -> request.parley().newCall(method, CallOptions.DEFAULT);
+    this.calls = start -> request.parley().newCall(method.apply(start), CallOptions.DEFAULT);
     this.opening = opening;
     this.pieces = pieces;
   }
 
   static UploadBody<AddPictureRequest, Picture> picture(
-      Request request, Supplier<Opening> opening) {
+      Request request, Predicate<ByteString> isClip, Supplier<Opening> opening) {
     return new UploadBody<>(
         request,
-        ParleyGrpc.getAddPictureMethod(),
+        start ->
+            isClip.test(start) ? ParleyGrpc.getAddClipMethod() : ParleyGrpc.getAddPictureMethod(),
         () -> AddPictureRequest.newBuilder().setOpening(opening.get()).build(),
         piece -> AddPictureRequest.newBuilder().setPiece(piece).build());
   }
@@ -92,7 +106,7 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
       Request request, AddDocumentRequest.Opening opening) {
     return new UploadBody<>(
         request,
-        ParleyGrpc.getAddDocumentMethod(),
+        start -> ParleyGrpc.getAddDocumentMethod(),
         () -> AddDocumentRequest.newBuilder().setOpening(opening).build(),
         piece -> AddDocumentRequest.newBuilder().setPiece(piece).build());
   }
@@ -100,13 +114,16 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   /** Uploads a body that is the file itself. */
   CompletionStage<R> uploadWhole() {
     open(WHOLE);
+    startCall();
     return begin().thenApply(added -> added.get(WHOLE));
   }
 
   /** Implements {@link Request#upload}. The form's other fields become values of the request. */
   static CompletionStage<Map<String, Picture>> upload(
       Request request, List<String> fields, boolean readsAll, Supplier<Opening> opening) {
-    UploadBody<AddPictureRequest, Picture> upload = picture(request, opening);
+    // Apps name the type of a file carelessly. A form that is read to its end is a profile's.
+    UploadBody<AddPictureRequest, Picture> upload =
+        picture(request, start -> !readsAll && ClipFormat.of(start).isPresent(), opening);
     upload.skippableBytes = readsAll ? SKIPPED_BYTES_MAX : 0;
     upload.reader = request.formFile(fields, upload::add)::take;
     return upload.begin();
@@ -118,19 +135,16 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   }
 
   private void open(String field) {
-    if (replies.containsKey(field) || parts.stream().anyMatch(part -> part.field().equals(field))) {
+    if (replies.containsKey(field) || parts.stream().anyMatch(part -> part.field.equals(field))) {
       throw Request.invalid(
           "the form has several files in the field %s: send one".formatted(field));
     }
-    parts.add(new Part<>(field, new ArrayDeque<>(List.of(opening.get()))));
-    if (parts.size() == 1) {
-      startCall();
-    }
+    parts.add(new Part<>(field, opening.get()));
   }
 
   private void startCall() {
     isHalfClosed = false;
-    call = calls.get();
+    call = calls.apply(parts.getFirst().start);
     call.start(this, new Metadata());
     call.request(1);
   }
@@ -140,10 +154,15 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
       skippableBytes -= piece.length;
       return;
     }
-    if (parts.isEmpty() || !parts.getLast().field().equals(field)) {
+    if (parts.isEmpty() || !parts.getLast().field.equals(field)) {
       open(field);
     }
-    parts.getLast().messages().add(pieces.apply(UnsafeByteOperations.unsafeWrap(piece)));
+    Part<Q> part = parts.getLast();
+    ByteString bytes = UnsafeByteOperations.unsafeWrap(piece);
+    if (part.start.size() < ClipFormat.SIGNATURE_BYTES) {
+      part.start = part.start.concat(bytes);
+    }
+    part.messages.add(pieces.apply(bytes));
   }
 
   @Override
@@ -178,11 +197,18 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
     if (parts.isEmpty()) {
       return true;
     }
-    Queue<Q> messages = parts.getFirst().messages();
+    boolean isComplete = parts.size() > 1 || body.isOver();
+    if (call == null) {
+      if (!isComplete && parts.getFirst().start.size() < ClipFormat.SIGNATURE_BYTES) {
+        return true;
+      }
+      startCall();
+    }
+    Queue<Q> messages = parts.getFirst().messages;
     while (!messages.isEmpty() && call.isReady()) {
       call.sendMessage(messages.remove());
     }
-    if (!isHalfClosed && messages.isEmpty() && (parts.size() > 1 || body.isOver())) {
+    if (!isHalfClosed && messages.isEmpty() && isComplete) {
       isHalfClosed = true;
       call.halfClose();
     }
@@ -191,7 +217,7 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   @Override
   public void onMessage(R added) {
-    replies.put(parts.getFirst().field(), added);
+    replies.put(parts.getFirst().field, added);
   }
 
   @Override
@@ -208,7 +234,8 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
       answer.complete(replies);
     } else {
       parts.removeFirst();
-      startCall();
+      call = null;
+      body.resume();
     }
   }
 }

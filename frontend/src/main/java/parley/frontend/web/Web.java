@@ -179,8 +179,9 @@ public final class Web implements AutoCloseable {
   private static String policy(String inlineScripts, Collection<String> hosts) {
     String others = hosts.stream().map(" "::concat).collect(Collectors.joining());
     return ("default-src 'none'; script-src 'self'%2$s; style-src 'self'; img-src 'self' data:%1$s;"
-            + " manifest-src 'self'; form-action 'self'%1$s; base-uri 'none'; frame-ancestors"
-            + " 'none'; frame-src 'self'%1$s; connect-src 'self'%1$s")
+            + " media-src 'self' blob:%1$s; manifest-src 'self'; form-action 'self'%1$s;"
+            + " base-uri 'none'; frame-ancestors 'none'; frame-src 'self'%1$s; connect-src"
+            + " 'self'%1$s")
         .formatted(others, inlineScripts);
   }
 

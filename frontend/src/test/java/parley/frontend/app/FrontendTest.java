@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.Ends;
@@ -120,7 +119,7 @@ class FrontendTest {
                       new InetSocketAddress("127.0.0.1", taken.getLocalPort()),
                       new InetSocketAddress("127.0.0.1", 0),
                       Settings.defaults(),
-                      new PictureFolder(Path.of("none")),
+                      FakeCluster.filesWithoutClips(Path.of("none")),
                       "",
                       Tls.NONE,
                       OwnHost.UNSEEN,

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
 import parley.frontend.fake.Ends;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -73,7 +72,7 @@ class Http2ClientsTest {
             ANY_PORT,
             ANY_PORT,
             FakeCluster.settings(Map.of()),
-            new PictureFolder(folder),
+            FakeCluster.filesWithoutClips(folder),
             "",
             new Tls(
                 Tls.NONE.stores(), Tls.NONE.hostName(), Optional.of(certificate), Optional.empty()),

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.Ends;
@@ -92,7 +91,7 @@ class PublicCertificateTest {
         ANY_PORT,
         ANY_PORT,
         settings,
-        new PictureFolder(folder),
+        FakeCluster.filesWithoutClips(folder),
         "",
         new Tls(Tls.NONE.stores(), Tls.NONE.hostName(), Optional.of(certificate), ports),
         answer -> answer.accept(new OwnHost.View(trouble)),

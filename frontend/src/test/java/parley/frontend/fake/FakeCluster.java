@@ -6,6 +6,7 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +14,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
+import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
+import parley.frontend.app.HostFiles;
 import parley.frontend.call.AccessControl;
+import parley.frontend.clips.ClipConverter;
 import parley.frontend.preview.PageSource;
 
 /**
@@ -224,5 +228,13 @@ public final class FakeCluster implements AutoCloseable {
     frontends.values().forEach(network::stop);
     store.close();
     checkThatAllLive();
+  }
+
+  /** The files of a host that has no converter. */
+  public static HostFiles filesWithoutClips(Path pictures) {
+    return new HostFiles(
+        new PictureFolder(pictures),
+        pictures.resolve("uploads"),
+        ClipConverter.off("this test has no converter"));
   }
 }

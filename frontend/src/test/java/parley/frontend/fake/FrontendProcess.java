@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import parley.common.PictureFolder;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.Tls;
 import parley.frontend.replicas.OwnHost;
@@ -73,7 +72,7 @@ public final class FrontendProcess implements AutoCloseable {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             FakeCluster.settings(Map.of()),
-            new PictureFolder(Path.of("none")),
+            FakeCluster.filesWithoutClips(Path.of("none")),
             "",
             Tls.NONE,
             OwnHost.UNSEEN,

@@ -18,7 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.Tls;
@@ -112,7 +111,7 @@ public final class Loopback implements TestNetwork {
         ANY_PORT,
         ANY_PORT,
         settings,
-        new PictureFolder(Path.of("none")),
+        FakeCluster.filesWithoutClips(Path.of("none")),
         FakeCluster.OPERATOR_KEY,
         Tls.NONE,
         OwnHost.UNSEEN,

@@ -25,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.app.Environment;
 import parley.frontend.app.Frontend;
@@ -135,7 +134,7 @@ public final class MemoryNetwork implements TestNetwork {
             stores,
             stores.keySet(),
             settings,
-            new PictureFolder(Path.of("none")),
+            FakeCluster.filesWithoutClips(Path.of("none")),
             FakeCluster.OPERATOR_KEY,
             Tls.NONE,
             OwnHost.UNSEEN,

@@ -86,6 +86,13 @@ public record HostFolder(Path path) {
   }
 
   /**
+   * Returns the folder with the originals of clips, until they are converted. No backup has them.
+   */
+  public Path uploads() {
+    return path.resolve("uploads");
+  }
+
+  /**
    * Returns the folder with the host's certificate, its key, and the answers for certificate
    * authorities at port 80. It is outside the timeline service's folder, because people move that
    * away. People pass this path to {@code certbot --webroot}.

@@ -52,6 +52,7 @@ import parley.common.DomainNames;
  * @param mail mail.*: email
  * @param backup backup.*: daily backups
  * @param service service.*: the address that moves to a serving host
+ * @param clips clips.*: videos and sound files
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -119,6 +120,7 @@ public record Settings(
     MailSettings mail,
     BackupSettings backup,
     ServiceSettings service,
+    ClipSettings clips,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -233,6 +235,7 @@ public record Settings(
             MailSettings.read(keys, origin),
             BackupSettings.read(keys, file),
             ServiceSettings.read(keys, file),
+            ClipSettings.read(keys),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),
@@ -275,6 +278,7 @@ public record Settings(
         Map.entry("backup.folder", backup.folder()),
         Map.entry("backup.days", Integer.toString(backup.days())),
         Map.entry("backup.command", backup.command().isEmpty() ? "" : HIDDEN),
+        Map.entry("clips", clips.mode().word()),
         Map.entry("timeline.memory.mb", Integer.toString(timelineMemoryMb)),
         Map.entry("frontend.memory.mb", Integer.toString(frontendMemoryMb)),
         Map.entry("frontend.connections.max", Integer.toString(frontendConnectionsMax)),
@@ -307,6 +311,11 @@ public record Settings(
   /** Returns the address at which a host opens one of the {@link #httpsPorts}. */
   public InetSocketAddress httpsSocket(Host host, int port) {
     return httpsListensOnAll ? new InetSocketAddress(port) : host.forEverybody(port);
+  }
+
+  /** Returns the disk space that users' files leave free. */
+  public DiskReserve diskReserve() {
+    return new DiskReserve(1_000_000L * picturesDiskFreeMb);
   }
 
   /** Tells whether clients may use TLS. */

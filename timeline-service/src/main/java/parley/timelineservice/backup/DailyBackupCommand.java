@@ -9,7 +9,6 @@ import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.StatusReply;
-import parley.timelineservice.pictures.PictureStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,9 +42,7 @@ final class DailyBackupCommand implements Callable<Integer> {
           "backup.folder is the data folder %s; name another folder".formatted(host.data()));
     }
     PrintWriter out = spec.commandLine().getOut();
-    long reserve =
-        PictureStore.reserve(
-            folder.getParent().toFile(), 1_000_000L * config.settings().picturesDiskFreeMb());
+    long reserve = config.settings().diskReserve().bytes(folder.getParent().toFile());
     try (LogDownload service = BackupCommand.connect(host, config)) {
       StatusReply status = service.status();
       BackupCommand.refuseOld(status);

@@ -50,7 +50,7 @@ final class FileList implements SlotReceiver {
       if (tag == UPLOAD_TAG) {
         AddPicture upload = AddPicture.parseFrom(entry.readBytes());
         if (!upload.hasRemovedAbout()) {
-          names.add(Picture.name(upload.getPicture().getFile()));
+          names.addAll(Picture.of(upload.getPicture()).names());
         }
       } else {
         entry.skipField(tag);

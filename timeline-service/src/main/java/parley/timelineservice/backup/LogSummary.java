@@ -58,7 +58,7 @@ record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, 
         if (entry.command() instanceof Command.Post post) {
           newestMs = Math.max(newestMs, post.timeMs());
         } else if (entry.command() instanceof Command.AddPicture add && !add.removed()) {
-          pictures.add(add.picture().file());
+          pictures.addAll(add.picture().files());
         }
       }
       return timeline.apply(slot, entries);

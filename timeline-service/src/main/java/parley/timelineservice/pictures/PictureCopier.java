@@ -95,8 +95,8 @@ final class PictureCopier {
             .get(0);
     names(new TreeSet<>(uploads))
         .forEach(
-            (upload, name) -> {
-              if (!store.has(name) && !failed.contains(upload)) {
+            (upload, names) -> {
+              if (!names.stream().allMatch(store::has) && !failed.contains(upload)) {
                 missing.addLong(upload);
               }
             });
@@ -110,20 +110,20 @@ final class PictureCopier {
   }
 
   /** Returns the names of the files that were added at these indexes, and not removed since. */
-  private Map<Long, String> names(SortedSet<Long> uploads) {
-    Map<Long, String> names = new TreeMap<>();
+  private Map<Long, List<String>> names(SortedSet<Long> uploads) {
+    Map<Long, List<String>> names = new TreeMap<>();
     List<TimelineReads.IndexedEntry> lasting = reads.commands(uploads);
     for (TimelineReads.IndexedEntry found : lasting) {
       if (found.entry().command() instanceof Command.AddPicture add
-          && add.again() == 0
+          && add.addsFiles()
           && !add.removed()) {
-        names.put(found.index(), add.picture().name());
+        names.put(found.index(), add.picture().names());
       }
     }
     if (lasting.size() < uploads.size()) {
       reportedOfRemovedUsers()
           .filter(picture -> uploads.contains(picture.upload()))
-          .forEach(picture -> names.put(picture.upload(), picture.name()));
+          .forEach(picture -> names.put(picture.upload(), picture.names()));
     }
     return names;
   }
@@ -145,18 +145,23 @@ final class PictureCopier {
       failed = new Roaring64Bitmap();
     }
     long upload = missing.last();
-    neededFile(upload).ifPresent(name -> copy(upload, name));
-    missing.removeLong(upload);
+    Optional<String> needed = neededFile(upload);
+    // A clip takes one call for each file, so that a turn can end in between.
+    if (needed.isEmpty() || !copy(upload, needed.get()) || neededFile(upload).isEmpty()) {
+      missing.removeLong(upload);
+    }
     store.setToCopy(toCopy());
     return true;
   }
 
-  /** Returns the name of an upload's file if this host should have it, but does not. */
+  /** Returns the name of a file of an upload that this host should have, but does not. */
   private Optional<String> neededFile(long upload) throws IOException {
-    String name = names(new TreeSet<>(List.of(upload))).get(upload);
-    return name != null && !store.has(name) && judge.keeps(name)
-        ? Optional.of(name)
-        : Optional.empty();
+    for (String name : names(new TreeSet<>(List.of(upload))).getOrDefault(upload, List.of())) {
+      if (!store.has(name) && judge.keeps(name)) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -186,7 +191,8 @@ final class PictureCopier {
     store.setLost(lost.getLongCardinality());
   }
 
-  private void copy(long upload, String name) {
+  /** Returns whether this host has the file now. */
+  private boolean copy(long upload, String name) {
     try {
       Optional<byte[]> file = others.read(name);
       if (file.isPresent()) {
@@ -197,6 +203,7 @@ final class PictureCopier {
         lost.addLong(upload);
       }
       pauses.reset();
+      return file.isPresent();
     } catch (PictureStore.NoRoom e) {
       // The other files would find no room either.
       pause(missing);
@@ -207,6 +214,7 @@ final class PictureCopier {
       }
       pause(Roaring64Bitmap.bitmapOf(upload));
     }
+    return false;
   }
 
   private void pause(Roaring64Bitmap uploads) {

@@ -1,22 +1,17 @@
 package parley.timelineservice.pictures;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import parley.common.PictureFolder;
+import parley.common.config.DiskReserve;
 
 /**
  * Stores files of pictures, as long as this host's disk has room for them. Posts need the same
  * disk, and must go on. Thread-safe.
  */
 public final class PictureStore {
-
-  private static final double GB = 1e9;
-  private static final long KEPT_FREE_MIN = 10_000_000_000L;
-  private static final int KEPT_FREE_SHARE = 10;
 
   /** The disk is too full for a picture. The message is for people, and follows a host's name. */
   public static final class NoRoom extends IOException {
@@ -35,7 +30,7 @@ public final class PictureStore {
   }
 
   private final PictureFolder folder;
-  private final long keptFree;
+  private final DiskReserve reserve;
   private volatile Usage usage = new Usage(0, 0);
 
   private volatile long toCopy;
@@ -46,12 +41,11 @@ public final class PictureStore {
 
   /**
    * @param folder need not exist yet
-   * @param keptFree so many bytes of the disk stay free; 0 for a tenth of the disk, but at least 10
-   *     GB
+   * @param keptFree see {@link DiskReserve}
    */
   public PictureStore(PictureFolder folder, long keptFree) {
     this.folder = folder;
-    this.keptFree = keptFree;
+    this.reserve = new DiskReserve(keptFree);
   }
 
   public Path path() {
@@ -78,7 +72,7 @@ public final class PictureStore {
     if (folder.read(name).isPresent()) {
       return;
     }
-    Optional<String> problem = noRoomFor(bytes.length);
+    Optional<String> problem = reserve.refusal(folder.path(), bytes.length);
     refusedBytes = problem.isPresent() ? bytes.length : 0;
     if (problem.isPresent()) {
       throw new NoRoom(problem.get());
@@ -148,32 +142,6 @@ public final class PictureStore {
    * follows a host's name.
    */
   public Optional<String> problem() {
-    return refusedBytes == 0 ? Optional.empty() : noRoomFor(refusedBytes);
-  }
-
-  /** Returns how many bytes pictures leave free on a file's disk; see the constructor. */
-  public static long reserve(File onDisk, long keptFree) {
-    return keptFree > 0
-        ? keptFree
-        : Math.max(KEPT_FREE_MIN, onDisk.getTotalSpace() / KEPT_FREE_SHARE);
-  }
-
-  private Optional<String> noRoomFor(long bytes) {
-    // The folder need not exist. Any parent tells the same of the disk.
-    File onDisk = folder.path().toFile();
-    while (!onDisk.exists()) {
-      onDisk = onDisk.getParentFile();
-    }
-    long kept = reserve(onDisk, keptFree);
-    long free = onDisk.getUsableSpace();
-    return free - bytes >= kept
-        ? Optional.empty()
-        : Optional.of(
-            String.format(
-                Locale.ROOT,
-                "no room for pictures: %.1f GB of its disk are free, and %.1f GB stay free for"
-                    + " posts (pictures.disk.free.mb in parley.conf)",
-                free / GB,
-                kept / GB));
+    return refusedBytes == 0 ? Optional.empty() : reserve.refusal(folder.path(), refusedBytes);
   }
 }

@@ -35,10 +35,10 @@ public record PictureUse(boolean isShown, boolean isRemoved, long addedMs) {
       page = reads.lists(new TimelineReads.Lists(key, 0, upTo, READ_AT_ONCE, false)).get(0);
       for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(page))) {
         Command command = found.entry().command();
-        if (Picture.shownBy(command).stream().anyMatch(shown -> shown.name().equals(name))) {
+        if (Picture.shownBy(command).stream().anyMatch(shown -> shown.names().contains(name))) {
           return new PictureUse(true, false, 0);
         }
-        if (command instanceof Command.AddPicture add && add.picture().name().equals(name)) {
+        if (command instanceof Command.AddPicture add && add.picture().names().contains(name)) {
           isThere = true;
           addedMs = Math.max(addedMs, add.timeMs());
           isRemoved |= add.removed();

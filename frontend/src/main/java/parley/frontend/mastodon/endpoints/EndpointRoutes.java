@@ -149,7 +149,8 @@ public final class EndpointRoutes {
     add("PUT /api/v1/statuses/{id}/interaction_policy", QuoteEndpoints::setPolicy);
     add("GET /api/v1/polls/{id}", PollEndpoints::one);
     add("POST /api/v1/polls/{id}/votes", PollEndpoints::vote);
-    routes.addUpload("POST /api/v1/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
+    routes.addUpload(
+        "POST /api/v1/media", List.of(MediaEndpoints.FILE), MediaEndpoints::createAndWait);
     routes.addUpload("POST /api/v2/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
     add("GET /api/v1/scheduled_statuses", ScheduleEndpoints::list);
     add("GET /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::one);

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFormats;
+import parley.frontend.clips.ClipFormat;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Html;
@@ -247,6 +248,7 @@ final class InstanceEndpoints {
   }
 
   private static JsonObject limits(AppRequest request, Community community) {
+    boolean takesClips = community.hasClipLimits();
     return object(
         "urls",
         object("streaming", streaming(request)),
@@ -269,7 +271,10 @@ final class InstanceEndpoints {
         "media_attachments",
         object(
             "supported_mime_types",
-            PictureFormats.MEDIA_TYPES,
+            Stream.concat(
+                    PictureFormats.MEDIA_TYPES.stream(),
+                    ClipFormat.MEDIA_TYPES.stream().filter(any -> takesClips))
+                .toList(),
             "description_limit",
             Picture.ABOUT_CHARS_MAX,
             "image_size_limit",
@@ -277,11 +282,11 @@ final class InstanceEndpoints {
             "image_matrix_limit",
             PictureSize.SENT_MAX,
             "video_size_limit",
-            0,
+            community.getClipLimits().getSizeBytes(),
             "video_frame_rate_limit",
-            0,
+            takesClips ? ClipFormat.FRAMES_PER_SECOND_MAX : 0,
             "video_matrix_limit",
-            0),
+            takesClips ? ClipFormat.PIXELS_MAX : 0),
         "polls",
         object(
             "max_options",

@@ -4,27 +4,59 @@ import static parley.frontend.mastodon.entities.Json.id;
 import static parley.frontend.mastodon.entities.Json.object;
 
 import com.google.gson.JsonObject;
+import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.PictureSize;
+import parley.proto.v1.Clip;
 import parley.proto.v1.Picture;
 
-/** Converts pictures into Mastodon's objects, with addresses at the {@link Entities#origin}. */
+/**
+ * Converts pictures and clips into Mastodon's objects, with addresses at the {@link
+ * Entities#origin}.
+ */
 public record MediaEntities(String origin) {
   String address(Picture picture) {
     return origin + "/media/" + picture.getName();
   }
 
-  /** Converts a picture into a MediaAttachment. */
+  /** Converts a picture or a clip into a MediaAttachment. */
   public JsonObject attachment(Picture picture) {
+    if (isProcessing(picture)) {
+      return attachment(picture, "unknown", null, null, null);
+    }
     PictureSize size = new PictureSize(picture.getWidth(), picture.getHeight());
+    String preview = address(picture) + "/small";
+    JsonObject original = size(size);
+    JsonObject meta = object("original", original, "small", size(size.small()));
+    if (!picture.hasClip()) {
+      return attachment(picture, "image", address(picture), preview, meta);
+    }
+    Clip clip = picture.getClip();
+    double seconds = clip.getDurationMs() / 1_000.0;
+    JsonObject played = clip.getSoundOnly() ? new JsonObject() : original;
+    played.addProperty("duration", seconds);
+    played.addProperty("bitrate", 8_000L * clip.getSizeBytes() / Math.max(1, clip.getDurationMs()));
+    meta.add("original", played);
+    meta.addProperty("duration", seconds);
+    String url = address(picture) + ClipFile.extension(clip.getSoundOnly());
+    return attachment(picture, clip.getSoundOnly() ? "audio" : "video", url, preview, meta);
+  }
+
+  /** Returns whether this is a clip that is not converted yet. */
+  public static boolean isProcessing(Picture picture) {
+    return picture.hasClip() && picture.getClip().getState() != Clip.State.READY;
+  }
+
+  private static JsonObject attachment(
+      Picture picture, String type, String url, String preview, JsonObject meta) {
     return object(
         "id",
         id(picture.getId()),
         "type",
-        "image",
+        type,
         "url",
-        address(picture),
+        url,
         "preview_url",
-        address(picture) + "/small",
+        preview,
         "remote_url",
         null,
         "preview_remote_url",
@@ -32,7 +64,7 @@ public record MediaEntities(String origin) {
         "text_url",
         null,
         "meta",
-        object("original", size(size), "small", size(size.small())),
+        meta,
         "description",
         picture.getDescription().isEmpty() ? null : picture.getDescription(),
         "blurhash",

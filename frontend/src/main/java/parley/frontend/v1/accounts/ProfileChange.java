@@ -119,9 +119,7 @@ record ProfileChange(Call call, NamedUser user, UpdateUserRequest request) {
     if (id == 0) {
       return Picture.NONE;
     }
-    return moderates()
-        ? present
-        : UploadedPictures.findUsable(call, user, field, List.of(id)).get(0);
+    return moderates() ? present : UploadedPictures.findStill(call, user, field, id);
   }
 
   private List<ProfileDetails.Field> fields() {

@@ -7,6 +7,7 @@ import parley.frontend.call.Audience;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.clips.ConversionQueue;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
@@ -39,7 +40,10 @@ import parley.proto.v1.User;
 
 /** Answers GetCommunity, UpdateCommunity, SetStanding and SetStaff. */
 public record CommunityMethods(
-    FrontendServices services, PushKeys pushKeys, PersonalRulesCache personal) {
+    FrontendServices services,
+    PushKeys pushKeys,
+    PersonalRulesCache personal,
+    ConversionQueue clips) {
   public static final List<Rpc<CommunityMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getGetCommunityMethod(), "GET /v1/community", CommunityMethods::get)
@@ -139,6 +143,9 @@ public record CommunityMethods(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.reply().getLinkUsedUp())
             .setNeedsSecondFactor(caller.needsSecondFactor());
+    if (services.knows(EntryCodec.CLIP_FORMAT)) {
+      clips.limits().ifPresent(encoded::setClipLimits);
+    }
     if (services.knows(EntryCodec.STAFF_FORMAT)) {
       encoded
           .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())

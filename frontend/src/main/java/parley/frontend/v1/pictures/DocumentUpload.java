@@ -19,7 +19,7 @@ import parley.proto.v1.ErrorReason;
  * group or talk, so it has only the {@link DocumentType} as its description. The file name enters
  * the log with the post.
  */
-final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
+final class DocumentUpload extends BufferedUpload<AddDocumentRequest, Document> {
   private final Executor hashing;
   private String name;
   private DocumentType type;
@@ -48,7 +48,7 @@ final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
   }
 
   @Override
-  void checkSize(String field, int bytes) {
+  void checkSize(String field, long bytes) {
     if (bytes > PictureFile.BYTES_MAX - PictureFile.HEADER_BYTES) {
       throw new InvalidInput(
           field,
@@ -59,7 +59,7 @@ final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
   }
 
   @Override
-  CompletionStage<Prepared> prepare(ByteString content) {
+  CompletionStage<Prepared> convert(ByteString content) {
     return CompletableFuture.supplyAsync(
         () -> {
           type.checkContent("piece", content);
@@ -70,7 +70,7 @@ final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
   }
 
   @Override
-  Document encode(Picture added) {
+  Document onAdded(Picture added) {
     return Documents.encode(added.withAbout(name));
   }
 }

@@ -8,7 +8,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.OpenCalls;
 import parley.frontend.call.StreamCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.pictures.UnreadablePictureException;
@@ -26,10 +25,10 @@ import parley.log.Picture;
 import parley.proto.v1.ErrorReason;
 
 /**
- * Answers one AddPicture or AddDocument. Owned by the loop.
+ * Answers one AddPicture, AddDocument or AddClip. Owned by the loop.
  *
  * <ol>
- *   <li>It waits for a place, because each upload takes megabytes.
+ *   <li>It waits for a place, because each upload takes memory or disk space.
  *   <li>It receives the file, and {@linkplain #prepare prepares} it on another thread.
  *   <li>It sends the result to the hosts. Two of them must have synced it.
  *   <li>It adds the file to the log. The index of this command is the upload's id.
@@ -38,7 +37,7 @@ import parley.proto.v1.ErrorReason;
  * <p>The place becomes free when the stream has ended and no thread works with the file any more.
  */
 abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
-    implements UploadPlaces.Upload, PictureSender.Listener {
+    implements PictureSender.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(FileUpload.class);
   private static final int PIECE_BYTES_MAX = 64 << 10;
   private static final int PIECES_AT_ONCE = 4;
@@ -50,23 +49,17 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
                   + " parley account NAME")
           .status();
 
-  private static final Status GIVES_WAY =
-      new ApiError(
-              ErrorReason.UPLOAD_TOO_SLOW,
-              "others wait, and the file did not arrive within {seconds} s; try again, or send a"
-                  + " smaller one",
-              UploadPlaces.ARRIVAL_S)
-          .status();
-
   private final PictureUploads uploads;
-  private final UploadPlaces places;
+
   private final CommandLane commands;
   private NamedUser user;
 
   private int userId;
 
-  /** The part of the file that has arrived; empty once it is being prepared. */
-  private ByteString received = ByteString.EMPTY;
+  /** The memory that the received file takes, in bytes. */
+  private int heldBytes;
+
+  private long receivedBytes;
 
   /** Whether the file is being prepared or sent. This continues if the client leaves. */
   private boolean isAtWork;
@@ -80,18 +73,27 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   FileUpload(UserNames userNames, PictureUploads uploads, StreamCall<Q, R> client) {
     super(userNames, client);
     this.uploads = uploads;
-    this.places = uploads.places();
     this.commands = services.commands(client.caller(), this::onOutcome);
     client.request(1);
   }
 
   /** Throws {@link InvalidInput} if a file of this size is too large. */
-  abstract void checkSize(String field, int bytes);
+  abstract void checkSize(String field, long bytes);
+
+  /** Takes a place, and calls {@link #begin} when it has one. */
+  abstract void takePlace(String name);
+
+  /** Frees the place, if it has one, and what has arrived. */
+  abstract void leavePlace();
+
+  /** Keeps the next part of the file, and requests a further message when it can take one. */
+  abstract void keep(ByteString piece);
 
   /** Converts the received file on another thread. */
-  abstract CompletionStage<Prepared> prepare(ByteString file);
+  abstract CompletionStage<Prepared> prepare();
 
-  abstract R encode(Picture added);
+  /** Returns the reply for a file that is in the log. */
+  abstract R onAdded(Picture added);
 
   static ByteString hash(byte[] file) {
     return ByteString.fromHex(PictureFolder.nameOf(file));
@@ -113,7 +115,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   private void checkAccount(PrivateAccount account) {
     if (account.isProtected()) {
       userId = account.id();
-      places.join(this);
+      takePlace(user.name());
     } else {
       fail(NO_PASSWORD);
     }
@@ -123,8 +125,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
    * Takes the file if the user's limit for a day allows it. Check this only now. Otherwise a user
    * could open a thousand streams before the first one counts.
    */
-  @Override
-  public void begin() {
+  public final void begin() {
     uploads.whenBelowLimit(this, userId, this::takeFile);
   }
 
@@ -148,10 +149,24 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
           "the piece has %d bytes, and the limit is %d; send several"
               .formatted(piece.size(), PIECE_BYTES_MAX));
     }
-    checkSize("piece", received.size() + piece.size());
-    client().hold(piece.size());
-    received = received.concat(piece);
-    client().request(1);
+    receivedBytes += piece.size();
+    checkSize("piece", receivedBytes);
+    keep(piece);
+  }
+
+  /** Counts memory that the file takes until it is prepared. */
+  final void hold(int bytes) {
+    heldBytes += bytes;
+    client().hold(bytes);
+  }
+
+  final long receivedBytes() {
+    return receivedBytes;
+  }
+
+  /** Returns whether the whole file has arrived. */
+  final boolean hasArrived() {
+    return isAtWork || picture != null;
   }
 
   @Override
@@ -159,28 +174,34 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
     if (state() != State.OPEN) {
       return;
     }
-    if (received.isEmpty()) {
+    if (receivedBytes == 0) {
       fail(new InvalidInput("piece", ErrorReason.FIELD_EMPTY, "no file was sent"));
       return;
     }
     isAtWork = true;
-    int bytes = received.size();
-    uploads.whenDone(prepare(received), (prepared, why) -> onPrepared(bytes, prepared, why));
-    received = ByteString.EMPTY;
+    uploads.whenDone(prepare(), this::onPrepared);
   }
 
-  private void onPrepared(int receivedBytes, Prepared prepared, Throwable why) {
+  private void onPrepared(Prepared prepared, Throwable why) {
     if (prepared != null && isPending()) {
-      client().hold(prepared.file().length - receivedBytes);
+      hold(prepared.file().length - heldBytes);
       picture = prepared.picture();
       uploads.store(prepared, this);
       return;
     }
-    if (why != null && why.getCause() instanceof UnreadablePictureException unreadable) {
+    if (why != null) {
+      onFailed(why);
+    }
+    onReleased();
+  }
+
+  /** Ends the stream with the failure of work on another thread. */
+  final void onFailed(Throwable why) {
+    if (why.getCause() instanceof UnreadablePictureException unreadable) {
       fail(new InvalidInput("piece", unreadable.reason(), unreadable.getMessage()));
-    } else if (why != null && why.getCause() instanceof InvalidInput invalid) {
-      fail(invalid);
-    } else if (why != null) {
+    } else if (why.getCause() instanceof ApiError error) {
+      fail(error);
+    } else {
       LOG.error("An uploaded file could not be processed.", why);
       onBroken(
           new ApiError(
@@ -188,7 +209,6 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
                   "the file can't be processed; the frontend's log has the details")
               .status());
     }
-    onReleased();
   }
 
   @Override
@@ -207,7 +227,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   public void onReleased() {
     isAtWork = false;
     if (!isPending()) {
-      places.leave(this);
+      leavePlace();
     }
   }
 
@@ -225,20 +245,8 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   }
 
   private void reply(long id) {
-    client().send(encode(picture.withUpload(id)));
+    client().send(onAdded(picture.withUpload(id)));
     end(Status.OK);
-  }
-
-  @Override
-  public void giveWay() {
-    if (!isAtWork && picture == null) {
-      fail(GIVES_WAY);
-    }
-  }
-
-  @Override
-  public void giveUp(Status status) {
-    super.giveUp(places.isWaiting(this) ? OpenCalls.TOO_MANY : status);
   }
 
   @Override
@@ -248,10 +256,9 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
 
   @Override
   protected void onEnd() {
-    received = ByteString.EMPTY;
     commands.withdraw();
     if (!isAtWork) {
-      places.leave(this);
+      leavePlace();
     }
   }
 }

@@ -7,16 +7,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.pictures.ClipFile;
+import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureSource;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.proto.store.Clip;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -36,7 +40,7 @@ public final class LoggedPictures implements PictureSource {
 
   private final FrontendLoop loop;
   private final FrontendServices services;
-  private final PictureSource files;
+  private final HostPictures files;
   private final Semaphore lookups = new Semaphore(WAITING_MAX);
 
   /** Without a primary, unknown names wait until their timeout, and must not crowd out others. */
@@ -45,7 +49,7 @@ public final class LoggedPictures implements PictureSource {
   /**
    * @param files reads any file that a host has
    */
-  public LoggedPictures(FrontendLoop loop, FrontendServices services, PictureSource files) {
+  public LoggedPictures(FrontendLoop loop, FrontendServices services, HostPictures files) {
     this.loop = loop;
     this.services = services;
     this.files = files;
@@ -53,36 +57,50 @@ public final class LoggedPictures implements PictureSource {
 
   @Override
   public CompletionStage<Optional<byte[]>> read(String name) {
-    return isLogged(name)
+    return find(name)
         .thenCompose(
-            isLogged ->
-                isLogged ? files.read(name) : CompletableFuture.completedStage(Optional.empty()));
+            found ->
+                found
+                    .map(
+                        it ->
+                            files.read(
+                                Picture.name(it.clip().map(Clip::getPoster).orElse(it.file()))))
+                    .orElse(CompletableFuture.completedStage(Optional.empty())));
   }
 
-  private CompletionStage<Boolean> isLogged(String name) {
+  @Override
+  public CompletionStage<Optional<ClipFile>> clip(String name) {
+    return find(name)
+        .thenApply(
+            found -> found.flatMap(Picture::clip).map(clip -> new ClipFile(clip, files::open)));
+  }
+
+  private CompletionStage<Optional<Picture>> find(String name) {
     if (!PictureFolder.isName(name)) {
-      return CompletableFuture.completedStage(false);
+      return CompletableFuture.completedStage(Optional.empty());
     }
     return ask(lookups, result -> search(name, 0, result))
-        .thenCompose(isKnown -> isKnown ? CompletableFuture.completedStage(true) : catchUp(name));
+        .thenCompose(
+            known -> known.isPresent() ? CompletableFuture.completedStage(known) : catchUp(name));
   }
 
-  private CompletionStage<Boolean> catchUp(String name) {
+  private CompletionStage<Optional<Picture>> catchUp(String name) {
     return ask(
         catchUps,
         result -> services.reads().whenCurrent(isWanted(result), () -> search(name, 0, result)));
   }
 
   /** Starts a step on the loop, unless too many wait. */
-  private CompletionStage<Boolean> ask(
-      Semaphore places, Consumer<CompletableFuture<Boolean>> step) {
+  private CompletionStage<Optional<Picture>> ask(
+      Semaphore places, Consumer<CompletableFuture<Optional<Picture>>> step) {
     if (!places.tryAcquire()) {
       return CompletableFuture.failedStage(
           new ApiError(ErrorReason.HOST_BUSY, "too many files are being read here; try again later")
               .toGrpc());
     }
-    CompletableFuture<Boolean> result = new CompletableFuture<>();
-    CompletionStage<Boolean> released = result.whenComplete((found, why) -> places.release());
+    CompletableFuture<Optional<Picture>> result = new CompletableFuture<>();
+    CompletionStage<Optional<Picture>> released =
+        result.whenComplete((found, why) -> places.release());
     loop.execute(
         () -> {
           loop.after(TIMEOUT_MS, () -> expire(result));
@@ -91,7 +109,7 @@ public final class LoggedPictures implements PictureSource {
     return released;
   }
 
-  private static void expire(CompletableFuture<Boolean> result) {
+  private static void expire(CompletableFuture<Optional<Picture>> result) {
     if (!result.isDone()) {
       result.completeExceptionally(
           new ApiError(
@@ -102,10 +120,10 @@ public final class LoggedPictures implements PictureSource {
   }
 
   /** Searches the file's list after an index. Other files may share it, as its key is a hash. */
-  private void search(String name, long afterIndex, CompletableFuture<Boolean> result) {
+  private void search(String name, long afterIndex, CompletableFuture<Optional<Picture>> result) {
     long asOf = services.timeline().appliedIndex();
     if (asOf == 0) {
-      result.complete(false);
+      result.complete(Optional.empty());
       return;
     }
     Lookup oldest =
@@ -113,9 +131,13 @@ public final class LoggedPictures implements PictureSource {
     Consumer<Lookup.Found> then =
         found -> {
           List<Long> uses = found.lists().get(0);
-          boolean isNamed = found.commands().values().stream().anyMatch(use -> names(use, name));
-          if (isNamed || uses.size() < USES_AT_ONCE) {
-            result.complete(isNamed);
+          Optional<Picture> named =
+              found.commands().values().stream()
+                  .flatMap(LoggedPictures::pictures)
+                  .filter(picture -> picture.name().equals(name) && !picture.isPending())
+                  .findAny();
+          if (named.isPresent() || uses.size() < USES_AT_ONCE) {
+            result.complete(named);
           } else {
             search(name, uses.get(USES_AT_ONCE - 1), result);
           }
@@ -124,10 +146,10 @@ public final class LoggedPictures implements PictureSource {
   }
 
   /** The upload alone does not decide, because a report can outlast the user who uploaded. */
-  private static boolean names(Command use, String name) {
-    return use instanceof Command.AddPicture add
-        ? !add.removed() && add.picture().name().equals(name)
-        : Picture.shownBy(use).stream().anyMatch(shown -> shown.name().equals(name));
+  private static Stream<Picture> pictures(Command use) {
+    return use instanceof Command.AddPicture add && !add.removed()
+        ? Stream.of(add.picture())
+        : Picture.shownBy(use).stream();
   }
 
   private static BooleanSupplier isWanted(CompletableFuture<?> result) {

@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import parley.common.PictureFolder;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.clips.Conversions;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
@@ -19,6 +21,9 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.proto.conversion.Conversion;
+import parley.proto.v1.CancelClipResponse;
+import parley.proto.v1.Clip;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePictureResponse;
 import parley.proto.v1.ErrorReason;
@@ -27,8 +32,8 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 import parley.proto.v1.UpdatePictureRequest;
 
-/** Answers GetPicture, UpdatePicture and DeletePicture. */
-public record PictureMethods(MessageReader messages) {
+/** Answers GetPicture, UpdatePicture, DeletePicture and CancelClip. */
+public record PictureMethods(MessageReader messages, Conversions conversions) {
   public static final List<Rpc<PictureMethods>> CALLS =
       List.of(
           Rpc.of(
@@ -45,7 +50,12 @@ public record PictureMethods(MessageReader messages) {
                   ParleyGrpc.getDeletePictureMethod(),
                   "DELETE /v1/pictures/{name}",
                   PictureMethods::delete)
-              .since(EntryCodec.PICTURE_FORMAT));
+              .since(EntryCodec.PICTURE_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getCancelClipMethod(),
+                  "DELETE /v1/users/{user}/clips/{id}",
+                  PictureMethods::cancel)
+              .since(EntryCodec.CLIP_FORMAT));
 
   private static final ApiError ADMINISTRATORS_ONLY =
       new ApiError(
@@ -75,10 +85,37 @@ public record PictureMethods(MessageReader messages) {
   }
 
   private Picture get(Call call, GetPictureRequest request) {
+    parley.log.Picture picture = find(call, request);
+    if (!picture.isPending()) {
+      return encode(picture);
+    }
+    Conversion state = call.await(then -> conversions.find(picture, false, then));
+    Picture.Builder pending = encode(picture).toBuilder();
+    return switch (state.getStateCase()) {
+      case AHEAD -> pending.mergeClip(Clip.newBuilder().setAhead(state.getAhead()).build()).build();
+      case CONVERTING -> pending.setClip(Clip.newBuilder().setState(Clip.State.CONVERTING)).build();
+      case FAILURE -> throw Conversions.decode(state.getFailure());
+      // A frontend forgets a conversion only after it has committed the result.
+      case STATE_NOT_SET ->
+          encode(
+              Optional.of(find(call, request))
+                  .filter(it -> !it.isPending())
+                  .orElseThrow(() -> Conversions.LOST));
+    };
+  }
+
+  private CancelClipResponse cancel(Call call, GetPictureRequest request) {
+    parley.log.Picture picture = find(call, request);
+    if (picture.isPending()) {
+      call.<Conversion>await(then -> conversions.find(picture, true, then));
+    }
+    return CancelClipResponse.getDefaultInstance();
+  }
+
+  private static parley.log.Picture find(Call call, GetPictureRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    long id = request.getId();
-    InputRules.checkIndex("id", id);
-    return encode(UploadedPictures.find(call, user, "id", List.of(id)).get(0).picture());
+    InputRules.checkIndex("id", request.getId());
+    return UploadedPictures.find(call, user, "id", List.of(request.getId())).get(0).picture();
   }
 
   private Picture update(Call call, UpdatePictureRequest request) {
@@ -154,14 +191,25 @@ public record PictureMethods(MessageReader messages) {
 
   /** Converts a picture of the log for {@code parley.v1}. */
   public static Picture encode(parley.log.Picture picture) {
-    return Picture.newBuilder()
-        .setId(picture.upload())
-        .setName(picture.name())
-        .setWidth(picture.width())
-        .setHeight(picture.height())
-        .setDescription(picture.about())
-        .setBlurhash(picture.blurhash())
-        .setAnimated(picture.animated())
-        .build();
+    Picture.Builder encoded =
+        Picture.newBuilder()
+            .setId(picture.upload())
+            .setName(picture.name())
+            .setWidth(picture.width())
+            .setHeight(picture.height())
+            .setDescription(picture.about())
+            .setBlurhash(picture.blurhash())
+            .setAnimated(picture.animated());
+    picture
+        .clip()
+        .ifPresent(
+            clip ->
+                encoded.setClip(
+                    Clip.newBuilder()
+                        .setState(picture.isPending() ? Clip.State.WAITING : Clip.State.READY)
+                        .setSoundOnly(clip.getSoundOnly())
+                        .setDurationMs(clip.getDurationMs())
+                        .setSizeBytes(clip.getBytes())));
+    return encoded.build();
   }
 }

@@ -15,7 +15,7 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
 
 /** Answers one AddPicture. Hosts store only the re-encoded picture. */
-final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
+final class PictureUpload extends BufferedUpload<AddPictureRequest, Picture> {
   private final PictureTranscoder transcoder;
   private String description;
 
@@ -33,6 +33,7 @@ final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
     checkOpening(message.hasOpening(), message.getOpening().getUser());
     description = message.getOpening().getDescription();
     InputRules.checkDescription("opening.description", description);
+    checkSize("opening.size_bytes", message.getOpening().getSizeBytes());
     start(EntryCodec.PICTURE_FORMAT);
   }
 
@@ -42,7 +43,7 @@ final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
   }
 
   @Override
-  void checkSize(String field, int bytes) {
+  void checkSize(String field, long bytes) {
     if (bytes > PictureFile.BYTES_MAX) {
       throw new InvalidInput(
           field,
@@ -53,7 +54,7 @@ final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
   }
 
   @Override
-  CompletionStage<Prepared> prepare(ByteString file) {
+  CompletionStage<Prepared> convert(ByteString file) {
     return transcoder
         .transcode(file.toByteArray())
         .thenApply(drawn -> new Prepared(describe(drawn), drawn.file()));
@@ -72,7 +73,7 @@ final class PictureUpload extends FileUpload<AddPictureRequest, Picture> {
   }
 
   @Override
-  Picture encode(parley.log.Picture added) {
+  Picture onAdded(parley.log.Picture added) {
     return PictureMethods.encode(added);
   }
 }

@@ -9,6 +9,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
+import parley.frontend.clips.ConversionQueue;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureTranscoder;
@@ -23,8 +24,8 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
- * Answers AddPicture and AddDocument, and shares out what all uploads need: memory, the drawing
- * threads, and the hosts' disks. Owned by the loop.
+ * Answers AddPicture, AddDocument and AddClip, and shares out what all uploads need: memory, the
+ * drawing threads, and the hosts' disks. Owned by the loop.
  */
 public final class PictureUploads {
   public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CALLS =
@@ -40,6 +41,13 @@ public final class PictureUploads {
               ParleyGrpc.getAddDocumentMethod(),
               "POST /v1/users/{user}/documents",
               ParleyGrpc.getAddDocumentMethod().getResponseMarshaller()));
+
+  public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CLIP_CALLS =
+      List.of(
+          Rpc.stream(
+              ParleyGrpc.getAddClipMethod(),
+              "POST /v1/users/{user}/clips",
+              ParleyGrpc.getAddClipMethod().getResponseMarshaller()));
 
   private static final int TICK_MS = 5_000;
 
@@ -84,6 +92,16 @@ public final class PictureUploads {
   public StreamHandler<AddDocumentRequest> openDocument(
       UserNames userNames, StreamCall<AddDocumentRequest, Document> call) {
     return new DocumentUpload(userNames, this, hashing, call);
+  }
+
+  /** Does the same for a clip, which then waits in this queue. */
+  public StreamHandler<AddPictureRequest> openClip(
+      UserNames userNames, ConversionQueue queue, StreamCall<AddPictureRequest, Picture> call) {
+    return new ClipUpload(userNames, this, queue, call);
+  }
+
+  void after(long ms, Runnable task) {
+    loop.after(ms, task);
   }
 
   UploadPlaces places() {

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
@@ -54,7 +55,12 @@ public final class UploadedPictures {
    * @param picture with its newest description
    * @param isUsed whether a post shows it, or it was added within a day
    */
-  record Upload(Picture picture, boolean isUsed) {}
+  record Upload(Picture picture, boolean isUsed) {
+    /** A description can be written during the conversion, so neither command has everything. */
+    private Upload as(Picture converted) {
+      return new Upload(converted.withUpload(picture.upload()).withAbout(picture.about()), isUsed);
+    }
+  }
 
   /**
    * Reads pictures in the order of their ids. Fails if the caller may not act as their user, or if
@@ -92,6 +98,12 @@ public final class UploadedPictures {
       long key = PostingKind.picture(add.picture().file());
       lookup.list(key).length(key);
     }
+    Map<Long, Picture> converted =
+        converted(
+            call,
+            ids.stream()
+                .filter(id -> ((AddPicture) firsts.get(id)).picture().isPending())
+                .toList());
     Lookup.Found found = call.ask(host(call), lookup);
     List<Upload> uploads = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
@@ -104,9 +116,26 @@ public final class UploadedPictures {
               .map(found.commands()::get)
               .filter(Objects::nonNull)
               .toList();
-      uploads.add(upload(call, ids.get(i), first, uses));
+      Upload upload = upload(call, ids.get(i), first, uses);
+      uploads.add(
+          converted.containsKey(ids.get(i)) ? upload.as(converted.get(ids.get(i))) : upload);
     }
     return uploads;
+  }
+
+  /** Returns those of some clips that are converted, by their ids. */
+  private static Map<Long, Picture> converted(Call call, List<Long> clips) {
+    Map<Long, Picture> converted = new HashMap<>();
+    if (!clips.isEmpty()) {
+      Lookup lookup = new Lookup().part(0, call.asOf(), false, USES);
+      clips.forEach(id -> lookup.list(PostingKind.conversion(id)));
+      for (Command command : call.ask(Reader.HOST, lookup).commands().values()) {
+        if (command instanceof AddPicture add && add.isConversion()) {
+          converted.put(add.again(), add.picture());
+        }
+      }
+    }
+    return converted;
   }
 
   /**
@@ -139,7 +168,7 @@ public final class UploadedPictures {
    * Does the same for pictures that a post or profile will show. Also fails if hosts will soon
    * remove one.
    */
-  public static List<Picture> findUsable(Call call, NamedUser user, String field, List<Long> ids) {
+  static List<Picture> findUsable(Call call, NamedUser user, String field, List<Long> ids) {
     List<Upload> uploads = find(call, user, field, ids);
     for (Upload upload : uploads) {
       Picture picture = upload.picture();
@@ -151,6 +180,19 @@ public final class UploadedPictures {
       }
     }
     return uploads.stream().map(Upload::picture).toList();
+  }
+
+  /** Does the same for the picture or the header of a profile, which cannot be a clip. */
+  public static Picture findStill(Call call, NamedUser user, String field, long id) {
+    Picture picture = findUsable(call, user, field, List.of(id)).get(0);
+    if (picture.clip().isPresent()) {
+      throw new InvalidInput(
+          field,
+          ErrorReason.CLIP_MISPLACED,
+          "{id} is a video or a sound file; choose a picture",
+          id);
+    }
+    return picture;
   }
 
   /** Refuses a request's field {@code pictures} if no post or message can have it. */
@@ -176,7 +218,25 @@ public final class UploadedPictures {
     if (!added.isEmpty()) {
       findUsable(call, user, "pictures.id", added).forEach(it -> byId.put(it.upload(), it));
     }
-    return shown.stream().map(wanted -> describe(byId.get(wanted.getId()), wanted)).toList();
+    List<Picture> found =
+        shown.stream().map(wanted -> describe(byId.get(wanted.getId()), wanted)).toList();
+    found.stream()
+        .filter(it -> it.clip().isPresent())
+        .forEach(clip -> checkClip(clip, found.size()));
+    return found;
+  }
+
+  private static void checkClip(Picture clip, int pictures) {
+    if (pictures > 1) {
+      throw new InvalidInput(
+          "pictures",
+          ErrorReason.CLIP_MISPLACED,
+          "a post can have one video or sound file, and then no pictures; remove the others");
+    }
+    if (clip.isPending()) {
+      String text = "the video or sound file {id} is not ready yet; try again in a moment";
+      throw new ApiError(ErrorReason.CLIP_NOT_READY, text, clip.upload()).at("pictures.id");
+    }
   }
 
   private static Picture describe(Picture picture, ShownPicture wanted) {
@@ -258,6 +318,7 @@ public final class UploadedPictures {
         uses.stream()
             .filter(use -> use instanceof AddPicture add && add.picture().file().equals(file))
             .map(AddPicture.class::cast)
+            .filter(add -> !add.isConversion())
             .findFirst()
             .orElse(first);
     // Hosts remove a picture two days after its last use. The second day leaves time for posts that
@@ -302,9 +363,7 @@ public final class UploadedPictures {
                     .map(AddPicture.class::cast)
                     .mapToLong(
                         add ->
-                            add.again() == 0 && !add.picture().preview()
-                                ? add.picture().bytes()
-                                : 0)
+                            add.addsFiles() && !add.picture().preview() ? add.picture().bytes() : 0)
                     .map(bytes -> Math.max(least, bytes))
                     .sum()));
   }

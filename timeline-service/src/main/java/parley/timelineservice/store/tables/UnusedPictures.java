@@ -2,10 +2,11 @@ package parley.timelineservice.store.tables;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -110,23 +111,31 @@ final class UnusedPictures {
   }
 
   private void addUnlessShown(String name, long upToIndex, Set<Long> removed) throws SQLException {
-    Optional<Set<Long>> uploads = uploadsUnless(use -> true, name, upToIndex, removed);
-    if (uploads.isPresent()) {
+    Optional<Map<Long, Picture>> uploads = uploadsUnless(use -> true, name, upToIndex, removed);
+    if (uploads.isEmpty()) {
+      return;
+    }
+    String whole = uploads.get().values().stream().map(Picture::name).findAny().orElse(name);
+    if (whole.equals(name)) {
       gone.names().add(name);
-      gone.uploads().addAll(uploads.get());
+      uploads.get().values().forEach(picture -> gone.names().addAll(picture.names()));
+      gone.uploads().addAll(uploads.get().keySet());
+    } else {
+      // The file is a part of a clip, whose first upload does not name it.
+      addUnlessShown(whole, upToIndex, removed);
     }
   }
 
   /**
-   * Returns the uploads of a picture; empty if a command shows it that keeps it.
+   * Returns the uploads of a file by their indexes; empty if a command shows it that keeps it.
    *
    * @param keeps tells which of the commands that show the picture keep it
    */
-  private Optional<Set<Long>> uploadsUnless(
+  private Optional<Map<Long, Picture>> uploadsUnless(
       Predicate<Command> keeps, String name, long upToIndex, Set<Long> removed)
       throws SQLException {
     long[] key = {PostingKind.picture(name)};
-    Set<Long> uploads = new HashSet<>();
+    Map<Long, Picture> uploads = new HashMap<>();
     long upTo = upToIndex;
     List<Long> page;
     do {
@@ -138,11 +147,11 @@ final class UnusedPictures {
           indexed != null;
           indexed = cursor.next()) {
         Command use = indexed.entry().command();
-        if (!names(use).contains(name)) {
+        if (pictures(use).stream().noneMatch(picture -> picture.names().contains(name))) {
           continue;
         }
-        if (use instanceof Command.AddPicture) {
-          uploads.add(indexed.index());
+        if (use instanceof Command.AddPicture add) {
+          uploads.put(indexed.index(), add.picture());
         } else if (keeps.test(use)) {
           return Optional.empty();
         }
@@ -158,9 +167,10 @@ final class UnusedPictures {
     for (EntryCursor.IndexedEntry indexed = cursor.next();
         indexed != null;
         indexed = cursor.next()) {
-      String name = ((Command.AddPicture) indexed.entry().command()).picture().name();
-      if (uploadsUnless(Command.Report.class::isInstance, name, upToIndex, removed).isPresent()) {
-        gone.names().add(name);
+      Picture picture = ((Command.AddPicture) indexed.entry().command()).picture();
+      if (uploadsUnless(Command.Report.class::isInstance, picture.name(), upToIndex, removed)
+          .isPresent()) {
+        gone.names().addAll(picture.names());
         gone.uploads().add(indexed.index());
       }
     }
@@ -181,10 +191,12 @@ final class UnusedPictures {
   }
 
   private static List<String> names(Command command) {
-    List<Picture> pictures = new ArrayList<>(Picture.shownBy(command));
-    if (command instanceof Command.AddPicture add) {
-      pictures.add(add.picture());
-    }
-    return pictures.stream().map(Picture::name).toList();
+    return pictures(command).stream().map(Picture::name).toList();
+  }
+
+  private static List<Picture> pictures(Command command) {
+    return command instanceof Command.AddPicture add
+        ? List.of(add.picture())
+        : Picture.shownBy(command);
   }
 }

@@ -1,0 +1,73 @@
+package parley.frontend.clips;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Turns an uploaded video or sound file into one that plays everywhere and has no metadata. One
+ * thread calls {@link #convert}, and any thread {@link #problem}.
+ */
+public interface ClipConverter {
+  /**
+   * One upload.
+   *
+   * @param original stays the caller's, who deletes it
+   * @param output where to write the MP4 file. The caller deletes it, also after a failure
+   * @param onStart runs when this job has got its turn in the cluster
+   * @param cancelled ends the job and its process when it completes
+   */
+  record Job(
+      Path original,
+      ClipFormat format,
+      Path output,
+      Runnable onStart,
+      CompletionStage<?> cancelled) {}
+
+  /**
+   * Describes the output, which has at most {@link parley.log.Picture#CHUNKS_MAX} chunks.
+   *
+   * @param poster a JPEG or PNG of a frame or of the waveform, which the caller re-encodes
+   * @param width in pixels as displayed, like {@code height}; for sound, that of the poster
+   */
+  record Converted(byte[] poster, int width, int height, int durationMs, boolean soundOnly) {}
+
+  /**
+   * Returns why this host converts nothing and what its operator can do; empty if it converts. Does
+   * not block.
+   */
+  Optional<String> problem();
+
+  /**
+   * Refuses a file whose structure shows that it is truncated or too long. Starts no process, and
+   * reads little, so the user learns of it without waiting in the queue. Any thread may call.
+   *
+   * @throws parley.frontend.error.ApiError with a reason {@code CLIP_*}
+   */
+  default void inspect(Path original, ClipFormat format) throws IOException {}
+
+  /**
+   * Waits for this host's turn in the cluster, and converts a file. Blocks for up to minutes.
+   *
+   * @throws parley.frontend.error.ApiError if the file is at fault, with a reason {@code CLIP_*}
+   * @throws java.util.concurrent.CancellationException if the job was cancelled
+   * @throws IOException if this host is at fault
+   */
+  Converted convert(Job job) throws IOException, InterruptedException;
+
+  /** Returns a converter that refuses everything. */
+  static ClipConverter off(String problem) {
+    return new ClipConverter() {
+      @Override
+      public Optional<String> problem() {
+        return Optional.of(problem);
+      }
+
+      @Override
+      public Converted convert(Job job) throws IOException {
+        throw new IOException(problem);
+      }
+    };
+  }
+}

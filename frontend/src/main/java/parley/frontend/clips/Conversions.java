@@ -1,0 +1,116 @@
+package parley.frontend.clips;
+
+import io.grpc.Channel;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.error.ApiError;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.ReplicaChannels;
+import parley.log.Picture;
+import parley.proto.conversion.Conversion;
+import parley.proto.conversion.ConversionRequest;
+import parley.proto.conversion.ConversionsGrpc;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Finds the state of a pending clip at the frontend that has its original, so that any host can
+ * answer a poll. The log holds only the start and the success of a conversion. Owned by the loop.
+ *
+ * @param frontends channels to the other hosts' frontends
+ */
+public record Conversions(
+    FrontendLoop loop, int ownHost, ConversionQueue queue, ReplicaChannels frontends) {
+  /** The error for a pending clip that no frontend knows. */
+  public static final ApiError LOST =
+      new ApiError(
+          ErrorReason.CLIP_LOST,
+          "the host that was preparing this file has failed; upload it again");
+
+  private static final Logger LOG = LoggerFactory.getLogger(Conversions.class);
+
+  /** A frontend that is silent for so long counts as failed. */
+  private static final int ANSWER_S = 5;
+
+  /**
+   * Continues on the loop with a conversion's state. It has none if the frontend does not know it,
+   * or does not answer.
+   */
+  public void find(Picture pending, boolean cancel, Consumer<Conversion> then) {
+    int host = pending.clip().orElseThrow().getHost();
+    ConversionRequest request =
+        ConversionRequest.newBuilder()
+            .setTicket(ConversionQueue.ticket(pending))
+            .setCancel(cancel)
+            .build();
+    Channel other = frontends.byHost().get(host);
+    if (host == ownHost || other == null) {
+      then.accept(queue.find(request));
+      return;
+    }
+    frontends.retryBroken();
+    ConversionsGrpc.newStub(other)
+        .withWaitForReady()
+        .withDeadlineAfter(ANSWER_S, TimeUnit.SECONDS)
+        .find(
+            request,
+            new StreamObserver<>() {
+              @Override
+              public void onNext(Conversion state) {
+                loop.execute(() -> then.accept(state));
+              }
+
+              @Override
+              public void onError(Throwable why) {
+                LOG.info(
+                    "Host {} does not report clip {}: {}",
+                    host,
+                    pending.upload(),
+                    Status.fromThrowable(why).getCode());
+                onNext(Conversion.getDefaultInstance());
+              }
+
+              @Override
+              public void onCompleted() {}
+            });
+  }
+
+  /** Returns the service that answers the other frontends. */
+  public ServerServiceDefinition service() {
+    return new ConversionsGrpc.ConversionsImplBase() {
+      @Override
+      public void find(ConversionRequest request, StreamObserver<Conversion> reply) {
+        loop.execute(
+            () -> {
+              reply.onNext(queue.find(request));
+              reply.onCompleted();
+            });
+      }
+    }.bindService();
+  }
+
+  static Conversion encode(ApiError failure) {
+    return Conversion.newBuilder()
+        .setFailure(
+            Conversion.Failure.newBuilder()
+                .setReason(failure.reason().getNumber())
+                .setMessage(failure.getMessage())
+                .putAllMetadata(failure.metadata()))
+        .build();
+  }
+
+  /** Returns the error of a failed conversion. */
+  public static ApiError decode(Conversion.Failure failure) {
+    ErrorReason reason =
+        Optional.ofNullable(ErrorReason.forNumber(failure.getReason()))
+            .orElse(ErrorReason.CLIP_LOST);
+    ApiError error = new ApiError(reason, failure.getMessage());
+    failure.getMetadataMap().forEach(error::with);
+    return error;
+  }
+}
