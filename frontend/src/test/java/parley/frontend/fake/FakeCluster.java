@@ -1,19 +1,24 @@
 package parley.frontend.fake;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
@@ -41,6 +46,12 @@ public final class FakeCluster implements AutoCloseable {
   private final Settings settings;
   private final FakeStore store;
   private final TestNetwork network;
+  private final FakeConverter converter;
+
+  /** Holds the hosts' originals of clips. It exists only after the first upload of one. */
+  private final Path uploads =
+      Path.of(System.getProperty("java.io.tmpdir"), "parley-uploads-" + UUID.randomUUID());
+
   private final Map<Integer, Frontend> frontends = new ConcurrentHashMap<>();
   private final List<Runnable> connections = new ArrayList<>();
   private final List<String> ends = new CopyOnWriteArrayList<>();
@@ -53,6 +64,7 @@ public final class FakeCluster implements AutoCloseable {
     this.network = network;
     this.settings = settings(settings);
     this.store = new FakeStore(network);
+    this.converter = new FakeConverter(network::await);
   }
 
   /** With {@link #settings}. */
@@ -81,11 +93,11 @@ public final class FakeCluster implements AutoCloseable {
 
   /**
    * The default settings but for some, by the names of their components. Push is off, so that no
-   * test calls a push service by mistake: see {@link FakePushService#cluster}.
+   * test calls a push service by mistake: see {@link FakePushService#cluster}. The disk's reserve
+   * is small, so that no test depends on this machine's free space.
    */
   public static Settings settings(Map<String, Object> own) {
-    Map<String, Object> changed = new HashMap<>(Map.of("push", false));
-
+    Map<String, Object> changed = new HashMap<>(Map.of("push", false, "picturesDiskFreeMb", 1));
     changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
@@ -105,6 +117,20 @@ public final class FakeCluster implements AutoCloseable {
 
   public FakeStore store() {
     return store;
+  }
+
+  public FakeConverter converter() {
+    return converter;
+  }
+
+  /** Returns the files that all hosts keep on their disks for clips that are not converted yet. */
+  public List<Path> spooled() throws IOException {
+    if (!Files.exists(uploads)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(uploads)) {
+      return files.filter(Files::isRegularFile).toList();
+    }
   }
 
   /** Why frontends had to end, as far as they had to. A test that expects it clears the list. */
@@ -216,7 +242,9 @@ public final class FakeCluster implements AutoCloseable {
 
   private Frontend start(int host) {
     try {
-      return network.startFrontend(host, store.addresses(), settings, new Ends(ends));
+      HostFiles files =
+          new HostFiles(new PictureFolder(Path.of("none")), uploads.resolve("" + host), converter);
+      return network.startFrontend(host, store.addresses(), settings, files, new Ends(ends));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -227,7 +255,18 @@ public final class FakeCluster implements AutoCloseable {
     connections.forEach(Runnable::run);
     frontends.values().forEach(network::stop);
     store.close();
+    deleteUploads();
     checkThatAllLive();
+  }
+
+  private void deleteUploads() {
+    try {
+      if (Files.exists(uploads)) {
+        MoreFiles.deleteRecursively(uploads, RecursiveDeleteOption.ALLOW_INSECURE);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The files of a host that has no converter. */

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
+import parley.frontend.app.HostFiles;
 import parley.frontend.app.Tls;
 import parley.frontend.replicas.OwnHost;
 
@@ -81,6 +82,11 @@ public final class Loopback implements TestNetwork {
   }
 
   @Override
+  public void await(CompletableFuture<?> future) {
+    future.join();
+  }
+
+  @Override
   public Store startStore(ServerServiceDefinition service) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(ANY_PORT)
@@ -102,6 +108,7 @@ public final class Loopback implements TestNetwork {
       int host,
       Map<Integer, InetSocketAddress> stores,
       Settings settings,
+      HostFiles files,
       Frontend.Listener listener)
       throws IOException {
     return new Frontend(
@@ -111,7 +118,7 @@ public final class Loopback implements TestNetwork {
         ANY_PORT,
         ANY_PORT,
         settings,
-        FakeCluster.filesWithoutClips(Path.of("none")),
+        files,
         FakeCluster.OPERATOR_KEY,
         Tls.NONE,
         OwnHost.UNSEEN,

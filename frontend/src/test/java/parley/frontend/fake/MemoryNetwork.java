@@ -1,6 +1,7 @@
 package parley.frontend.fake;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
@@ -22,12 +23,15 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import parley.common.config.Settings;
 import parley.frontend.app.Environment;
 import parley.frontend.app.Frontend;
+import parley.frontend.app.HostFiles;
 import parley.frontend.app.Tls;
 import parley.frontend.call.Connections;
 import parley.frontend.preview.PageSource;
@@ -42,12 +46,17 @@ public final class MemoryNetwork implements TestNetwork {
 
   private static final int FIRST_WEB_PORT = 8_055;
 
-  private record Endpoints(String name, Server grpc, MemoryHttpClient http, int webPort) {}
+  private record Endpoints(
+      String name, Server grpc, Server forHosts, MemoryHttpClient http, int webPort) {}
 
   private final Simulation simulation = new Simulation();
   private final ManualPlatform platform = Simulation.platform();
   private final Map<InetSocketAddress, String> storeNames = new HashMap<>();
   private final Map<Frontend, Endpoints> frontends = new HashMap<>();
+
+  /** With a host's id, this names the server at which the other frontends reach its present one. */
+  private final String network = InProcessServerBuilder.generateName();
+
   private final FakePushService pushService;
   private final HTTPRequestSender provider;
   private FakeMailServer mailServer = new FakeMailServer();
@@ -98,6 +107,11 @@ public final class MemoryNetwork implements TestNetwork {
   }
 
   @Override
+  public void await(CompletableFuture<?> future) {
+    platform.await(future);
+  }
+
+  @Override
   public Store startStore(ServerServiceDefinition service) throws IOException {
     String name = InProcessServerBuilder.generateName();
     InetSocketAddress address =
@@ -116,13 +130,14 @@ public final class MemoryNetwork implements TestNetwork {
       int host,
       Map<Integer, InetSocketAddress> stores,
       Settings settings,
+      HostFiles files,
       Frontend.Listener listener)
       throws IOException {
     Environment environment =
         new Environment(
             platform,
             channels(stores),
-            channels(Map.of()),
+            otherFrontends(host, stores.keySet()),
             push -> new MemoryPushTransport(push, pushService, platform.timers()),
             () -> provider,
             mail -> mailServer,
@@ -134,17 +149,27 @@ public final class MemoryNetwork implements TestNetwork {
             stores,
             stores.keySet(),
             settings,
-            FakeCluster.filesWithoutClips(Path.of("none")),
+            files,
             FakeCluster.OPERATOR_KEY,
             Tls.NONE,
             OwnHost.UNSEEN,
             listener);
     String name = InProcessServerBuilder.generateName();
     Server grpc = frontend.grpcServer(server(name).addTransportFilter(new LocalClient())).start();
+    Server forHosts =
+        frontend.grpcServer(server(network + host).addTransportFilter(new LocalClient())).start();
     frontends.put(
-        frontend, new Endpoints(name, grpc, new MemoryHttpClient(frontend), FIRST_WEB_PORT + host));
+        frontend,
+        new Endpoints(name, grpc, forHosts, new MemoryHttpClient(frontend), FIRST_WEB_PORT + host));
     frontend.start();
     return frontend;
+  }
+
+  private ReplicaChannels otherFrontends(int host, Set<Integer> hosts) {
+    return new ReplicaChannels(
+        Maps.toMap(
+            Sets.difference(hosts, Set.of(host)),
+            other -> channel(network + other).intercept(new SimulatedDeadlines()).build()));
   }
 
   @Override
@@ -152,6 +177,7 @@ public final class MemoryNetwork implements TestNetwork {
     Endpoints endpoints = frontends.remove(frontend);
     frontend.close();
     endpoints.grpc().shutdownNow();
+    endpoints.forHosts().shutdownNow();
     endpoints.http().disconnect();
   }
 
@@ -195,6 +221,21 @@ public final class MemoryNetwork implements TestNetwork {
           .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, CLIENT)
           .set(Connections.HELD, bytes -> {})
           .build();
+    }
+  }
+
+  /** Cancels a call when its deadline, rounded up to seconds, has passed in simulated time. */
+  private final class SimulatedDeadlines implements ClientInterceptor {
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+      ClientCall<Q, R> call = next.newCall(method, options);
+      long seconds = options.getDeadline().timeRemaining(TimeUnit.SECONDS) + 1;
+      var unused =
+          platform
+              .timers()
+              .schedule(() -> call.cancel("deadline", null), seconds, TimeUnit.SECONDS);
+      return call;
     }
   }
 

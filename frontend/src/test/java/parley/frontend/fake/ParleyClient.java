@@ -16,6 +16,7 @@ import io.grpc.stub.ClientCalls;
 import java.util.List;
 import java.util.stream.LongStream;
 import parley.proto.v1.AddPictureRequest;
+import parley.proto.v1.Clip;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
@@ -169,6 +170,30 @@ public final class ParleyClient implements AutoCloseable {
     return stream;
   }
 
+  /** Opens an AddClip with the fields of its opening, such as {@code user: 'ann'}. */
+  public UploadStream uploadingClip(String opening) {
+    UploadStream stream = new UploadStream();
+    ParleyGrpc.newStub(channel).addClip(stream);
+    stream.send(request(ParleyGrpc.getAddClipMethod(), "opening { %s }".formatted(opening)));
+    return stream;
+  }
+
+  /** Uploads a clip as a whole, such as a {@link FakeConverter#video}. */
+  public UploadStream uploadClip(String user, byte[] file) {
+    UploadStream stream = uploadingClip("user: '%s'".formatted(user));
+    stream.send(file);
+    stream.halfClose();
+    return stream;
+  }
+
+  /** Uploads a clip, and returns it once it can be posted. */
+  public Picture addClip(String user, byte[] file) {
+    String clip = "user: '%s' id: %d".formatted(user, uploadClip(user, file).picture().getId());
+    return Simulation.runUntil(
+        () -> call(ParleyGrpc.getGetPictureMethod(), clip),
+        found -> found.getClip().getState() == Clip.State.READY);
+  }
+
   public WatchStream watch(String user, String cursor) {
     return watch("user: '%s' cursor: '%s'".formatted(user, cursor));
   }
@@ -229,7 +254,7 @@ public final class ParleyClient implements AutoCloseable {
     }
   }
 
-  /** One AddPicture. */
+  /** One AddPicture or AddClip. */
   public static final class UploadStream extends ClientStream<AddPictureRequest, Picture> {
     private static final int PIECE_BYTES = 64 << 10;
 

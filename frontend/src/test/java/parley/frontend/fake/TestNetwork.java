@@ -7,8 +7,10 @@ import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
+import parley.frontend.app.HostFiles;
 
 /** Connects the stores, frontends and clients of a {@link FakeCluster}. */
 public interface TestNetwork extends AutoCloseable {
@@ -16,6 +18,9 @@ public interface TestNetwork extends AutoCloseable {
   record Store(Server server, InetSocketAddress address) {}
 
   long nanoTime();
+
+  /** Blocks a task of a frontend's blocking pool until the future is done. */
+  void await(CompletableFuture<?> future);
 
   Store startStore(ServerServiceDefinition service) throws IOException;
 
@@ -26,6 +31,7 @@ public interface TestNetwork extends AutoCloseable {
       int host,
       Map<Integer, InetSocketAddress> stores,
       Settings settings,
+      HostFiles files,
       Frontend.Listener listener)
       throws IOException;
 
