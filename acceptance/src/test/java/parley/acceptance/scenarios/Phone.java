@@ -167,7 +167,13 @@ final class Phone implements AutoCloseable {
           () -> Boolean.TRUE.equals(reader.run("return " + condition, arguments)));
     } catch (StallException e) {
       throw new AssertionError(
-          username + " sees " + reader.run("return `${location}\\n${document.body.innerText}`"), e);
+          "%s waits in vain for %s %s at %s"
+              .formatted(
+                  username,
+                  condition,
+                  List.of(arguments),
+                  reader.run("return `${location}\\n${document.body.innerText}`")),
+          e);
     }
     return this;
   }
