@@ -7,6 +7,10 @@
   let requests = 0;
   const send = fetch;
   window.fetch = (...parameters) => {
+    // Saving the page for outages has no deadline, and no view waits for it.
+    if (String(parameters[0]).startsWith(`${location.origin}/static/`)) {
+      return send(...parameters);
+    }
     requests++;
     return send(...parameters).finally(() => requests--);
   };
