@@ -14,7 +14,7 @@ public final class PostingKeys {
    * Raise this when the keys of stored entries change. Replicas then build their posting index
    * again.
    */
-  public static final int VERSION = 5;
+  public static final int VERSION = 6;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
@@ -274,7 +274,8 @@ public final class PostingKeys {
   }
 
   private static long[] ofPost(Command.Post post, GroupRef group, ToIntFunction<String> ids) {
-    long[] posts = ofAuthor(ids.applyAsInt(post.author()), group);
+    int author = ids.applyAsInt(post.author());
+    long[] posts = ofAuthor(author, group);
     List<String> tags = TextLinks.tags(post.text());
     if (post.more().isEmpty() && tags.isEmpty()) {
       return posts;
@@ -302,6 +303,11 @@ public final class PostingKeys {
       tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
     }
     picturesOf(post).forEach(keys);
+    // A profile does not show the replies of others in its followers-only threads.
+    if (!more.pictures().isEmpty() && (!group.isFollowers() || group.id() == author)) {
+      keys.add(
+          group.isNone() ? PostingKind.MEDIA.key(author) : PostingKind.GROUP_MEDIA.key(group.id()));
+    }
     return keys.build().distinct().toArray();
   }
 

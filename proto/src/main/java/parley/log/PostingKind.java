@@ -119,7 +119,11 @@ public enum PostingKind {
   /** The same for the posts in all groups and followers-only threads. */
   GROUP_QUOTES,
   /** The posts of others that quote a user without answering that user. */
-  QUOTE_NOTICES;
+  QUOTE_NOTICES,
+  /** The public posts of a user with pictures or a clip. */
+  MEDIA,
+  /** The same for a group. Under a user's id: that user's own followers-only posts. */
+  GROUP_MEDIA;
 
   /**
    * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot
@@ -211,7 +215,13 @@ public enum PostingKind {
         || NOTICES.has(key)
         || REPLY_NOTICES.has(key)
         || QUOTE_NOTICES.has(key)
-        || PICTURE.has(key);
+        || PICTURE.has(key)
+        || hasMedia(key);
+  }
+
+  /** Tells whether a list has the posts of a user or a group with pictures or a clip. */
+  public static boolean hasMedia(long key) {
+    return MEDIA.has(key) || GROUP_MEDIA.has(key);
   }
 
   /** Returns the key of the edits of a list that {@link #followsText}. */

@@ -47,6 +47,7 @@ class PostingKeysTest {
             PostingKind.EDITED.key(0),
             PostingKind.picture(cat.file()),
             PostingKind.edits(PostingKind.picture(cat.file())),
+            PostingKind.edits(PostingKind.MEDIA.key(0)),
             PostingKind.edits(PostingKind.REPLY_NOTICES.key(1)),
             PostingKind.edits(PostingKind.NOTICES.key(2)),
             PostingKind.edits(PostingKind.tag("tea")));
@@ -117,7 +118,7 @@ class PostingKeysTest {
         .containsExactly(
             shown, PostingKind.UPLOADS.key(1), PostingKind.UPLOADS.key(PostingKind.EVERYBODY));
     assertThat(of(post("bob", "look", More.NONE.withPictures(List.of(cat, cat)))))
-        .containsExactly(PostingKind.POSTS.key(1), shown);
+        .containsExactly(PostingKind.POSTS.key(1), shown, PostingKind.MEDIA.key(1));
     assertThat(of(new Command.SetProfile("bob", new Command.Profile("", "", cat))))
         .containsExactly(shown);
     assertThat(of(new Command.SetProfile("bob", Command.Profile.EMPTY))).isEmpty();

@@ -22,7 +22,10 @@ enum Exemption {
   RETENTION_PREVIEW(Bound.EXPENSIVE_LANE),
   /** The response itself grows, up to 4,096 later messages. */
   WHOLE_CONVERSATION(Bound.SMALL_QUERIES),
-  /** No posting list has the posts with pictures, or with two tags. At most 100 pages are tried. */
+  /**
+   * No posting list has everybody's posts with pictures, or those with two tags. At most 100 pages
+   * are tried.
+   */
   UNINDEXED_FILTER(Bound.SMALL_QUERIES),
   /** A new link is checked against the limit of 10,000, and drops stale invitations. */
   NEW_LINK(Bound.ONE_COMMAND),

@@ -71,6 +71,7 @@ final class Population {
     store.follow("bob", "ann");
     store.follow("leaver", "ann");
     store.follow("troll", "star");
+    post("star", "photo", withPicture());
     long quiet = name("quiet", post("bob", "needle #rare", More.NONE));
     reply("ann", quiet, "bob");
     store.react("ann", Kind.LIKE, quiet);
@@ -133,6 +134,7 @@ final class Population {
   private void addGroups() {
     GroupRef club = store.createGroup("club", "star", "ann");
     name("club", club.id() + 1L);
+    store.commitIn(club, Deed.NONE, newPost("star", "photo", withPicture()));
     for (String fan : fans) {
       store.createGroup("of" + fan, fan);
       store.commitIn(club, Deed.NONE, new Command.SetMembership("star", fan, GroupRole.MEMBER));
@@ -172,6 +174,12 @@ final class Population {
       store.react(fan, Kind.BOOST, viral);
     }
     fans.forEach(fan -> name("lastLike", store.react(fan, Kind.LIKE, viral)));
+  }
+
+  private More withPicture() {
+    long upload = store.addPicture("star", "");
+    return More.NONE.withPictures(
+        List.of(((Command.AddPicture) store.command(upload)).picture().withUpload(upload)));
   }
 
   private long reply(String author, long parent, String parentAuthor) {

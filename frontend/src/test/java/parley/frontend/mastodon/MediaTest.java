@@ -158,8 +158,12 @@ class MediaTest extends MastodonTest {
     for (int i = 0; i < 10_000; i++) {
       cluster.store().post("alice", "without");
     }
-    assertThat(http.get(album).body()).contains("continue with max_id=" + first);
-    assertThat(ids("", "GET " + album + "&max_id=" + first)).containsExactly(shown.get(1));
+    assertThat(ids("", "GET " + album)).containsExactly(shown.get(1));
+
+    String everybody = "/api/v1/timelines/public?only_media=true&limit=1";
+    assertThat(ids("", "GET " + everybody + "&min_id=1")).containsExactly(shown.get(0));
+    assertThat(http.get(everybody).body()).contains("continue with max_id=" + first);
+    assertThat(ids("", "GET " + everybody + "&max_id=" + first)).containsExactly(shown.get(1));
   }
 
   @Test

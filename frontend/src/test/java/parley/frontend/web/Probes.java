@@ -87,7 +87,8 @@ record Probes(
   private Stream<Probe> variants(Probe probe) {
     if (probe instanceof Probe.Call call) {
       Message request = call.messages().get(0);
-      Map<String, Object> values = Map.of("page_size", 1, "list", list, "tag", word);
+      Map<String, Object> values =
+          Map.of("page_size", 1, "list", list, "tag", word, "only_media", true);
       return request.getDescriptorForType().getFields().stream()
           .filter(field -> values.containsKey(field.getName()))
           .map(field -> request.toBuilder().setField(field, values.get(field.getName())).build())
@@ -100,6 +101,9 @@ record Probes(
             Stream.of(
                 address,
                 address.replace("/accounts/1", "/accounts/" + account),
+                address.replace("/accounts/1/statuses?", "/accounts/1/statuses?only_media=true&"),
+                address.replace(
+                    "/accounts/1/statuses?", "/accounts/" + account + "/statuses?only_media=true&"),
                 address.replace(
                     "/accounts/1/statuses?", "/accounts/" + account + "/statuses?pinned=true&"),
                 address.replace("/v2/search?", "/v2/search?account_id=" + account + "&")),
@@ -228,7 +232,7 @@ record Probes(
           Optional.ofNullable(Map.of("choices", 0, "number", 1, "days", 1).get(field.getName()));
       case STRING -> text(field, name);
       case LONG -> Optional.of(isIndex(field) ? index : 1L);
-      case BOOLEAN -> Optional.of(true);
+      case BOOLEAN -> Optional.of(true).filter(it -> !field.getName().equals("only_media"));
       case BYTE_STRING ->
           Optional.of(
               message instanceof AddDocumentRequest.Builder

@@ -42,6 +42,15 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
       } else if (PostingKind.QUOTES.has(key)) {
         lists.set(
             i, quotes().list(PostingKind.behind(key), IndexRange.of(request), request.getLimit()));
+      } else if (PostingKind.hasMedia(key)) {
+        long after = mediaVisibleAfter(key);
+        if (after > request.getBehindIndex()) {
+          lists.set(
+              i,
+              IndexRange.of(request)
+                  .within(after, Long.MAX_VALUE)
+                  .list(reads, key, request.getLimit()));
+        }
       } else if (counterparts.length > 0) {
         lists.set(
             i,
@@ -54,6 +63,18 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
       }
     }
     return lists;
+  }
+
+  /** Returns the index after which the caller may read a list of media. */
+  private long mediaVisibleAfter(long key) {
+    int owner = (int) key;
+    if (PostingKind.GROUP_MEDIA.has(key) && visibility.role(owner).isMember()) {
+      return 0;
+    }
+    if (!visibility.knows(owner) || !visibility.mayRead(reads.graph().name(owner))) {
+      return Long.MAX_VALUE;
+    }
+    return PostingKind.MEDIA.has(key) ? 0 : visibility.readsThreadsAfter(owner);
   }
 
   private List<List<Long>> read(long[] keys) {
@@ -138,7 +159,8 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     if (PostingKind.POLLS.has(key)) {
       return Deed.isHost(request.getCaller());
     }
-    if (PostingKind.hasVotes(key)) {
+    // The length of a list of media would count posts that the caller may not read.
+    if (PostingKind.hasVotes(key) || PostingKind.hasMedia(key)) {
       return false;
     }
     if (PostingKind.isGroupPosts(key)) {

@@ -55,7 +55,9 @@ final class RandomTexts {
             .flatMap(
                 user ->
                     LongStream.of(
-                        PostingKind.NOTICES.key(user), PostingKind.REPLY_NOTICES.key(user))));
+                        PostingKind.MEDIA.key(user),
+                        PostingKind.NOTICES.key(user),
+                        PostingKind.REPLY_NOTICES.key(user))));
   }
 
   /** Returns the marks in a text. */

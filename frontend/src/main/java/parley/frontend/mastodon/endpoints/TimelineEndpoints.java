@@ -19,6 +19,7 @@ import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.log.TextLinks;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
@@ -114,7 +115,8 @@ final class TimelineEndpoints {
 
     long id = request.id();
     if (!request.flag("pinned") && request.value("tagged").isEmpty()) {
-      return ofAuthor(pageLinks, id)
+      return withMediaLists(
+              request.flag("only_media"), onlyMedia -> ofAuthor(pageLinks, id, onlyMedia))
           .exceptionallyCompose(
               why ->
                   AppErrors.hasCode(why, Status.Code.NOT_FOUND)
@@ -172,13 +174,38 @@ final class TimelineEndpoints {
         ListPostsResponse::getUsersList);
   }
 
+  /**
+   * Passes on whether only media are wanted. Until all hosts have lists of media, it asks for all
+   * posts, which {@link #page} then filters.
+   */
+  private static CompletionStage<Response> withMediaLists(
+      boolean onlyMedia, Function<Boolean, CompletionStage<Response>> read) {
+    return onlyMedia
+        ? read.apply(true)
+            .exceptionallyCompose(
+                why ->
+                    AppErrors.reason(why) == ErrorReason.UPGRADE_PENDING
+                        ? read.apply(false)
+                        : CompletableFuture.failedStage(why))
+        : read.apply(false);
+  }
+
   private static CompletionStage<Response> ofGroup(PageLinks pageLinks, Group group) {
+    AppRequest request = pageLinks.request();
+    return withMediaLists(
+        request.flag("only_media") && request.value("tagged").isEmpty(),
+        onlyMedia -> ofGroup(pageLinks, group, onlyMedia));
+  }
+
+  private static CompletionStage<Response> ofGroup(
+      PageLinks pageLinks, Group group, boolean onlyMedia) {
     AppRequest request = pageLinks.request();
     return page(
         pageLinks,
         ParleyGrpc.getListGroupPostsMethod(),
         ListGroupPostsRequest.newBuilder()
             .setGroup(group.getName())
+            .setOnlyMedia(onlyMedia)
             .setTag(request.value("tagged"))
             .setPageSize(pageLinks.limit())
             .setRange(pageLinks.range())
@@ -198,13 +225,15 @@ final class TimelineEndpoints {
             SearchPostsRequest.newBuilder().setTag(request.value("tagged")).setAuthor(author));
   }
 
-  private static CompletionStage<Response> ofAuthor(PageLinks pageLinks, long id) {
+  private static CompletionStage<Response> ofAuthor(
+      PageLinks pageLinks, long id, boolean onlyMedia) {
     AppRequest request = pageLinks.request();
     return page(
         pageLinks,
         ParleyGrpc.getListPostsMethod(),
         ListPostsRequest.newBuilder()
             .setAuthorId(id)
+            .setOnlyMedia(onlyMedia)
             .setPageSize(pageLinks.limit())
             .setRange(pageLinks.range())
             .setViewer(request.viewer())

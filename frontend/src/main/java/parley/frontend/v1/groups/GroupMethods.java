@@ -8,6 +8,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
+import parley.frontend.v1.pages.MediaPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostDetails;
@@ -231,6 +232,13 @@ public record GroupMethods(Pages pages) {
     String tag = request.getTag().isEmpty() ? "" : InputRules.tag("tag", request.getTag());
     Stretch stretch =
         pages.range(call, ResumeToken.GROUP_POSTS, request.getPageToken(), request.getRange());
+    if (request.getOnlyMedia()) {
+      if (request.getOwn() || !tag.isEmpty() || !request.getQuery().isEmpty()) {
+        throw new InvalidInput(
+            "only_media", "'only_media' can't be combined with query, tag or own");
+      }
+      call.requireFormat(EntryCodec.CLIP_FORMAT);
+    }
     if (request.getOwn()) {
       return new OwnGroupPosts(pages).list(call, request, stretch, size);
     }
@@ -250,6 +258,10 @@ public record GroupMethods(Pages pages) {
             .details(call, viewer)
             .withUsers(request.getWithUsers())
             .withParents(request.getWithParents());
+    if (request.getOnlyMedia()) {
+      return call.ask(
+          viewer.reader(call), new MediaPage(stretch, size, details).ofGroup(group.ref().id()));
+    }
     TimelinePage page =
         call.await(
             then ->

@@ -9,6 +9,7 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.AnnouncementReader;
+import parley.frontend.v1.pages.MediaPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.ResumeToken;
@@ -25,6 +26,7 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.store.HistoryRequest;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListHomeTimelineResponse;
@@ -67,6 +69,11 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
     NamedUser author =
         NamedUser.checked(services.rules(), "author", request.getAuthor(), request.getAuthorId());
     int size = PageSize.of(request.getPageSize());
+    if (request.getOnlyMedia()) {
+      ReadBarrier.whenKnown(
+          call, EntryCodec.CLIP_FORMAT, () -> listMedia(call, request, author, size));
+      return;
+    }
     HistoryRequest.Builder which =
         HistoryRequest.newBuilder()
             .setAuthor(author.name())
@@ -96,6 +103,37 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
                             .addAllUsers(page.users())
                             .setNextPageToken(page.nextPageToken())
                             .build())));
+  }
+
+  private void listMedia(
+      UnaryCall<?, ListPostsResponse> call, ListPostsRequest request, NamedUser author, int size) {
+    ProfilesRequest.Builder who = ProfilesRequest.newBuilder();
+    author.id().ifPresentOrElse(who::addIds, () -> who.addNames(author.name()));
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.POSTS,
+        request.getPageToken(),
+        request.getRange(),
+        (stretch, viewer) ->
+            call.ask(
+                call.reader(),
+                Queries.profiles(who),
+                found -> {
+                  if (found.isEmpty()) {
+                    call.fail(CallError.noUser(author));
+                    return;
+                  }
+                  MediaPage page =
+                      new MediaPage(
+                          stretch,
+                          size,
+                          pages.details(call, viewer).withUsers(request.getWithUsers()));
+                  call.ask(
+                      call.reader(),
+                      page.ofAuthor(found.get(0).getId(), request.getWithoutReplies()),
+                      call::reply);
+                }));
   }
 
   void listHomeTimeline(

@@ -30,6 +30,8 @@ final class PostingMerge implements PostingPart.Cursor {
           PostingKind.OTHER_NOTICES,
           PostingKind.TAG,
           PostingKind.GROUP_TAG,
+          PostingKind.MEDIA,
+          PostingKind.GROUP_MEDIA,
           PostingKind.EDITS);
 
   /** The cursors that have postings left, in the order of the timeline. */
