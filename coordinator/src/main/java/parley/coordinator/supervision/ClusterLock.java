@@ -17,18 +17,26 @@ public interface ClusterLock {
     void run(CompletionStage<?> lost) throws IOException, InterruptedException;
   }
 
-  /**
-   * Runs a task while holding the lock. Does not wait for the lock.
-   *
-   * @return false if another host holds the lock, or if the cluster cannot be asked now
-   */
-  boolean tryRun(Task task) throws IOException, InterruptedException;
+  /** How a task competes with others for the lock. */
+  enum Claim {
+    /** Takes only a free lock, and loses it to {@link #INTERRUPTING}. */
+    YIELDING,
+    /** Takes only a free lock. */
+    IF_FREE,
+    /** Waits in a queue that all hosts share. */
+    IN_TURN,
+    /** Waits likewise, but not for a holder that is {@link #YIELDING}. */
+    INTERRUPTING,
+    /** Makes any holder lose the lock, and passes the queue. Waits a few seconds at most. */
+    PREEMPTING
+  }
 
   /**
-   * Runs a task likewise, but first makes the present holder lose the lock. Waits a few seconds at
-   * most.
+   * Runs a task while holding the lock.
    *
-   * @return false if another host was faster, or if the cluster cannot be asked now
+   * @param cancelled ends the wait when it completes, or counts as the loss of the lock
+   * @return false if the task has not got the lock, or if the cluster cannot be asked now
    */
-  boolean preempt(Task task) throws IOException, InterruptedException;
+  boolean run(Claim claim, CompletionStage<?> cancelled, Task task)
+      throws IOException, InterruptedException;
 }

@@ -21,6 +21,7 @@ import parley.common.BackupState;
 import parley.common.config.BackupSettings;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Printable;
+import parley.coordinator.supervision.ClusterLock.Claim;
 import parley.coordinator.supervision.HelperProcess.Outcome;
 import parley.coordinator.supervision.HelperProcess.Result;
 
@@ -44,6 +45,11 @@ public final class DailyBackups {
   /** An election or a restart may cause fewer failures in a row, and needs no operator. */
   private static final int FAILURES_REPORTED = 3;
 
+  private static final int INTERRUPTIONS_MAX = 3;
+
+  /** An hour of polling. Conversions that follow each other may never leave the lock free. */
+  private static final long YIELDING_CLAIMS_MAX = TimeUnit.HOURS.toMillis(1) / POLL_MS;
+
   /** Runs one program to its end. */
   interface Runner {
     Result run(ProcessBuilder program, Duration limit) throws IOException, InterruptedException;
@@ -55,6 +61,8 @@ public final class DailyBackups {
   private final LongSupplier clockMs;
   private BackupState state;
   private int failures;
+  private int interruptions;
+  private long claims;
 
   DailyBackups(Path script, HostArguments host, BackupSettings settings, LongSupplier clockMs) {
     this.script = script;
@@ -97,7 +105,8 @@ public final class DailyBackups {
     while (true) {
       tenth.pause(failures == 0 ? POLL_MS : retries.afterMs(failures));
       try {
-        while (hasWork() && !tenth.tryRun(helper -> attempt(helper::run, helper.cancelled()))) {
+        while (hasWork()
+            && !tenth.tryRun(nextClaim(), helper -> attempt(helper::run, helper.cancelled()))) {
           tenth.pause(POLL_MS);
         }
       } catch (IOException | RuntimeException e) {
@@ -105,6 +114,13 @@ public final class DailyBackups {
         fail("a program could not start; see the coordinator's log");
       }
     }
+  }
+
+  /** Counts a request for the lock. A backup yields to conversions only for so long. */
+  Claim nextClaim() {
+    return interruptions < INTERRUPTIONS_MAX && claims++ < YIELDING_CLAIMS_MAX
+        ? Claim.YIELDING
+        : Claim.IN_TURN;
   }
 
   /** Returns whether a step is due. Forgets the last backup if its file is gone. */
@@ -141,9 +157,13 @@ public final class DailyBackups {
     }
     if (failure.isEmpty()) {
       failures = 0;
+      interruptions = 0;
+      claims = 0;
       save(state.with(state.madeMs(), state.madeMs(), ""));
     } else if (preempted.toCompletableFuture().isDone()) {
-      log.info("The backup gave way to service.command, or lost its ZooKeeper lock");
+      interruptions++;
+      log.info(
+          "The backup gave way to a conversion or service.command, or lost its ZooKeeper lock");
     } else {
       fail(failure.get());
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * @param cancelled kills the process when it completes
  * @param defaultLimit kills a process that has no limit of its own
  */
-record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration defaultLimit) {
+public record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration defaultLimit) {
   /** Long enough for a busy machine. */
   private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
 
@@ -37,7 +37,8 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration default
     this(folder, cancelled, DEFAULT_LIMIT);
   }
 
-  enum Outcome {
+  /** Why a process has ended. */
+  public enum Outcome {
     SUCCEEDED,
     FAILED,
     TIMED_OUT,
@@ -50,8 +51,16 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration default
     }
   }
 
-  /** How a process has ended, and the end of its standard output unless that was redirected. */
-  record Result(Outcome outcome, String output) {}
+  /**
+   * How a process has ended, and the end of its standard output unless that was redirected.
+   *
+   * @param status the exit status; -1 if there was no process
+   */
+  public record Result(Outcome outcome, String output, int status) {
+    Result(Outcome outcome, String output) {
+      this(outcome, output, -1);
+    }
+  }
 
   /** Runs the builder's command, and returns or throws only after the process has ended. */
   Outcome run(ProcessBuilder builder) throws IOException, InterruptedException {
@@ -59,7 +68,8 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration default
   }
 
   /** Runs the builder's command likewise, and kills it and its descendants at the time limit. */
-  Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
+  public Result run(ProcessBuilder builder, Duration limit)
+      throws IOException, InterruptedException {
     // Each of these tools replaces itself with the next one.
     List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "nice"));
     command.addAll(List.of("flock", "--nonblock", "--no-fork"));
@@ -83,7 +93,9 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration default
       process.onExit().join();
     }
     return new Result(
-        outcome, output.completeOnTimeout("", OUTPUT_WAIT_MS, TimeUnit.MILLISECONDS).join());
+        outcome,
+        output.completeOnTimeout("", OUTPUT_WAIT_MS, TimeUnit.MILLISECONDS).join(),
+        process.exitValue());
   }
 
   private static void kill(Process process) {

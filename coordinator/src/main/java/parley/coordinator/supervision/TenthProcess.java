@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.coordinator.supervision.ClusterLock.Claim;
 
 /**
- * Runs a coordinator's background jobs, such as class archives and backups, as the cluster's tenth
+ * Runs background jobs, such as class archives, backups and conversions, as the cluster's tenth
  * process. A job runs one process at a time, which may be killed at any moment. Thread-safe.
  */
 public final class TenthProcess implements AutoCloseable {
@@ -20,7 +23,7 @@ public final class TenthProcess implements AutoCloseable {
   private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
   /** Work that starts processes, all through the given helper. */
-  interface Job {
+  public interface Job {
     void run(HelperProcess helper) throws IOException, InterruptedException;
   }
 
@@ -60,7 +63,7 @@ public final class TenthProcess implements AutoCloseable {
    * Waits between two attempts. Throws after {@link #close}, even if a library has cleared the
    * interrupt.
    */
-  void pause(long ms) throws InterruptedException {
+  public void pause(long ms) throws InterruptedException {
     if (closed.await(ms, TimeUnit.MILLISECONDS)) {
       throw new InterruptedException("the coordinator stops");
     }
@@ -72,12 +75,23 @@ public final class TenthProcess implements AutoCloseable {
    * @return false if a job is running on any host, or if this host does not serve yet
    */
   boolean tryRun(Job job) throws IOException, InterruptedException {
-    return hostServes() && lock.tryRun(lost -> job.run(new HelperProcess(arguments.data(), lost)));
+    return tryRun(Claim.IF_FREE, job);
+  }
+
+  /** Runs a job likewise, but with the given claim. */
+  boolean tryRun(Claim claim, Job job) throws IOException, InterruptedException {
+    return hostServes() && run(claim, new CompletableFuture<>(), job);
   }
 
   /** Runs an urgent job likewise, after killing the process of any other job on any host. */
   boolean preempt(Job job) throws IOException, InterruptedException {
-    return lock.preempt(lost -> job.run(new HelperProcess(arguments.data(), lost)));
+    return run(Claim.PREEMPTING, new CompletableFuture<>(), job);
+  }
+
+  /** Runs a job on the caller's thread, as {@link ClusterLock#run} does. */
+  public boolean run(Claim claim, CompletionStage<?> cancelled, Job job)
+      throws IOException, InterruptedException {
+    return lock.run(claim, cancelled, lost -> job.run(new HelperProcess(arguments.data(), lost)));
   }
 
   private boolean hostServes() {

@@ -2,7 +2,9 @@ package parley.coordinator.zookeeper;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -24,6 +26,12 @@ import parley.coordinator.supervision.ClusterLock;
 public final class ZooKeeperLock implements ClusterLock {
   static final String PATH = "/parley/tenth-process";
 
+  /** Release 1.1 knows only {@link #PATH}, so its jobs neither queue nor yield. */
+  static final String QUEUE = PATH + "-queue";
+
+  /** Exists while the holder yields. Deleting it asks the holder to give up. */
+  private static final String YIELDS = PATH + "-yields";
+
   /** Longer than it takes to notice and kill a hung coordinator, whose helper ends with it. */
   private static final int SESSION_MS = 30_000;
 
@@ -35,16 +43,6 @@ public final class ZooKeeperLock implements ClusterLock {
 
   public ZooKeeperLock(ClusterConfig config) {
     connect = config.zooKeeperConnectString();
-  }
-
-  @Override
-  public boolean tryRun(Task task) throws IOException, InterruptedException {
-    return run(task, false);
-  }
-
-  @Override
-  public boolean preempt(Task task) throws IOException, InterruptedException {
-    return run(task, true);
   }
 
   /** Asks the holder to give up. A dead host cannot, so its node is deleted after a short wait. */
@@ -61,9 +59,12 @@ public final class ZooKeeperLock implements ClusterLock {
     }
   }
 
-  private boolean run(Task task, boolean preempts) throws IOException, InterruptedException {
+  @Override
+  public boolean run(Claim claim, CompletionStage<?> cancelled, Task task)
+      throws IOException, InterruptedException {
     CountDownLatch connected = new CountDownLatch(1);
     CompletableFuture<Void> lost = new CompletableFuture<>();
+    cancelled.thenRun(() -> lost.complete(null));
     Watcher states =
         event -> {
           if (event.getState() == KeeperState.SyncConnected) {
@@ -77,11 +78,21 @@ public final class ZooKeeperLock implements ClusterLock {
       if (!connected.await(CONNECT_SECONDS_MAX, TimeUnit.SECONDS)) {
         return false;
       }
-      if (preempts) {
-        evict(session);
+      if (claim == Claim.IN_TURN || claim == Claim.INTERRUPTING) {
+        if (!takeInTurn(session, claim, lost)) {
+          return false;
+        }
+      } else {
+        if (claim == Claim.PREEMPTING) {
+          enqueue(session, "first-");
+          evict(session);
+        }
+        create(session, PATH, CreateMode.EPHEMERAL);
       }
-      // The services create the parent when they register.
-      session.create(PATH, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+      if (claim == Claim.YIELDING) {
+        create(session, YIELDS, CreateMode.EPHEMERAL);
+        session.getData(YIELDS, event -> lost.complete(null), null);
+      }
       Stat node = session.exists(PATH, event -> lost.complete(null));
       if (node == null
           || node.getVersion() > 0
@@ -96,5 +107,48 @@ public final class ZooKeeperLock implements ClusterLock {
     } finally {
       session.close();
     }
+  }
+
+  /** Waits until this session is first in the queue and has the lock; false if it gives up. */
+  private static boolean takeInTurn(ZooKeeper session, Claim claim, CompletableFuture<?> lost)
+      throws KeeperException, InterruptedException {
+    Semaphore changes = new Semaphore(0);
+    Watcher watcher = event -> changes.release();
+    var unused = lost.thenRun(changes::release);
+    String own = enqueue(session, "turn-");
+    for (; !lost.isDone(); changes.acquire()) {
+      if (session.getChildren(QUEUE, watcher).stream().anyMatch(name -> name.compareTo(own) < 0)) {
+        continue;
+      }
+      try {
+        if (session.exists(PATH, watcher) == null) {
+          create(session, PATH, CreateMode.EPHEMERAL);
+          return true;
+        } else if (claim == Claim.INTERRUPTING && session.exists(YIELDS, watcher) != null) {
+          session.delete(YIELDS, -1);
+        }
+      } catch (KeeperException.NodeExistsException | KeeperException.NoNodeException e) {
+        log.debug("The holder has just changed: {}", e.getMessage());
+      }
+    }
+    return false;
+  }
+
+  /** Returns the name of a new place in the queue, whose order is that of the names. */
+  private static String enqueue(ZooKeeper session, String prefix)
+      throws KeeperException, InterruptedException {
+    try {
+      create(session, QUEUE, CreateMode.PERSISTENT);
+    } catch (KeeperException.NodeExistsException e) {
+      log.trace("The queue exists");
+    }
+    return create(session, QUEUE + "/" + prefix, CreateMode.EPHEMERAL_SEQUENTIAL)
+        .substring(QUEUE.length() + 1);
+  }
+
+  /** The services create {@code /parley} when they register. */
+  private static String create(ZooKeeper session, String path, CreateMode mode)
+      throws KeeperException, InterruptedException {
+    return session.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, mode);
   }
 }

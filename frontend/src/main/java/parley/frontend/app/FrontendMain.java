@@ -26,12 +26,15 @@ import parley.coordinator.address.ServiceAddress;
 import parley.coordinator.supervision.DeathListener;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
+import parley.coordinator.supervision.TenthProcess;
 import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.ZooKeeperClient;
+import parley.coordinator.zookeeper.ZooKeeperLock;
 import parley.frontend.clips.ClipConverter;
+import parley.frontend.clips.FfmpegConverter;
 import parley.frontend.https.CertificateRenewal;
 import parley.frontend.https.Challenges;
 import parley.frontend.https.Port80;
@@ -163,7 +166,7 @@ public final class FrontendMain {
           new HostFiles(
               new PictureFolder(process.folder().pictures()),
               process.folder().uploads(),
-              ClipConverter.off("it has no converter")),
+              converter(process)),
           operatorKey(process.folder(), host.at(settings.frontendPort())),
           tls,
           new HostView(
@@ -177,6 +180,15 @@ public final class FrontendMain {
           "cannot listen on %s; end what uses it, or change its port in parley.conf."
               .formatted(e.getMessage()));
     }
+  }
+
+  private static ClipConverter converter(HostProcess process) {
+    return FfmpegConverter.start(
+        process.config().settings().clips(),
+        process.config().settings().diskReserve(),
+        process.script("sandbox.sh"),
+        System.getenv().getOrDefault("PATH", "/usr/bin"),
+        new TenthProcess(process.arguments(), new ZooKeeperLock(process.config())));
   }
 
   private static Tls tls(
