@@ -35,7 +35,7 @@ public final class Pages {
   public Pages(FrontendLoop loop, FrontendServices services, PersonalRulesCache personal) {
     this.loop = loop;
     this.services = services;
-    this.marks = new ViewerMarks(services, personal);
+    this.marks = new ViewerMarks(personal);
   }
 
   /**
@@ -71,8 +71,8 @@ public final class Pages {
         .read(stretch)
         .flatMap(
             page ->
-                Query.<List<Post>>step(
-                        (isWanted, then) -> details.finish(PostingPage.posts(page.entries()), then))
+                details
+                    .finish(PostingPage.posts(page.entries()))
                     .map(posts -> new Slice<>(posts, page.next())));
   }
 

@@ -14,10 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
@@ -168,7 +168,7 @@ public final class PostDetails {
       lookUp(steps, call.reader(), new Lookup().commands(missing));
     }
     List<Post> counted = Lists.transform(shown, this::withCounts);
-    return steps.await(then -> finish(new ArrayList<>(counted), then));
+    return steps.ask(finish(List.copyOf(counted)));
   }
 
   /** Keeps a post's own text, which may be newer than the replica's. */
@@ -186,30 +186,31 @@ public final class PostDetails {
             .build();
   }
 
-  /** Continues with posts of the answers, after adding their quotes, poll results and marks. */
-  void finish(List<Post> shown, Consumer<List<Post>> then) {
+  /** Adds quotes, poll results and marks to posts of the answers. */
+  Query<List<Post>> finish(List<Post> shown) {
     List<Post> all = new ArrayList<>(shown);
     all.addAll(related.values());
-    marks.read(
-        call,
-        viewer,
-        all,
-        marked -> {
-          List<Post> finished = new ArrayList<>(shown.size());
-          // A thousand short posts may quote the same long one.
-          int quotedBytes = 0;
-          for (Post post : shown) {
-            Quote quote =
-                post.getQuoteOf() != 0 && quotedBytes < PageSize.BYTES_MAX
-                    ? quote(post.getQuoteOf(), marked)
-                    : null;
-            quotedBytes += quote == null ? 0 : quote.getSerializedSize();
-            finished.add(
-                marked.apply(
-                    withResults(quote == null ? post : post.toBuilder().setQuote(quote).build())));
-          }
-          then.accept(finished);
-        });
+    return marks
+        .of(viewer, all)
+        .as(any -> call.reader())
+        .map(
+            marked -> {
+              List<Post> finished = new ArrayList<>(shown.size());
+              // A thousand short posts may quote the same long one.
+              int quotedBytes = 0;
+              for (Post post : shown) {
+                Quote quote =
+                    post.getQuoteOf() != 0 && quotedBytes < PageSize.BYTES_MAX
+                        ? quote(post.getQuoteOf(), marked)
+                        : null;
+                quotedBytes += quote == null ? 0 : quote.getSerializedSize();
+                finished.add(
+                    marked.apply(
+                        withResults(
+                            quote == null ? post : post.toBuilder().setQuote(quote).build())));
+              }
+              return finished;
+            });
   }
 
   /** Returns null if the answers had no room for the quoted post. */
@@ -233,7 +234,7 @@ public final class PostDetails {
                     post.getPoll(),
                     results,
                     call.caller().proves(viewer.name()),
-                    marks.services().time().nowMs()))
+                    call.services().time().nowMs()))
             .build();
   }
 }

@@ -207,8 +207,9 @@ final class PostPage {
     hasEnded = true;
     List<Post> shown = new ArrayList<>(stretch.oldest() ? Lists.reverse(posts) : posts);
     shown.addAll(details.parents(shown));
-    details.finish(
-        shown,
+    call.ask(
+        reader,
+        details.finish(shown),
         finished ->
             then.accept(
                 new TimelinePage(
