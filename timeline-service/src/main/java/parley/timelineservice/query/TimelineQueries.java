@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -114,19 +115,10 @@ public final class TimelineQueries {
   }
 
   private HistoryReply.Builder readHistory(HistoryRequest request) {
-    Optional<PageQuery> page =
-        request.hasDetails()
-            ? Optional.of(
-                page(
-                    request.getDetails(),
-                    request.getCaller(),
-                    request.getNowMs(),
-                    request.getWithGroups()))
-            : Optional.empty();
-    Visibility visibility =
-        admit(
-            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
-    return new HistoryQuery(request, reads, page, visibility).answer();
+    Function<String, Visibility> rights =
+        viewer -> admit(request.getCaller(), viewer, request.getNowMs(), request.getWithGroups());
+    Optional<PageQuery> page = page(request.hasDetails(), request.getDetails(), rights);
+    return new HistoryQuery(request, reads, page, rights.apply(request.getViewer())).answer();
   }
 
   public LookupReply lookup(LookupRequest request) {
@@ -147,21 +139,13 @@ public final class TimelineQueries {
   }
 
   private LookupReply.Builder readLookup(LookupRequest request) {
-    Visibility visibility =
-        admit(
-            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
+    Function<String, Visibility> rights =
+        viewer -> admit(request.getCaller(), viewer, request.getNowMs(), request.getWithGroups());
+    Visibility visibility = rights.apply(request.getViewer());
     if (request.getCountedTagsCount() > 0) {
       return new TagWeeksQuery(request, reads, visibility).answer().toBuilder();
     }
-    Optional<PageQuery> page =
-        request.hasDetails()
-            ? Optional.of(
-                page(
-                    request.getDetails(),
-                    request.getCaller(),
-                    request.getNowMs(),
-                    request.getWithGroups()))
-            : Optional.empty();
+    Optional<PageQuery> page = page(request.hasDetails(), request.getDetails(), rights);
     return new LookupQuery(request, reads, visibility, page).answer();
   }
 
@@ -180,15 +164,13 @@ public final class TimelineQueries {
     }
   }
 
-  private PageQuery page(
-      HistoryRequest.Details details, String caller, long nowMs, boolean withGroups) {
+  private Optional<PageQuery> page(
+      boolean isWanted, HistoryRequest.Details details, Function<String, Visibility> rights) {
     String muting = details.getIsOwn() ? details.getViewer() : "";
-    return new PageQuery(
-        details,
-        reads,
-        encoder,
-        admit(caller, "", nowMs, withGroups),
-        () -> Visibility.of(reads.graph(), caller, muting, nowMs, withGroups));
+    return isWanted
+        ? Optional.of(
+            new PageQuery(details, reads, encoder, rights.apply(""), () -> rights.apply(muting)))
+        : Optional.empty();
   }
 
   public UsersReply users(UsersRequest request) {
