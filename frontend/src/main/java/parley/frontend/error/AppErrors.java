@@ -16,6 +16,16 @@ import parley.proto.v1.ErrorReason;
  */
 public final class AppErrors {
 
+  /**
+   * With these errors, {@code parley.v1} says that the caller can read no such group or message.
+   */
+  public static final Set<Status.Code> NOT_READABLE =
+      Set.of(
+          Status.Code.NOT_FOUND,
+          Status.Code.UNAUTHENTICATED,
+          Status.Code.PERMISSION_DENIED,
+          Status.Code.FAILED_PRECONDITION);
+
   private AppErrors() {}
 
   /** Creates the error for a request that Parley cannot fulfil. Apps show its text. */

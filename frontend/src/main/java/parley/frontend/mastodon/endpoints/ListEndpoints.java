@@ -30,7 +30,7 @@ final class ListEndpoints {
 
   static Response all(AppRequest request) {
     JsonArray lists = matching(request, list -> true);
-    request.groups().joined().forEach(group -> lists.add(GroupEndpoints.listEntity(group)));
+    request.groups().joined("").forEach(group -> lists.add(GroupEndpoints.listEntity(group)));
     return Response.json(lists);
   }
 

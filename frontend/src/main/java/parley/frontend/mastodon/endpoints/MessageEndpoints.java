@@ -5,7 +5,6 @@ import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,14 +30,6 @@ import parley.proto.v1.TalkMessage;
  * the paths of posts. So {@link StatusEndpoints} comes here when it finds no post at an index.
  */
 final class MessageEndpoints {
-  /** With these errors, {@code parley.v1} says that the caller can read no message at an index. */
-  private static final Set<Status.Code> NO_MESSAGE =
-      Set.of(
-          Status.Code.NOT_FOUND,
-          Status.Code.UNAUTHENTICATED,
-          Status.Code.PERMISSION_DENIED,
-          Status.Code.FAILED_PRECONDITION);
-
   /**
    * A message that the app's user may read, and its talk as it is now.
    *
@@ -82,7 +73,8 @@ final class MessageEndpoints {
     if (request.viewer().isEmpty()) {
       return Optional.empty();
     }
-    return AppErrors.unless(NO_MESSAGE, () -> list(request, index, PageLinks.only(index), 1))
+    return AppErrors.unless(
+            AppErrors.NOT_READABLE, () -> list(request, index, PageLinks.only(index), 1))
         .flatMap(
             page ->
                 texts(page)

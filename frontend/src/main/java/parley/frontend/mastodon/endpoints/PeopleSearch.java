@@ -109,7 +109,7 @@ final class PeopleSearch {
     Stream<Group> joined =
         hasAll
             ? groups.stream().filter(AccountEntities::isMember)
-            : request.groups().joinedMatching(name).stream();
+            : request.groups().joined(name).stream();
     first.addAll(joined.map(this::asUser).filter(isFurther).toList());
     ForwardPage.Source<User> further =
         ForwardPage.source(

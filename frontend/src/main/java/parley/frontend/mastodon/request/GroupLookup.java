@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -27,12 +26,6 @@ import parley.proto.v1.Post;
  */
 public record GroupLookup(AppRequest request) {
   private static final String LIST_PREFIX = "group:";
-  private static final Set<Status.Code> NO_GROUP =
-      Set.of(
-          Status.Code.NOT_FOUND,
-          Status.Code.UNAUTHENTICATED,
-          Status.Code.PERMISSION_DENIED,
-          Status.Code.FAILED_PRECONDITION);
 
   /** Returns the id of the list that stands for a group. */
   public static String listId(long group) {
@@ -78,10 +71,6 @@ public record GroupLookup(AppRequest request) {
     return list(ListGroupsRequest.newBuilder().setMine(true));
   }
 
-  public List<Group> joined() {
-    return joinedOrRequested().stream().filter(AccountEntities::isMember).toList();
-  }
-
   /** Finds a post of the app's user in a group, even in one that the user has left. */
   public Optional<Post> ownPost(long index) {
     if (index < 1 || index == Long.MAX_VALUE) {
@@ -94,7 +83,8 @@ public record GroupLookup(AppRequest request) {
         .flatMap(page -> page.getPostsList().stream().findFirst());
   }
 
-  public List<Group> joinedMatching(String query) {
+  /** Reads the groups that the user is in. An empty query matches all. */
+  public List<Group> joined(String query) {
     return list(ListGroupsRequest.newBuilder().setMine(true).setQuery(query)).stream()
         .filter(AccountEntities::isMember)
         .toList();
@@ -107,13 +97,8 @@ public record GroupLookup(AppRequest request) {
 
   /** Reads the first page of the same. */
   public CompletionStage<ListGroupsResponse> matchingAsync(String query, int count) {
-    return find(
-            ParleyGrpc.getListGroupsMethod(),
-            ListGroupsRequest.newBuilder()
-                .setQuery(query)
-                .setPageSize(Math.min(count, ForwardPage.WIDEST))
-                .build())
-        .thenApply(found -> found.orElse(ListGroupsResponse.getDefaultInstance()));
+    return pageAsync(
+        ListGroupsRequest.newBuilder().setQuery(query), Math.min(count, ForwardPage.WIDEST), "");
   }
 
   /**
@@ -140,17 +125,18 @@ public record GroupLookup(AppRequest request) {
   }
 
   private List<Group> list(ListGroupsRequest.Builder which, int size) {
-    ForwardPage.Source<Group> groups =
-        (pageSize, token) ->
-            request
-                .await(
-                    () ->
-                        find(
-                            ParleyGrpc.getListGroupsMethod(),
-                            ForwardPage.forPage(which.build(), pageSize, token)))
-                .map(page -> new ForwardPage<>(page.getGroupsList(), page.getNextPageToken()))
-                .orElse(new ForwardPage<>(List.of(), ""));
-    return ForwardPage.first(groups, size);
+    return ForwardPage.first(
+        (pageSize, token) -> {
+          ListGroupsResponse page = request.await(() -> pageAsync(which, pageSize, token));
+          return new ForwardPage<>(page.getGroupsList(), page.getNextPageToken());
+        },
+        size);
+  }
+
+  private CompletionStage<ListGroupsResponse> pageAsync(
+      ListGroupsRequest.Builder which, int size, String token) {
+    return find(ParleyGrpc.getListGroupsMethod(), ForwardPage.forPage(which.build(), size, token))
+        .thenApply(found -> found.orElse(ListGroupsResponse.getDefaultInstance()));
   }
 
   private <Q, R> CompletionStage<Optional<R>> find(MethodDescriptor<Q, R> method, Q question) {
@@ -159,7 +145,7 @@ public record GroupLookup(AppRequest request) {
         .thenApply(Optional::of)
         .exceptionallyCompose(
             why ->
-                NO_GROUP.contains(Status.fromThrowable(why).getCode())
+                AppErrors.NOT_READABLE.contains(Status.fromThrowable(why).getCode())
                     ? CompletableFuture.completedStage(Optional.empty())
                     : CompletableFuture.failedStage(why));
   }
