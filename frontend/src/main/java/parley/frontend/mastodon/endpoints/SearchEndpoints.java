@@ -1,7 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,10 +56,10 @@ final class SearchEndpoints {
       statuses = request.statuses(posts, authors);
     }
     boolean lacksPosts = budget.hasTimedOut();
-    JsonArray tags =
+    List<JsonText> tags =
         wants(request, "hashtags") && !isLink
             ? TagEndpoints.search(request, pageLinks, budget)
-            : new JsonArray();
+            : List.of();
     // Apps would report an empty result as "nothing found", but they show an error.
     if (lacksPosts && accounts.isEmpty() && statuses.isEmpty() && tags.isEmpty()) {
       throw Status.UNAVAILABLE
@@ -73,10 +71,7 @@ final class SearchEndpoints {
     JsonText found =
         JsonText.of("accounts", JsonText.array(accounts))
             .with("statuses", JsonText.array(statuses))
-            .with(
-                "hashtags",
-                JsonText.array(
-                    Lists.transform(tags.asList(), tag -> JsonText.of(tag.getAsJsonObject()))));
+            .with("hashtags", JsonText.array(tags));
     return (budget.isIncomplete() ? found.with("incomplete", JsonText.TRUE) : found).response();
   }
 

@@ -1,7 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.common.collect.Lists;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -53,7 +51,7 @@ final class TagEndpoints {
 
   static Response one(AppRequest request) {
     String name = inPath(request);
-    return Response.json(entity(request, name, followedNames(request).contains(name)));
+    return answer(request, name, followedNames(request).contains(name));
   }
 
   static Response follow(AppRequest request) {
@@ -69,11 +67,7 @@ final class TagEndpoints {
         .slice(
             readFollowed(request),
             Tag::getSinceIndex,
-            page ->
-                Lists.transform(
-                    entities(request, page.stream().map(Tag::getName).toList(), name -> true)
-                        .asList(),
-                    tag -> JsonText.of(tag.getAsJsonObject())));
+            page -> entities(request, page.stream().map(Tag::getName).toList(), name -> true));
   }
 
   /** The list is empty for a caller who may not read posts. */
@@ -89,7 +83,7 @@ final class TagEndpoints {
     List<String> tags =
         PageLinks.of(request, TRENDING_PAGE_MAX)
             .results((size, token) -> new ForwardPage<>(all, ""));
-    return Response.json(entities(request, tags, followedNames(request)::contains));
+    return JsonText.array(entities(request, tags, followedNames(request)::contains)).response();
   }
 
   private static List<Tag> readFollowed(AppRequest request) {
@@ -117,7 +111,7 @@ final class TagEndpoints {
         request.call(
             method,
             TagRequest.newBuilder().setUser(request.self()).setTag(inPath(request)).build());
-    return Response.json(entity(request, tag.getName(), tag.getFollowing()));
+    return answer(request, tag.getName(), tag.getFollowing());
   }
 
   private static String inPath(AppRequest request) {
@@ -126,18 +120,18 @@ final class TagEndpoints {
         .orElseThrow(() -> AppErrors.notFound("%s cannot be a hashtag".formatted(written)));
   }
 
-  private static JsonObject entity(AppRequest request, String name, boolean following) {
-    return entities(request, List.of(name), any -> following).get(0).getAsJsonObject();
+  private static Response answer(AppRequest request, String name, boolean following) {
+    return entities(request, List.of(name), any -> following).get(0).response();
   }
 
   /** Converts tags. Their history stays empty for a caller who may not read posts. */
-  private static JsonArray entities(
+  private static List<JsonText> entities(
       AppRequest request, List<String> names, Predicate<String> isFollowed) {
     GetTagHistoryRequest question = GetTagHistoryRequest.newBuilder().addAllTags(names).build();
     List<TagHistory> histories =
         emptyIfRefused(
             () -> request.call(ParleyGrpc.getGetTagHistoryMethod(), question).getHistoriesList());
-    JsonArray tags = new JsonArray();
+    List<JsonText> tags = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       JsonObject tag = request.entities().tag(names.get(i));
       tag.addProperty("following", isFollowed.test(names.get(i)));
@@ -149,7 +143,7 @@ final class TagEndpoints {
           tag.addProperty("incomplete", true);
         }
       }
-      tags.add(tag);
+      tags.add(JsonText.of(tag));
     }
     return tags;
   }
@@ -168,11 +162,11 @@ final class TagEndpoints {
    * Finds hashtags that begin like the query, ignoring accents. The one in the query comes first,
    * however old its posts are. The others are those of new posts, the most frequent first.
    */
-  static JsonArray search(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
+  static List<JsonText> search(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
     String written = request.value("q").strip();
     Optional<String> asked = TextLinks.asTagBeginning(written);
     if (asked.isEmpty()) {
-      return new JsonArray();
+      return List.of();
     }
     String beginning = asked.get();
     List<String> exact =
