@@ -33,7 +33,8 @@ final class NotificationEndpoints {
 
   static CompletionStage<Response> list(AppRequest request) {
     PageLinks links = PageLinks.of(request, NotificationLookup.PAGE_MAX);
-    return NotificationLookup.readAsync(request, links.range(), links.limit(), kinds(request))
+    var asked = NotificationLookup.question(request, kinds(request)).setRange(links.range());
+    return NotificationLookup.readAsync(request, asked.setPageSize(links.limit()).build())
         .thenCompose(
             page ->
                 NotificationLookup.entitiesAsync(
@@ -146,14 +147,9 @@ final class NotificationEndpoints {
   }
 
   static Response clear(AppRequest request) {
-    ListNotificationsResponse newest =
-        request.await(
-            () ->
-                NotificationLookup.readAsync(
-                    request, Range.getDefaultInstance(), 1, NotificationLookup.KINDS));
-    return newest.getNotificationsCount() == 0
-        ? Response.json(object())
-        : clear(request, newest.getNotifications(0).getIndex());
+    var all = NotificationLookup.question(request, NotificationLookup.KINDS);
+    List<Notification> newest = source(request, all).read(1, "").items();
+    return newest.isEmpty() ? Response.json(object()) : clear(request, newest.get(0).getIndex());
   }
 
   private static Response clear(AppRequest request, long upTo) {

@@ -16,7 +16,6 @@ import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.log.NoticeGroup;
 import parley.proto.v1.ListNotificationsRequest;
-import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 
@@ -31,23 +30,22 @@ final class NotificationGroups {
 
   static Response list(AppRequest request) {
     PageLinks links = PageLinks.of(request, NotificationLookup.PAGE_MAX);
-    ListNotificationsRequest asked =
-        question(request).setRange(links.range()).setPageSize(links.limit()).build();
-    ListNotificationsResponse page =
-        request.await(() -> NotificationLookup.readAsync(request, asked));
+    ForwardPage<Notification> page =
+        NotificationEndpoints.source(request, question(request).setRange(links.range()))
+            .read(links.limit(), "");
     List<Long> covered =
-        page.getNotificationsList().stream()
+        page.items().stream()
             .flatMap(one -> Stream.of(newestOnPage(one), oldestOnPage(one)))
             .sorted(Comparator.reverseOrder())
             .toList();
     List<Notification> newestFirst =
-        page.getNotificationsList().stream()
+        page.items().stream()
             .sorted(Comparator.comparingLong(NotificationGroups::newestOnPage).reversed())
             .toList();
     return links.answer(
         covered,
-        NotificationEndpoints.entities(request, newestFirst, page.getUsersList()).grouped(),
-        !page.getNextPageToken().isEmpty());
+        NotificationEndpoints.entities(request, newestFirst, page.users()).grouped(),
+        !page.next().isEmpty());
   }
 
   private static long newestOnPage(Notification one) {

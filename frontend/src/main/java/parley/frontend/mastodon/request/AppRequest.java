@@ -466,13 +466,8 @@ public record AppRequest(
 
   /** Does the same, but reads only those who are not known yet. */
   public CompletionStage<Entities> namingAsync(Stream<String> names, List<User> known) {
-    Entities entities = entities(known);
-    List<String> missing = missing(names, entities);
-    if (missing.isEmpty()) {
-      return CompletableFuture.completedStage(entities);
-    }
     CompletionStage<List<User>> all = CompletableFuture.completedStage(known);
-    for (List<String> some : Lists.partition(missing, USERS_MAX)) {
+    for (List<String> some : Lists.partition(missing(names, entities(known)), USERS_MAX)) {
       all =
           all.thenCombine(
               usersAsync(BatchGetUsersRequest.newBuilder().addAllNames(some)),

@@ -53,15 +53,8 @@ public final class NotificationLookup {
   /** Reads the newest notifications of a range, or its oldest. */
   public static CompletionStage<ListNotificationsResponse> readWithoutMessagesAsync(
       AppRequest request, Range range, int limit) {
-    return readAsync(
-        request,
-        range,
-        limit,
-        KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList());
-  }
-
-  public static CompletionStage<ListNotificationsResponse> readAsync(
-      AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
+    List<Notification.Kind> kinds =
+        KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList();
     return readAsync(request, question(request, kinds).setRange(range).setPageSize(limit).build());
   }
 

@@ -21,7 +21,7 @@ public final class Profiles {
   /** Reads the current state of a user, for a viewer if any. */
   public static User current(Call call, NamedUser user, String viewer) {
     call.sync();
-    return read(call, List.of(user.name()), viewer).stream()
+    return read(call, ProfilesRequest.newBuilder().addNames(user.name()), viewer).stream()
         .findFirst()
         .orElseThrow(() -> CallError.noUser(user));
   }
@@ -36,11 +36,6 @@ public final class Profiles {
   /** Reads those users who exist for the caller, for a viewer if any. */
   public static List<User> read(Call call, ProfilesRequest.Builder which, String viewer) {
     return encodeFor(call, viewer, call.ask(Queries.profiles(which.setViewer(viewer))));
-  }
-
-  /** Does the same by names. */
-  public static List<User> read(Call call, List<String> names, String viewer) {
-    return read(call, ProfilesRequest.newBuilder().addAllNames(names), viewer);
   }
 
   /** Encodes users. Only the viewer may learn whom the viewer has muted or blocks. */
