@@ -33,7 +33,6 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
-import parley.proto.store.LookupReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.HideTalkRequest;
 import parley.proto.v1.HideTalkResponse;
@@ -129,12 +128,16 @@ public record TalkMethods(TalkReader talks, Pages pages) {
             ? listed(call, reader, stretch, size + 1, hidden.get(), first)
             : talkWith(call, reader, first);
     TalkReader.Shown shown =
-        call.ask(reader, talks.show(user.name(), found.reply().getTalksList(), found.commands()));
+        call.ask(reader, talks.show(user.name(), found.talks(), found.commands()));
     return page(found, shown.messages(), stretch, others.isEmpty() ? size : 1);
   }
 
   /** The talks of a page, with their newest messages by index. */
-  private record Listed(LookupReply reply, Map<Long, Command> commands) {}
+  private record Listed(
+      List<parley.proto.store.Talk> talks,
+      Map<Long, Command> commands,
+      int unread,
+      boolean isIncomplete) {}
 
   /** Reads until it has {@code count} talks that are not hidden, or there are no more. */
   private static Listed listed(
@@ -161,7 +164,7 @@ public record TalkMethods(TalkReader talks, Pages pages) {
       }
       if (listed.size() == count || found.reply().getTalksList().size() < limit) {
         return new Listed(
-            found.reply().toBuilder().clearTalks().addAllTalks(listed).build(), commands);
+            listed, commands, found.reply().getUnreadTalks(), found.reply().getTalksIncomplete());
       }
       found = call.ask(reader, newest(rest, AT_ONCE));
     }
@@ -176,31 +179,25 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     Lookup.Found all = call.ask(reader, new Lookup().unreadTalks());
     List<parley.proto.store.Talk> seen =
         one.reply().getTalksList().stream().filter(talk -> talk.getHiddenList().isEmpty()).toList();
-    return new Listed(
-        LookupReply.newBuilder()
-            .addAllTalks(seen)
-            .setUnreadTalks(all.reply().getUnreadTalks())
-            .build(),
-        one.commands());
+    return new Listed(seen, one.commands(), all.reply().getUnreadTalks(), false);
   }
 
   private static ListTalksResponse page(
       Listed found, Map<Long, TalkMessage> messages, Stretch stretch, int size) {
     List<Talk> page = new ArrayList<>();
-    int most = Math.min(size, found.reply().getTalksList().size());
+    int most = Math.min(size, found.talks().size());
     for (int bytes = 0; page.size() < most && bytes < PageSize.BYTES_MAX; ) {
-      Talk talk = TalkMapping.encode(found.reply().getTalksList().get(page.size()), messages);
+      Talk talk = TalkMapping.encode(found.talks().get(page.size()), messages);
       page.add(talk);
       bytes += talk.getSerializedSize();
     }
-    boolean isLast = stretch.oldest() || page.size() == found.reply().getTalksList().size();
+    boolean isLast = stretch.oldest() || page.size() == found.talks().size();
     return ListTalksResponse.newBuilder()
         .addAllTalks(stretch.oldest() ? Lists.reverse(page) : page)
         .setNextPageToken(
-            stretch.token(
-                isLast ? 0 : found.reply().getTalksList().get(page.size() - 1).getNewestIndex()))
-        .setUnreadTalks(found.reply().getUnreadTalks())
-        .setIncomplete(found.reply().getTalksIncomplete())
+            stretch.token(isLast ? 0 : found.talks().get(page.size() - 1).getNewestIndex()))
+        .setUnreadTalks(found.unread())
+        .setIncomplete(found.isIncomplete())
         .build();
   }
 
