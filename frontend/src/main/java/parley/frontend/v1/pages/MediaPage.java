@@ -40,7 +40,8 @@ public record MediaPage(Stretch stretch, int size, PostDetails details) {
   private Query<ListPostsResponse> respond(List<Post> posts, long next) {
     List<Post> shown = new ArrayList<>(posts);
     shown.addAll(details.parents(posts));
-    return Query.<List<Post>>step((isWanted, then) -> details.finish(shown, then))
+    return details
+        .finish(shown)
         .map(
             finished ->
                 ListPostsResponse.newBuilder()
