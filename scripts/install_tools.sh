@@ -72,6 +72,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     need_on_debian crun crun
     need_on_debian /usr/bin/firefox-esr firefox-esr
     need_on_debian /usr/bin/WebKitWebDriver webkit2gtk-driver
+    need_on_debian "/usr/lib/$(uname -m)-linux-gnu/gstreamer-1.0/libgstlibav.so" gstreamer1.0-libav # WebKit's H.264 and AAC
     need xvfb-run xvfb
     need xauth xauth
   fi

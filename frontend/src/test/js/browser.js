@@ -126,19 +126,25 @@ class Tab {
 
   /** Returns the exports of a module. @param {string} name its path in the page's folder */
   async load(name) {
-    const module = this.#module(new URL(name, PAGE));
+    return (await this.#evaluate(new URL(name, PAGE))).namespace;
+  }
+
+  /** @param {URL} url */
+  async #evaluate(url) {
+    const module = this.#module(url);
     if (module.status === 'unlinked') {
       await module.link((imported, { identifier }) => this.#module(new URL(imported, identifier)));
     }
     await module.evaluate();
-    return module.namespace;
+    return module;
   }
 
   /** @param {URL} url */
   #module(url) {
     if (!this.#modules.has(url.href)) {
       const initializeImportMeta = meta => Object.assign(meta, { url: url.href });
-      const options = { context: this.window, identifier: url.href, initializeImportMeta };
+      const importModuleDynamically = imported => this.#evaluate(new URL(imported, url));
+      const options = { context: this.window, identifier: url.href, initializeImportMeta, importModuleDynamically };
       this.#modules.set(url.href, new vm.SourceTextModule(readFileSync(url, 'utf8'), options));
     }
     return this.#modules.get(url.href);

@@ -40,7 +40,7 @@ async function open(count, place = undefined) {
   // The DOM library does not know this selector. Nothing has the focus here.
   const list = feed.element.querySelector('.list');
   const find = list.querySelector.bind(list);
-  list.querySelector = selector => (selector === ':focus-visible' ? null : find(selector));
+  list.querySelector = selector => (selector.includes(':focus-visible') ? null : find(selector));
   feed.start(place);
 
   const shown = () => Array.from(list.querySelectorAll('article'), article => Number(article.dataset.place));

@@ -11,12 +11,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.ImmutableCapabilities;
 import org.openqa.selenium.Keys;
@@ -52,17 +54,17 @@ class OtherBrowsersIT {
   }
 
   @Test
-  void firefox() throws Exception {
+  void firefox() throws Throwable {
     assumeThat(Path.of(FIREFOX)).exists();
     start(FIREFOX, "--headless", "--marionette", "--profile", folder.toString());
     try (Socket socket = connect(MARIONETTE_PORT)) {
       driver = new RemoteWebDriver(new Marionette(socket), new ImmutableCapabilities());
-      play();
+      play(origin -> {});
     }
   }
 
   @Test
-  void webKit() throws Exception {
+  void webKit() throws Throwable {
     assumeThat(Path.of(WEBKIT)).exists();
     start("xvfb-run", "--auto-servernum", WEBKIT, "--port=" + WEBKIT_PORT);
     connect(WEBKIT_PORT).close();
@@ -71,10 +73,10 @@ class OtherBrowsersIT {
             URI.create("http://127.0.0.1:" + WEBKIT_PORT).toURL(),
             new ImmutableCapabilities("browserName", "MiniBrowser"),
             false);
-    play();
+    play(this::shareVideo);
   }
 
-  private void play() throws Exception {
+  private void play(ThrowingConsumer<String> more) throws Throwable {
     try (LocalCluster host = LocalCluster.create(RealHosts.home())) {
       host.startSingleHost();
       String origin = "http://" + host.web(1);
@@ -107,7 +109,29 @@ class OtherBrowsersIT {
       assertThat(driver.executeScript("return !document.querySelector('.old-browser')"))
           .as("the browser meets the baseline")
           .isEqualTo(true);
+      more.accept(origin);
     }
+  }
+
+  private void shareVideo(String origin) throws Exception {
+    driver.get(origin);
+    click("[data-action=write]");
+    driver.executeScript(
+        """
+        const data = new DataTransfer();
+        data.items.add(new File([Uint8Array.from(atob(arguments[0]), byte => byte.charCodeAt())], 'video.mov'));
+        arguments[1].attach(data.files);
+        """,
+        Base64.getEncoder().encodeToString(Files.readAllBytes(Recordings.video(folder))),
+        await("[data-composer]"));
+    click("[data-action=post]");
+    // The laboratory has no sound device, and a muted video needs no click.
+    driver.executeScript("arguments[0].muted = true", await("main [data-post] video[poster]"));
+    assertThat(
+            driver.executeAsyncScript(
+                "(async () => { %s })().catch(String).then(arguments[0])"
+                    .formatted(Recordings.PLAY_AND_SEEK)))
+        .isEqualTo("played");
   }
 
   private void signUp(String origin, String name) {

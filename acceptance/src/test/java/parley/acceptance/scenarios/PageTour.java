@@ -109,7 +109,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
 
   private void people() throws IOException {
     for (String part :
-        List.of("", "replies", "pictures", "likes", "bookmarks", "following", "followers")) {
+        List.of("", "replies", "media", "likes", "bookmarks", "following", "followers")) {
       visit(mother, "/@" + mother.username() + "?show=" + part);
     }
     for (String part : List.of("people", "groups", "posts")) {

@@ -124,8 +124,12 @@ abstract class SingleHost implements Operated {
 
   /** Creates a user with a password, and signs in. */
   final Phone member(String username) throws Exception {
+    return member(username, "en");
+  }
+
+  final Phone member(String username, String language) throws Exception {
     operate("POST", "/v1/users", "{'name': '%s', 'password': '%s'}".formatted(username, PASSWORD));
-    return visitor(username)
+    return phone(username, language)
         .load("/login")
         .fill("[name=name]", username)
         .fill("[name=password]", PASSWORD)

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /**
- * The composer: its controls in each place, a reply's mentions, videos, scheduled posts and emoji.
+ * The composer: its controls in each place, a reply's mentions, clips, scheduled posts and emoji.
  */
 @Tag("system")
 class WritingIT extends SingleHost {
@@ -56,13 +59,21 @@ class WritingIT extends SingleHost {
       window.unused = () => [...had].filter(name => !used.has(name));
       """;
 
+  /** Holds back the polls of uploads until the next load, so that a clip stays unfinished. */
+  private static final String HOLD_POLLS =
+      """
+      const send = fetch;
+      window.fetch = (address, options) => address.includes('/pictures/') ? new Promise(() => {}) : send(address, options);
+      """;
+
+  private static final String PLAYER = "document.querySelector('main :is(video, audio)')";
+
   private Phone ann;
 
   @Test
   void aMemberWrites() throws Exception {
     ann = member("ann");
     replyToSeveralPeople();
-    attachVideos();
     scheduleAndEdit();
     completeEmoji();
     pickEmoji();
@@ -101,6 +112,64 @@ class WritingIT extends SingleHost {
     useDocuments(message);
     send(message, "send");
     ann.shows(".message", "Written in message").has(".message .pictures img", 1);
+  }
+
+  @Test
+  void aMemberSharesAVideoAndAVoiceNote(@TempDir Path folder) throws Exception {
+    ann = member("ann1", Phone.PSEUDO);
+    Path video = Recordings.video(folder);
+    ann.call("POST", "/v1/groups", "{'user': 'ann1', 'group': 'band1', 'displayName': 'Хор'}");
+    ann.load("/groups/band1").fill(TEXT, "Концерт");
+
+    choose(Files.writeString(folder.resolve("text1.mp4"), "This is no video. ".repeat(200_000)));
+    ann.shows(".attachments .problem", "can’t read this kind of file").has(".primary:disabled");
+    checkView("clip-refused");
+    ann.act("remove-picture").reader().run(HOLD_POLLS);
+    holds(TEXT, "Концерт");
+
+    choose(video);
+    ann.says(".attachments", "Preparing…").act("remove-picture").lacks(".attachments li");
+    ann.until("phone.requests().some(request => /^200 .*clips.\\d+$/.test(request))");
+
+    choose(video);
+    ann.says(".attachments", "Preparing…").fill(".attachments textarea", "Дети поют");
+    choose(video);
+    ann.says(".attached > .problem", "You can add either pictures, or one video or sound file.");
+    checkView("clip-preparing");
+    ann.load("/groups/band1").act("post").has("[data-post] video[poster]");
+    ann.tap(".views [href$=media]")
+        .has(".views [href$=media][aria-current]")
+        .has("video[poster]", 1);
+    assertThat(ann.requests()).as("nothing plays by itself").noneMatch(it -> it.endsWith(".mp4"));
+    ann.tap(".clip summary").shows(".clip details", "Дети поют");
+    checkView("clip-media");
+    playAndSeek();
+
+    ann.reader().run("window.played = " + PLAYER + "; played.loop = true");
+    ann.act("edit").fill("[data-edit] [name=text]", "Наш концерт").act("save");
+    ann.shows(".content", "Наш концерт").until(PLAYER + " === played && !played.paused");
+    assertThat(ann.strings("[location.search]")).containsExactly("?show=media");
+
+    operate("POST", "/v1/users", "{'name': 'ben1', 'password': '%s'}".formatted(PASSWORD));
+    ann.open("/messages/new?to=ben1").has("[data-message-form]");
+    choose(Recordings.sound(folder));
+    ann.act("send").has(".message:not([data-state]) audio");
+    checkView("clip-message");
+    playAndSeek();
+    ann.open("/messages").says("main", "Sound file");
+  }
+
+  private void choose(Path file) {
+    ann.reader().type("main .attachments [type=file]", file.toString());
+  }
+
+  private void checkView(String view) throws IOException {
+    ann.checkBothWidths(view).reader().assertAccessible();
+  }
+
+  private void playAndSeek() {
+    ann.reader().click("main :is(video, audio)"); // browsers play sound only after a real click
+    assertThat(ann.reader().runAsync(Recordings.PLAY_AND_SEEK)).isEqualTo("played");
   }
 
   private void useNewPost(String form, String place, boolean choosesAudience) throws IOException {
@@ -216,36 +285,6 @@ class WritingIT extends SingleHost {
     assertThat(ann.strings("Object.keys(localStorage)")).noneMatch(key -> key.contains("draft"));
     ann.fill(reply, "@ben @dan").has("[data-action=answer]:disabled");
     ann.fill(reply, "@ben @dan yes").act("answer").says("#said", "Posted");
-  }
-
-  private void attachVideos() throws IOException {
-    ann.write("Our trip");
-    String choose =
-        "Object.assign(form.querySelector('%s'), { files: data.files }).dispatchEvent(new"
-            + " Event('change'))";
-    refusesVideo("dialog form", choose.formatted(".attachments [type=file]"));
-    refusesVideo("dialog form", choose.formatted(".document-uploads [type=file]"));
-    refusesVideo(
-        "dialog form", "form.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data }))");
-    ann.checkDocument("video").act("close").open("/messages/new");
-    refusesVideo(
-        "[data-message-form]",
-        "form.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true }))");
-  }
-
-  private void refusesVideo(String form, String action) {
-    ann.fill(form + " [name=text]", "Look").lacks(form + " .problem");
-    ann.reader()
-        .run(
-            """
-            const [form, data] = [document.querySelector(arguments[0]), new DataTransfer()];
-            data.items.add(new File(['frames'], 'clip.mp4', { type: 'video/mp4' }));
-            """
-                + action,
-            form);
-    ann.says(form + " .problem", "Videos aren’t supported. You can share a link instead.")
-        .lacks(form + " li")
-        .has(form + " .primary:enabled");
   }
 
   private void scheduleAndEdit() throws IOException {

@@ -139,6 +139,25 @@ public final class ErrorTexts {
       case PICTURE_DAMAGED ->
           Text.of("This picture is damaged or incomplete. Save it again, or choose another one.");
       case PICTURE_TOO_LARGE -> Text.of("This picture is too large. Choose a smaller one.");
+      case CLIP_UNSUPPORTED ->
+          Text.of(
+              "Parley can’t read this kind of file. Choose a video in MP4, MOV or WebM, or sound in"
+                  + " M4A, MP3, Ogg or WAV.");
+      case CLIP_DAMAGED ->
+          Text.of("This file is damaged or incomplete. Save it again, or choose another one.");
+      case CLIP_TOO_LONG ->
+          Text.of("This recording is too long. Shorten it to {seconds} s.", value.apply("limit"));
+      case CLIP_TOO_COMPLEX ->
+          Text.of("The server can’t convert this file. Shorten it, or record in a lower quality.");
+      case CLIP_MISPLACED -> Text.of("You can add either pictures, or one video or sound file.");
+      case CLIP_NOT_READY ->
+          Text.of("The video or sound file isn’t ready yet. Try again in a moment.");
+      case CLIP_LOST -> Text.of("The server couldn’t finish preparing this file. Upload it again.");
+      case CLIPS_DISABLED ->
+          Text.of(
+              "This server doesn’t accept videos or sound files. You can share a link instead.");
+      case TOO_MANY_CONVERSIONS ->
+          Text.of("Too many videos or sound files are being prepared. Try again in a few minutes.");
       case GROUP_NAMED_IN_TEXT ->
           Text.of(
               "The text names the group {group}, but people outside it could read it. Leave out the"

@@ -1,21 +1,26 @@
-/** The pictures and documents of a post that is being written. They are uploaded and described meanwhile. */
+/** The pictures or clip, and the documents of a post that is being written. They are uploaded and described meanwhile. */
+import { community } from './community.js';
 import { DocumentUploads, isDocument } from './document/uploads.js';
 import { h, icon, say } from './dom.js';
+import { explain } from './i18n/errors.js';
 import { t } from './i18n/translate.js';
 import { image } from './pictures.js';
-import { isExpired, isVideo, readPicture, uploadPicture } from './upload.js';
+import { load } from './shell/modules.js';
+import { isClip, isExpired, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
+
+const isConverting = ({ picture }) => picture?.clip && picture.clip.state !== 'READY';
 
 export class Attachments {
   #items = [];
   #reminder = h('p', { class: 'reminder' });
   #sensitive = h('input', { type: 'checkbox', name: 'sensitive' });
-  #list = h('ul', { 'aria-label': t('Pictures') });
+  #sensitiveLabel = h('span');
+  #list = h('ul', { 'aria-label': t('Media') });
   #files = h('input', {
     type: 'file',
-    accept: 'image/*',
     multiple: true,
     hidden: true,
     onchange: () => {
@@ -28,12 +33,12 @@ export class Attachments {
     { class: 'attachments' },
     this.#list,
     this.#reminder,
-    h('label', { class: 'choice' }, this.#sensitive, t('Hide the pictures until people ask for them')),
+    h('label', { class: 'choice' }, this.#sensitive, this.#sensitiveLabel),
     this.#files,
   );
   documentUploads = new DocumentUploads(
     () => this.onchange(),
-    files => this.#withoutVideos(files),
+    files => this.#takeClips(files),
   );
   /** Says why a file was not added. A dialog would cover a passing message. */
   refusal = h('p', { class: 'problem', role: 'alert' });
@@ -50,7 +55,11 @@ export class Attachments {
   }
 
   get isBusy() {
-    return this.#items.some(item => !item.picture && !item.problem) || this.documentUploads.isBusy;
+    return this.#items.some(item => !item.picture && !item.problem) || this.isConverting || this.documentUploads.isBusy;
+  }
+
+  get isConverting() {
+    return this.#items.some(isConverting);
   }
 
   get hasFailed() {
@@ -74,7 +83,7 @@ export class Attachments {
     this.#sensitive.checked = Boolean(sensitive);
   }
 
-  /** The uploaded pictures, in the form that a post needs. */
+  /** The uploaded pictures, in the form that a post needs. A draft also keeps a clip that is not ready. */
   get pictures() {
     return this.#items.filter(item => item.picture).map(({ picture, description }) => ({ ...picture, description }));
   }
@@ -86,8 +95,12 @@ export class Attachments {
     this.#list.replaceChildren();
     this.refusal.replaceChildren();
     for (const { description = '', ...picture } of pictures) {
+      const item = { picture, description, isClip: Boolean(picture.clip) };
       if (!isExpired(picture)) {
-        this.#show({ picture, description }, image(picture, { small: true, alt: '' }));
+        this.#show(item, !isConverting(item) && image(picture, { small: true, alt: '' }));
+        if (isConverting(item)) {
+          this.#uploadClip(item);
+        }
       }
     }
     this.#draw();
@@ -95,20 +108,23 @@ export class Attachments {
 
   /** Lets the reader choose files. */
   choose() {
+    this.#files.accept = community.clipLimits ? 'image/*,video/*,audio/*,.m4a,.mp3,.wav' : 'image/*';
     this.#files.click();
   }
 
   /** Adds files that the reader has chosen, dropped or pasted. */
   add([...chosen]) {
-    const all = this.#withoutVideos(chosen);
+    const all = this.#takeClips(chosen);
     if (this.takesDocuments) {
       this.documentUploads.add(all.filter(isDocument));
     } else if (all.some(isDocument)) {
       say(t('An edit can’t add documents. Add them to a reply instead.'));
     }
     const files = all.filter(file => !isDocument(file));
-    const room = PICTURES_MAX - this.#items.length;
-    if (files.length > room) {
+    const room = this.#hasClip ? 0 : PICTURES_MAX - this.#items.length;
+    if (files.length && this.#hasClip) {
+      this.refusal.textContent = explain('CLIP_MISPLACED', {});
+    } else if (files.length > room) {
       say(
         t('{count, plural, one {A post can have up to # picture.} other {A post can have up to # pictures.}}', {
           count: PICTURES_MAX,
@@ -117,22 +133,83 @@ export class Attachments {
     }
     for (const file of files.slice(0, room)) {
       const item = { description: '' };
-      this.#show(item, h('span', { class: 'preview' }));
+      this.#show(item);
       this.#upload(item, file);
     }
     this.#changed();
   }
 
-  #withoutVideos(files) {
-    this.refusal.textContent = files.some(isVideo) ? t('Videos aren’t supported. You can share a link instead.') : '';
-    return files.filter(file => !isVideo(file));
+  get #hasClip() {
+    return this.#items.some(item => item.isClip);
   }
 
-  async #upload(item, file) {
+  /** Adds the video or sound file among some files, or says why not. Returns the others. */
+  #takeClips(files) {
+    const clips = files.filter(isClip);
+    const { clipLimits } = community;
+    const fits = clipLimits && clips.length > 0 && !this.#items.length;
+    if (fits) {
+      const item = { description: '', isClip: true };
+      this.#show(item);
+      this.#uploadClip(item, clips[0]);
+    }
+    const isRefused = clips.length > (fits ? 1 : 0);
+    this.refusal.textContent = isRefused ? explain(clipLimits ? 'CLIP_MISPLACED' : 'CLIPS_DISABLED', {}) : '';
+    return files.filter(file => !isClip(file));
+  }
+
+  /** Uploads a clip, and waits for its conversion. Without a file, it continues with the clip of a draft. */
+  async #uploadClip(item, file) {
+    item.upload = new AbortController();
+    const { signal } = item.upload;
+    const report = (status, part) => {
+      part === undefined ? item.progress.removeAttribute('value') : (item.progress.value = part);
+      if (item.note.textContent !== status) {
+        item.note.textContent = status; // screen readers would repeat it
+      }
+    };
+    this.#begin(item);
+    if (file) {
+      this.#changed();
+    }
+    try {
+      const { uploadClip, converted } = await load('clipUpload');
+      if (file) {
+        item.picture = { ...(await uploadClip(file, { signal, report })), time: Date.now() };
+        this.#changed();
+      }
+      item.picture = { ...(await converted(item.picture, { signal, report })), time: item.picture.time };
+      item.element.querySelector('.preview').replaceWith(image(item.picture, { small: true, alt: '' }));
+      say(t('Ready to send'), true);
+    } catch (error) {
+      item.picture = undefined;
+      this.#fail(item, error, file && (() => this.#uploadClip(item, file)));
+    }
+    if (!signal.aborted) {
+      item.note.replaceChildren();
+      item.progress.hidden = true;
+      this.#changed();
+    }
+  }
+
+  #begin(item) {
     item.problem = '';
     item.status.replaceChildren();
     item.progress.removeAttribute('value');
     item.progress.hidden = false;
+  }
+
+  #fail(item, error, retry) {
+    item.problem = error.message;
+    item.status.append(item.problem, ' ');
+    if (retry && ![400, 403, 413].includes(error.status)) {
+      const again = error.isGone ? t('Try another host') : t('Try again');
+      item.status.append(h('button', { type: 'button', class: 'link', onclick: retry }, again));
+    }
+  }
+
+  async #upload(item, file) {
+    this.#begin(item);
     this.#changed();
     try {
       if (!item.read) {
@@ -150,14 +227,7 @@ export class Attachments {
       item.note.textContent = item.read.isStill ? t('It won’t move: people see this picture of it.') : '';
       say(t('Picture uploaded'), true);
     } catch (error) {
-      item.problem = error.message;
-      item.status.append(item.problem, ' ');
-      if (item.read && ![400, 403].includes(error.status)) {
-        const again = error.isGone ? t('Try another host') : t('Try again');
-        item.status.append(
-          h('button', { type: 'button', class: 'link', onclick: () => this.#upload(item, file) }, again),
-        );
-      }
+      this.#fail(item, error, item.read && (() => this.#upload(item, file)));
     }
     item.progress.hidden = true;
     this.#changed();
@@ -181,8 +251,10 @@ export class Attachments {
       rows: '2',
       dir: 'auto',
       maxlength: DESCRIPTION_CHARS_MAX,
-      'aria-label': t('Picture description'),
-      placeholder: t('Describe it for people who can’t see it'),
+      'aria-label': item.isClip ? t('Description') : t('Picture description'),
+      placeholder: item.isClip
+        ? t('Describe it for people who can’t see or hear it')
+        : t('Describe it for people who can’t see it'),
       oninput: () => {
         item.description = description.value;
         this.#changed();
@@ -192,7 +264,7 @@ export class Attachments {
     item.element = h(
       'li',
       {},
-      preview,
+      preview || h('span', { class: 'preview' }, item.isClip && icon('play')),
       h('div', {}, description, item.progress, item.note, item.status),
       h(
         'button',
@@ -200,7 +272,7 @@ export class Attachments {
           type: 'button',
           class: 'quiet',
           'data-action': 'remove-picture',
-          'aria-label': t('Remove picture'),
+          'aria-label': item.isClip ? t('Remove') : t('Remove picture'),
           title: t('Remove'),
           onclick: () => this.#remove(item),
         },
@@ -216,12 +288,15 @@ export class Attachments {
   }
 
   #draw() {
-    const silent = this.#items.filter(item => !item.description.trim()).length;
+    const silent = this.#items.filter(item => !item.isClip && !item.description.trim()).length;
     this.#reminder.textContent = silent
       ? t('{count, plural, one {# picture without a description} other {# pictures without a description}}', {
           count: silent,
         })
       : '';
+    this.#sensitiveLabel.textContent = this.#hasClip
+      ? t('Hide it until people ask for it')
+      : t('Hide the pictures until people ask for them');
     this.#picturePart.hidden = !this.#items.length;
   }
 }

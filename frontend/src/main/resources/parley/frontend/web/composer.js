@@ -1,5 +1,6 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
 import { Attachments } from './attachments.js';
+import { community } from './community.js';
 import { h, icon, openDialog, say } from './dom.js';
 import { Audience } from './group/audience.js';
 import { t } from './i18n/translate.js';
@@ -75,7 +76,7 @@ const attached = new Map();
 bus.addEventListener('session', () => attached.clear()); // pictures must not outlast the audience of their draft
 
 /** Returns the pictures of a draft. Their upload continues in any form that shows them, and also in none. */
-function attachmentsOf(stored) {
+export function attachmentsOf(stored) {
   const name = stored.open ?? stored.inGroup ?? stored.forFollowers;
   if (!attached.has(name)) {
     attached.set(name, new Attachments());
@@ -137,7 +138,8 @@ export function postForm(options) {
       { type: 'button', class: 'quiet', 'data-action': action, 'aria-label': label, title, onclick },
       icon(name),
     );
-  const attach = tool('attach', 'picture', t('Add pictures'), t('Add pictures, or drop or paste them'), () =>
+  const addMedia = community.clipLimits && t('Add pictures, a video or a sound file');
+  const attach = tool('attach', 'picture', addMedia ?? t('Add pictures'), addMedia ?? t('Add pictures, or drop or paste them'), () =>
     attachments.choose(),
   );
   const attachDocument =
@@ -199,7 +201,8 @@ export function postForm(options) {
     const isEmpty = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
     const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
-    button.textContent = isWaiting ? t('Uploading…') : isSending && deliver === submit ? t('Saving…') : verb;
+    const waiting = attachments.isConverting ? t('Preparing…') : t('Uploading…');
+    button.textContent = isWaiting ? waiting : isSending && deliver === submit ? t('Saving…') : verb;
     text.readOnly = warning.readOnly = attachments.element.inert = isSending;
     attach.disabled = emoji.disabled = warn.disabled = isSending;
   }

@@ -22,6 +22,7 @@ const KEPT_WAITING = 300;
 const KEPT_BLOCKS = 100;
 const TRICKLE = 3;
 const TRICKLE_MS = 10_000;
+const IN_USE = '[data-edit], [data-playing]';
 
 /** Returns an item's index in the list. For a boosted post this is the index of the boost. */
 export const placeOf = post => Number(post.boost?.index ?? post.index);
@@ -122,7 +123,7 @@ export class Feed {
         }
       } else if (isIntersecting) {
         this.#steadily(() => this.#draw(part));
-      } else if (part.drawn && !target.contains(document.activeElement) && !target.querySelector('[data-edit]')) {
+      } else if (part.drawn && !target.contains(document.activeElement) && !target.querySelector(IN_USE)) {
         target.style.height = `${box.height}px`;
         target.replaceChildren();
         part.drawn = null;
@@ -327,7 +328,7 @@ export class Feed {
       document.hidden ||
       scrollY > TOP_PX ||
       !getSelection().isCollapsed ||
-      this.#list.querySelector(':focus-visible');
+      this.#list.querySelector(':focus-visible, [data-playing]');
     if (!reading && !mustWait && !more && !this.#count && this.#arrivals.length <= TRICKLE) {
       fresh.forEach(post => this.#add(post));
       this.#drawNothing();

@@ -1,6 +1,5 @@
 /** The form for a message. */
-import { Attachments } from './attachments.js';
-import { postForm } from './composer.js';
+import { attachmentsOf, postForm } from './composer.js';
 import { h } from './dom.js';
 import { list, rich, t } from './i18n/translate.js';
 import { inOrder } from './message.js';
@@ -35,7 +34,7 @@ export const dropDraft = talk => rememberOwn(draftKey(talk), null);
 
 /**
  * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` takes a refused
- * message, which replaces the draft.
+ * message, which replaces the draft. Its `resume` takes the draft back from a later form for the same talk.
  *
  * @param talk the id of the talk, or `new`
  * @param destination returns or promises where it goes, as {@link sendMessage} takes it; nothing if it cannot go yet
@@ -46,7 +45,7 @@ export function messageForm({ talk, destination, done = () => {} }) {
   const readers = h('span');
   const enterSends = !matchMedia('(pointer: coarse)').matches; // a phone's keyboard has no Shift+Enter
   const hint = enterSends && h('span', { 'data-enter-hint': true }, t('Enter sends. Shift+Enter starts a new line.'));
-  const attachments = new Attachments();
+  const attachments = attachmentsOf({ open: key });
 
   function keep() {
     const draft = form.written();
@@ -87,6 +86,13 @@ export function messageForm({ talk, destination, done = () => {} }) {
     show(entry);
     form.elements.text.focus();
   };
-  show(recall(key) ?? {});
+  form.resume = () => {
+    if (!form.contains(attachments.element)) {
+      const draft = recall(key) ?? {};
+      // The stored draft has neither an upload that continues nor the reason for a failed one.
+      attachments.isBusy || attachments.hasFailed ? form.fill({ text: '', ...draft }) : show(draft);
+    }
+  };
+  form.resume();
   return form;
 }

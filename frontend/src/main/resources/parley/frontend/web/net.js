@@ -61,6 +61,7 @@ function legacyReason(status, message) {
  * ErrorReason of parley.proto, whose values are in `metadata`.
  */
 export class Refused extends Error {
+  /** @param {number} status @param {Record<string, any>} [answer] */
   constructor(status, { error, code, field, reason, metadata = {} } = {}) {
     super(explain(reason, metadata) ?? (error || t('Something went wrong (status {status}).', { status })));
     Object.assign(this, { status, code, field: field?.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()) });

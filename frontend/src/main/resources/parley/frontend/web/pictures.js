@@ -2,6 +2,7 @@
 import { h, icon, openDialog } from './dom.js';
 import { t } from './i18n/translate.js';
 import { fileAddress, hostCount } from './net.js';
+import { load } from './shell/modules.js';
 import { Zoom } from './zoom.js';
 
 const SWIPE_PX = 40;
@@ -24,10 +25,41 @@ export function image({ name, width, height }, { small, lost = () => {}, ...attr
   return element;
 }
 
+/**
+ * Names the pictures or the clip of a post that has no text.
+ *
+ * @param {Record<string, any>[]} pictures at least one
+ */
+export const mediaName = ([{ clip }, second]) =>
+  clip ? (clip.soundOnly ? t('Sound file') : t('Video')) : second ? t('Pictures') : t('Picture');
+
+/** Creates a link that saves a file from the host in use. Its target keeps the page open if that host is gone. */
+export function saveLink(file) {
+  const address = () => `${fileAddress(file())}?download`;
+  const label = t('Download');
+  const attributes = { href: address(), download: true, target: '_blank', 'aria-label': label, title: label };
+  const link = h('a', { ...attributes, onclick: () => (link.href = address()) }, icon('download'));
+  return link;
+}
+
+let player; // loaded with the first clip
+
+function clipBox(picture) {
+  const parts = [h('div', { class: 'screen' }), h('footer')];
+  const box = h('div', { class: picture.clip.soundOnly ? 'clip sound' : 'clip' }, parts);
+  box.style.setProperty('--ratio', picture.width / picture.height);
+  const draw = module => (player = module).drawPlayer(...parts, picture);
+  player ? draw(player) : load('player').then(draw, error => parts[1].append(error.message));
+  return box;
+}
+
 /** Creates a grid with the pictures of a post. It has its final size before they are loaded, so that nothing moves. */
 export function pictureGrid({ pictures = [] }) {
   if (!pictures.length) {
     return null;
+  }
+  if (pictures[0].clip) {
+    return clipBox(pictures[0]);
   }
   const grid = h('div', { class: 'pictures', 'data-count': pictures.length });
   grid.append(
@@ -58,7 +90,7 @@ function openPictures(pictures, first) {
   const caption = h('p', { class: 'caption', role: 'status', dir: 'auto' });
   const zoom = new Zoom(frame, sheet);
   const rightward = document.documentElement.dir === 'rtl' ? -1 : 1;
-  let shown;
+  let shown = first;
 
   function show(i) {
     shown = (i + pictures.length) % pictures.length;
@@ -80,12 +112,14 @@ function openPictures(pictures, first) {
   const button = (action, name, label, onclick) =>
     h('button', { 'data-action': action, 'aria-label': label, title: label, onclick }, icon(name));
   const enlarge = button('enlarge', 'search', t('Enlarge'), () => zoom.toggle());
+  const save = saveLink(() => `/media/${pictures[shown].name}`);
   const { dialog } = openDialog(
     pictures.length > 1 ? t('Pictures') : t('Picture'),
     frame,
     caption,
     button('close', 'close', t('Close'), () => dialog.close()),
     enlarge,
+    save,
     pictures.length > 1 && [
       button('previous', 'previous', t('Previous picture'), () => show(shown - 1)),
       button('next', 'next', t('Next picture'), () => show(shown + 1)),

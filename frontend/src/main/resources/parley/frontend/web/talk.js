@@ -269,6 +269,7 @@ export async function talkView(index, go) {
         wasShown = true;
         arrive();
       }
+      form.resume();
       markRead();
       if (isStale) {
         refresh();

@@ -7,6 +7,7 @@ import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
 import { messageForm } from './message-form.js';
 import { call, inTurn, path, query } from './net.js';
 import { introduce, nameLabel, nameParts } from './people.js';
+import { mediaName } from './pictures.js';
 import { loadRuleNotice } from './retention/notice.js';
 import { hear, me, token } from './session.js';
 import { talkView } from './talk.js';
@@ -57,7 +58,7 @@ function firstWords({ people, lastMessage: last }) {
   if (!last) {
     return t('No messages');
   }
-  const files = last.documents?.[0]?.name ?? ['', t('Picture')][last.pictures.length] ?? t('Pictures');
+  const files = last.documents?.[0]?.name ?? (last.pictures.length ? mediaName(last.pictures) : '');
   const text = h('span', { dir: 'auto' }, last.warning || last.text || files);
   if (last.author === me()) {
     return rich('You: {text}', { text });
@@ -243,7 +244,10 @@ async function newView(people, go) {
   return {
     title: t('New message'),
     element,
-    shown: () => (people.length ? form.elements.text : addressees.input).focus(),
+    shown: () => {
+      form.resume();
+      (people.length ? form.elements.text : addressees.input).focus();
+    },
     end: hear({
       outbox: unsent.draw,
       connection: unsent.draw,

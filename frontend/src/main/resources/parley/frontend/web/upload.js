@@ -84,9 +84,9 @@ function givesTrueColours() {
   return pixels(canvas).every(pixel => pixel === 0xffffffff);
 }
 
-/** Not every system knows the types of these files. */
-export const isVideo = file =>
-  file.type.startsWith('video/') || /\.(mp4|m4v|mov|webm|mkv|avi|wmv|mpe?g|3gp)$/i.test(file.name);
+/** Returns whether a file is a video or a sound file. Not every system knows their types. */
+export const isClip = file =>
+  /^(video|audio)\//.test(file.type) || /\.(mp[34]|m4[av]|mov|webm|mkv|avi|wmv|mpe?g|3gp|og[ag]|opus|wav)$/i.test(file.name);
 
 /**
  * Reads a file of any format that this browser can show.
@@ -98,8 +98,8 @@ export const isVideo = file =>
  *     `isStill` says that the file moves, and the upload does not. Null if the crop was cancelled
  */
 export async function readPicture(file, crop = undefined) {
-  if (isVideo(file)) {
-    throw new Error(t('Videos aren’t supported. Choose a picture.'));
+  if (isClip(file)) {
+    throw new Error(t('Choose a picture, not a video or a sound file.'));
   }
   const image = h('img', { src: await dataAddress(file) });
   try {

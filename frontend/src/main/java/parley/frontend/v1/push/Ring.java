@@ -208,7 +208,7 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
           body(
               message.getWarning(),
               message.getText(),
-              message.getPicturesCount(),
+              message.getPicturesList(),
               message.getDocumentsCount());
       return ring(
           MENTION,
@@ -269,17 +269,23 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
 
   private static Text body(Post post) {
     return body(
-        post.getWarning(), post.getText(), post.getPicturesCount(), post.getDocumentsCount());
+        post.getWarning(), post.getText(), post.getPicturesList(), post.getDocumentsCount());
   }
 
   /** A warning stands in place of the text, because everybody sees a phone's locked screen. */
-  private static Text body(String warning, String text, int pictures, int documents) {
+  private static Text body(
+      String warning, String text, List<parley.proto.v1.Picture> pictures, int documents) {
     if (!warning.isEmpty()) {
       return cut(warning);
-    } else if (text.isBlank() && pictures > 0) {
-      return pictures == 1
+    } else if (text.isBlank() && !pictures.isEmpty()) {
+      if (pictures.get(0).hasClip()) {
+        return pictures.get(0).getClip().getSoundOnly()
+            ? Text.of("A sound file")
+            : Text.of("A video");
+      }
+      return pictures.size() == 1
           ? Text.of("A picture")
-          : Text.of("more than one|{count} pictures", pictures);
+          : Text.of("more than one|{count} pictures", pictures.size());
     } else if (text.isBlank() && documents > 0) {
       return documents == 1
           ? Text.of("A document")

@@ -68,7 +68,7 @@ export function highlight(content, { warning, pictures = [] }, terms) {
         rich('In a picture description: {text}', { text: h('span', { dir: 'auto' }, text) }),
       ),
     );
-  content.querySelector('.pictures')?.after(...notes);
+  content.querySelector('.pictures, .clip')?.after(...notes);
   const searched = '.text, .described span, .document bdi, .poll-option bdi';
   for (const element of content.querySelectorAll(`${searched}${warning ? ', .warning p' : ''}`)) {
     mark(element, terms);

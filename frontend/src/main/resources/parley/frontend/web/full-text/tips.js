@@ -8,7 +8,7 @@ export function searchTips(open) {
     ['"white rabbit"', t('These words in this order')],
     ['from:alice', t('Posts by one person')],
     ['from:me', t('Your own posts')],
-    ['has:media', t('Posts with pictures')],
+    ['has:media', t('Posts with pictures, a video or a sound file')],
     ['is:reply', t('Replies')],
     [`before:${today}`, t('Before that day (UTC)')],
     [`during:${today}`, t('On that day')],

@@ -12,6 +12,7 @@ import { contentOf, whileSeen } from '../post/post.js';
 import { readRetention, ruleSentences } from '../retention/notice.js';
 import { hear, me, token } from '../session.js';
 import { dayOf } from '../text.js';
+import { mediaFeed } from '../timeline/media.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
 import { unsentList } from '../unsent.js';
 import { groupFacts, groupIcon, joinButton, signInNotice } from './directory.js';
@@ -66,6 +67,12 @@ function postsPart(group, { place }) {
       endMarking();
     },
   };
+}
+
+/** @type {Part} */
+function mediaPart({ name }) {
+  const list = mediaFeed(path`/v1/groups/${name}/posts`, 'HOME');
+  return { ...list, content: list.feed.element };
 }
 
 /** @type {Part} */
@@ -132,6 +139,7 @@ function tabsOf(group, manages) {
   const search = [icon('search'), h('span', { class: 'unseen' }, t('Search this group'))];
   return [
     { label: t('Posts'), part: reads ? postsPart : outsidePart, isShown: true },
+    { show: 'media', label: t('Media'), part: mediaPart, isShown: reads },
     { show: 'own', label: t('Your posts'), part: ownPart, isShown: !reads && Boolean(token()) },
     { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
     { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },

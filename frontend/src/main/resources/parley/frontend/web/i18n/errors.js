@@ -21,6 +21,12 @@ function after(seconds) {
     : format.format(Math.ceil(seconds / 60), 'minute');
 }
 
+/** Returns a duration such as "3 minutes". @param {number} seconds */
+function duration(seconds) {
+  const [number, unit] = seconds % 60 ? [seconds, 'second'] : [seconds / 60, 'minute'];
+  return number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });
+}
+
 /**
  * Returns the sentence for an error; undefined for a reason of a newer release, or none.
  *
@@ -90,6 +96,26 @@ export function explain(reason, metadata) {
       return t('This picture is damaged or incomplete. Save it again, or choose another one.');
     case 'PICTURE_TOO_LARGE':
       return t('This picture is too large. Choose a smaller one.');
+    case 'CLIP_UNSUPPORTED':
+      return t(
+        'Parley can’t read this kind of file. Choose a video in MP4, MOV or WebM, or sound in M4A, MP3, Ogg or WAV.',
+      );
+    case 'CLIP_DAMAGED':
+      return t('This file is damaged or incomplete. Save it again, or choose another one.');
+    case 'CLIP_TOO_LONG':
+      return t('This recording is too long. Shorten it to {duration}.', { duration: duration(limit) });
+    case 'CLIP_TOO_COMPLEX':
+      return t('The server can’t convert this file. Shorten it, or record in a lower quality.');
+    case 'CLIP_MISPLACED':
+      return t('You can add either pictures, or one video or sound file.');
+    case 'CLIP_NOT_READY':
+      return t('The video or sound file isn’t ready yet. Try again in a moment.');
+    case 'CLIP_LOST':
+      return t('The server couldn’t finish preparing this file. Upload it again.');
+    case 'CLIPS_DISABLED':
+      return t('This server doesn’t accept videos or sound files. You can share a link instead.');
+    case 'TOO_MANY_CONVERSIONS':
+      return t('Too many videos or sound files are being prepared. Try again in a few minutes.');
     case 'PUSH_ENDPOINT_REFUSED':
       return t('This server can’t send notifications to your browser. Try another browser, or ask an administrator.');
     case 'GROUP_NAMED_IN_TEXT':

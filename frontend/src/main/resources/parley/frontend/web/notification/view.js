@@ -11,6 +11,7 @@ import { list, rich, t } from '../i18n/translate.js';
 import { inbox, markSeen } from '../inbox.js';
 import { call, path, query } from '../net.js';
 import { avatar, introduce, nameLabel, userLink } from '../people.js';
+import { mediaName } from '../pictures.js';
 import { meetPosts, postElement } from '../post/post.js';
 import { reportClosedText } from '../report/notice.js';
 import { bus, me } from '../session.js';
@@ -197,7 +198,9 @@ function excerptOf(post) {
 
 /** @param {Post} post */
 const fileWords = ({ pictures = [], documents = [] }) =>
-  documents[0]?.name ?? pictures.find(picture => picture.description)?.description ?? t('Picture');
+  documents[0]?.name ??
+  pictures.find(picture => picture.description)?.description ??
+  (pictures.length ? mediaName(pictures) : '');
 
 /** Returns the icon and the words above a post. @param {Notice} notification */
 function reasonFor({ kind, index, user: name, post }) {

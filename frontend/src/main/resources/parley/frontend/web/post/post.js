@@ -75,7 +75,8 @@ export function contentOf(post, context) {
     );
   const grid = pictureGrid(post);
   const { whole, pictures } = filterWarnings(post, context);
-  const veil = grid && !post.warning && (pictures || (post.sensitive && t('Sensitive pictures')));
+  const sensitive = post.sensitive && (post.pictures?.[0]?.clip ? t('Sensitive content') : t('Sensitive pictures'));
+  const veil = grid && !post.warning && (pictures || sensitive);
   const shownGrid = veil ? folded(post, veil, grid) : grid;
   const card = post.linkPreview && previewCard(post.linkPreview, Boolean(pictures || post.sensitive));
   const content = [element, more, card, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
@@ -139,6 +140,7 @@ function folded(post, warning, ...content) {
     'data-action': 'unfold',
     onclick: () => {
       post.unfolded = !post.unfolded;
+      body.querySelector('[data-playing]')?.pause();
       draw();
     },
   });

@@ -1,4 +1,4 @@
-/** The view of a person: the profile, and below it their posts, pictures, likes or follows. */
+/** The view of a person: the profile, and below it their posts, media, likes or follows. */
 import { h, icon } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { standingTag } from '../member/manage.js';
@@ -20,17 +20,18 @@ import { contentOf } from '../post/post.js';
 import { followerRow, lockMark } from '../protected/followers.js';
 import { me } from '../session.js';
 import { dayOf } from '../text.js';
+import { mediaFeed } from '../timeline/media.js';
 import { pollingFeed, tokenFeed } from '../timelines.js';
 import { otherActions, ownActions } from './actions.js';
 import { fieldList, headerPicture } from './details.js';
-import { pictureFeed } from './pictures.js';
 
 /** @typedef {import('./details.js').User} User */
 /** @typedef {{feed: import('../feed.js').Feed, ready?: Promise<unknown>, end?: () => void}} List */
 
 /** The lists other than posts, by the `show` of the address. @type {Record<string, (name: string) => List>} */
 const LISTS = {
-  pictures: pictureFeed,
+  media: name => mediaFeed(path`/v1/users/${name}/posts`, 'ACCOUNT'),
+  pictures: name => LISTS.media(name), // the address of earlier releases
   following: name => ({
     feed: peopleFeed(
       t('People {name} follows', { name: displayName(name) }),
@@ -158,7 +159,7 @@ export async function profileView({ name: written, show, place }) {
     { class: 'views profile-tabs', 'aria-label': t('About {name}', { name: displayName(name) }) },
     link(t('Posts')),
     link(t('Replies'), 'replies'),
-    link(t('Pictures'), 'pictures'),
+    link(t('Media'), 'media'),
     link(t('Likes'), 'likes'),
     isOwn && link(icon('bookmark'), 'bookmarks', { 'aria-label': t('Bookmarks'), title: t('Bookmarks') }),
     searchLink(name),

@@ -118,7 +118,8 @@ function partsOf(quote, context) {
 function open(event) {
   const box = /** @type {Element} */ (event.currentTarget);
   const link = box.querySelector('.when');
-  const isPlain = !(/** @type {Element} */ (event.target).closest('a, button, form')) && getSelection()?.isCollapsed;
+  const control = /** @type {Element} */ (event.target).closest('a, button, form, .clip');
+  const isPlain = !control && getSelection()?.isCollapsed;
   if (isPlain && link instanceof HTMLElement) {
     event.stopPropagation();
     link.click();

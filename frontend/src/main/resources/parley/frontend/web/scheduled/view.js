@@ -3,6 +3,7 @@ import { actionButton, ask, h, icon } from '../dom.js';
 import { groupNamed, titleOf } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { mediaName } from '../pictures.js';
 import { me, tell } from '../session.js';
 import { until } from '../text.js';
 import { edit } from './dialog.js';
@@ -14,7 +15,7 @@ import { edit } from './dialog.js';
  * @property {string} [quoteOf]
  * @property {string} [group]
  * @property {string} [followersOf]
- * @property {{description?: string}[]} [pictures]
+ * @property {{description?: string, clip?: object}[]} [pictures]
  * @property {{name: string}[]} [documents]
  * @property {{options: {text: string}[]}} [poll]
  */
@@ -38,7 +39,7 @@ const preview = ({ text, warning, group, followersOf, pictures = [], documents =
   detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everyone')),
   warning && detail('warning', warning),
   h('p', { class: 'text' }, text),
-  ...pictures.map(picture => detail('picture', picture.description || t('Picture'))),
+  ...pictures.map(picture => detail(picture.clip ? 'play' : 'picture', picture.description || mediaName([picture]))),
   ...documents.map(file => detail('document', file.name)),
   ...(poll?.options ?? []).map(option => detail('poll', option.text)),
   Number(quoteOf) > 0 && h('p', {}, icon('quote'), ' ', h('a', { href: `/posts/${quoteOf}` }, t('Quoted post'))),

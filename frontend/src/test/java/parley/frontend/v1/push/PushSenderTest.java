@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.call.AccessToken;
 import parley.frontend.fake.FakeAuthenticator;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePhone.Ring;
 import parley.frontend.fake.FakePushService;
@@ -400,6 +401,16 @@ class PushSenderTest {
     assertThat(follower.ids()).containsExactly(byCarol);
     assertThat(none.ids()).isEmpty();
     assertThat(ended.ids()).isEmpty();
+  }
+
+  @Test
+  void aClipWithoutTextRingsAsAVideo() {
+    Device bob = device("bob", ALL);
+    alice.call(
+        getSendMessageMethod(),
+        "author: 'alice' people: 'bob' pictures { id: %d } request_id: '1'"
+            .formatted(alice.addClip("alice", FakeConverter.video(1_000)).getId()));
+    assertThat(bob.phone.runUntilRung(1).get(0).text("body")).isEqualTo("A video");
   }
 
   @Test
