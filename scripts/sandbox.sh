@@ -2,13 +2,14 @@
 # Runs a program that parses users' files, with limits and the lowest priority. The frontend calls this for ffmpeg.
 #
 #   sandbox.sh confined|unconfined CPU_SECONDS OUTPUT_BYTES INPUT OUTPUT PROGRAM ARGUMENT...
+#   sandbox.sh confined      only tests, within milliseconds, whether the system allows a sandbox
 #
 # A confined program has no network and no privileges. It can read the system's libraries and the file INPUT, and write only
 # the existing file OUTPUT. All paths are absolute. The status is 125 if the sandbox cannot be set up.
 # Each step replaces itself with the next, so the caller has one child. bubblewrap would add a second process.
 set -Eeuo pipefail
 trap 'exit 125' ERR
-mode=$1 cpu_seconds=$2 output_bytes=$3 input=$4 output=$5 program=$6
+mode=$1 cpu_seconds=${2:-0} output_bytes=${3:-0} input=${4:-} output=${5:-} program=${6:-}
 limits=(--cpu="$cpu_seconds:$((cpu_seconds + 5))" --fsize="$output_bytes" --as=$((2 << 30)) --core=0)
 # Libraries would otherwise reserve memory for each processor.
 environment=(MALLOC_ARENA_MAX=1 OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1)
@@ -38,6 +39,7 @@ bind_read_only() {
 # Any folder that exists and holds none of the files would do. Only this process sees the mount.
 root=/sys
 mount -n -t tmpfs -o mode=755 sandbox $root
+[[ -n $program ]] || exit 0
 mkdir -p $root/{bin,etc/alternatives,usr} "$root${input%/*}" "$root${output%/*}"
 for folder in /usr/lib /usr/lib64 /lib /lib64; do
   if [[ -L $folder ]]; then

@@ -38,10 +38,15 @@ final class ProcessTable {
     return "PARLEY_LAB=" + folder.path().getFileName();
   }
 
-  /** Returns all processes with the {@link #mark}. */
+  /**
+   * Returns all processes with the {@link #mark}, and their children: a converter inherits no
+   * variable.
+   */
   List<StartedProcess> readMarked() {
-    return Proc.all()
-        .filter(proc -> proc.environment().contains(mark()))
+    List<Proc> all = Proc.all().toList();
+    List<Proc> marked = all.stream().filter(proc -> proc.environment().contains(mark())).toList();
+    return all.stream()
+        .filter(proc -> marked.contains(proc) || marked.contains(new Proc(proc.status("PPid"))))
         .flatMap(proc -> StartedProcess.of(proc).stream())
         .toList();
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.BackupState;
 import parley.common.config.BackupSettings;
 import parley.common.config.Secret;
+import parley.coordinator.supervision.ClusterLock.Claim;
 import parley.coordinator.supervision.HelperProcess.Outcome;
 import parley.coordinator.supervision.HelperProcess.Result;
 
@@ -164,6 +166,27 @@ class DailyBackupsTest {
     assertThat(problem()).isEmpty();
     runAfter(32);
     assertThat(problem()).startsWith("no complete backup for 37 hours");
+  }
+
+  @Test
+  void yieldsToConversionsThreeTimesForEachBackup() throws Exception {
+    failing = "copy";
+    preempted.complete(null);
+    for (int i = 0; i < 3; i++) {
+      assertThat(backups.nextClaim()).isEqualTo(Claim.YIELDING);
+      runAfter(0);
+    }
+    assertThat(backups.nextClaim()).isEqualTo(Claim.IN_TURN);
+
+    failing = "";
+    runAfter(0);
+    assertThat(backups.nextClaim()).isEqualTo(Claim.YIELDING);
+  }
+
+  @Test
+  void queuesAfterAnHourOfPollingForTheLock() {
+    assertThat(Stream.generate(backups::nextClaim).limit(720)).containsOnly(Claim.YIELDING);
+    assertThat(backups.nextClaim()).isEqualTo(Claim.IN_TURN);
   }
 
   /** Advances the clock, and returns the programs that then run. */

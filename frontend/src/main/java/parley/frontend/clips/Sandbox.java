@@ -30,6 +30,10 @@ record Sandbox(Path script, boolean confines) {
                 input.toAbsolutePath().toString(),
                 output.toAbsolutePath().toString()));
     command.addAll(program);
+    return withoutEnvironment(command);
+  }
+
+  private static ProcessBuilder withoutEnvironment(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().put("PATH", "/usr/bin:/bin");
@@ -37,13 +41,12 @@ record Sandbox(Path script, boolean confines) {
   }
 
   /**
-   * Returns why this system runs no program in this sandbox; empty if it does. The trial takes a
-   * fraction of a second, so it does not count as the tenth process.
+   * Returns why this system cannot confine a program; empty if it can. The trial takes
+   * milliseconds, so it does not count as the tenth process.
    */
   Optional<String> problem() {
-    Path none = Path.of("/dev/null");
     try {
-      Process trial = command(CHECK_SECONDS_MAX, 0, none, none, List.of("/bin/true")).start();
+      Process trial = withoutEnvironment(List.of(script.toString(), "confined")).start();
       try {
         if (!trial.waitFor(CHECK_SECONDS_MAX, TimeUnit.SECONDS)) {
           return Optional.of(script + " did not end");
