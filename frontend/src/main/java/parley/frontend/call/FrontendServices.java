@@ -84,6 +84,7 @@ public record FrontendServices(
               "there is no staff, and memberships can only be suspended";
           case EntryCodec.RETENTION_FORMAT -> "there is no retention, and the push key stays";
           case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
+          case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
           case EntryCodec.MAIL_FORMAT -> "there is no email";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->

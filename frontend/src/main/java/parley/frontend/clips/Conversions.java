@@ -34,8 +34,10 @@ public record Conversions(
 
   private static final Logger LOG = LoggerFactory.getLogger(Conversions.class);
 
-  /** A frontend that is silent for so long counts as failed. */
-  private static final int ANSWER_S = 5;
+  /**
+   * A frontend that is silent for so long counts as failed. The library gives up a poll after 5 s.
+   */
+  private static final int ANSWER_S = 3;
 
   /**
    * Continues on the loop with a conversion's state. It has none if the frontend does not know it,
