@@ -2,6 +2,8 @@ package parley.frontend.archive;
 
 import com.google.common.base.Utf8;
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,13 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.PictureFile;
 import parley.proto.v1.Document;
 import parley.proto.v1.Picture;
 
 /**
- * Collects the pictures and documents that an archive's posts and messages have, and adds them at
- * its end.
+ * Collects the pictures, clips and documents that an archive's posts and messages have, and adds
+ * them at its end.
  */
 final class ArchiveFiles {
   /** A ZIP's directory stays in memory until the end. */
@@ -56,12 +59,19 @@ final class ArchiveFiles {
   /** The entries of the pictures that were written, by name. */
   private final Map<String, String> picturePaths = new HashMap<>();
 
+  /** The entries of the clips, by name. {@link #pictures} has their dates and previews. */
+  private final Map<String, String> clipPaths = new LinkedHashMap<>();
+
   private final Set<Attachment> documents = new LinkedHashSet<>();
   private long overLimit;
 
   void add(Picture picture, long seconds) {
     if (pictures.containsKey(picture.getName()) || admit()) {
       pictures.put(picture.getName(), seconds);
+      if (picture.hasClip()) {
+        String extension = ClipFile.extension(picture.getClip().getSoundOnly());
+        clipPaths.put(picture.getName(), "clips/" + picture.getName() + extension);
+      }
     }
   }
 
@@ -75,7 +85,7 @@ final class ArchiveFiles {
   }
 
   private boolean admit() {
-    if (pictures.size() + documents.size() < FILES_MAX) {
+    if (pictures.size() + clipPaths.size() + documents.size() < FILES_MAX) {
       return true;
     }
     overLimit++;
@@ -99,6 +109,11 @@ final class ArchiveFiles {
         missing.add("pictures/" + name);
       }
     }
+    for (String name : List.copyOf(clipPaths.keySet())) {
+      if (!writeClip(zip, name, archive.source)) {
+        missing.add(clipPaths.remove(name));
+      }
+    }
     for (Attachment document : List.copyOf(documents)) {
       Optional<Iterator<ByteString>> pieces = archive.document(document.index, document.position);
       if (pieces.isPresent()) {
@@ -120,9 +135,34 @@ final class ArchiveFiles {
     }
   }
 
-  /** Returns the entry of a picture, if {@link #writeTo} has written it. */
+  /** Returns false if the clip is gone. If only a later part is, its entry ends early. */
+  private boolean writeClip(ArchiveWriter zip, String name, ArchiveSource source)
+      throws IOException {
+    try {
+      Optional<Iterator<ByteString>> pieces = source.clip(name).filter(Iterator::hasNext);
+      if (pieces.isPresent()) {
+        zip.beginUncompressed(clipPaths.get(name), pictures.get(name));
+        while (pieces.get().hasNext()) {
+          pieces.get().next().writeTo(zip);
+        }
+      }
+      return pieces.isPresent();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Returns the entry of a picture or of a clip's preview, if {@link #writeTo} has written it. */
   Optional<String> path(Picture picture) {
     return Optional.ofNullable(picturePaths.get(picture.getName()));
+  }
+
+  /** Does the same for a clip. */
+  Optional<String> clipPath(Picture picture) {
+    return Optional.ofNullable(clipPaths.get(picture.getName()));
   }
 
   /** Does the same for a document. */
@@ -136,6 +176,7 @@ final class ArchiveFiles {
   List<Map.Entry<String, Long>> datedPictures() {
     return pictures.entrySet().stream()
         .filter(picture -> picturePaths.containsKey(picture.getKey()))
+        .filter(picture -> !clipPaths.containsKey(picture.getKey()))
         .map(picture -> Map.entry(picturePaths.get(picture.getKey()), picture.getValue()))
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
         .toList();

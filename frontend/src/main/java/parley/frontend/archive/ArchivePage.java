@@ -34,14 +34,14 @@ final class ArchivePage {
       """
       <meta charset="utf-8">
       <meta name="viewport" content="width=device-width, initial-scale=1">
-      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self' file:; style-src 'unsafe-inline'">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self' file:; media-src 'self' file:; style-src 'unsafe-inline'">
       <style>
       body { max-width: 40rem; margin: auto; padding: 1rem; font: 1rem/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
       nav { display: flex; flex-wrap: wrap; gap: 1rem; }
       article { padding-block: .75rem; border-top: 1px solid #ddd; }
       header, figcaption, footer { color: #555; font-size: .9rem; }
       p { margin-block: .25rem; white-space: pre-wrap; }
-      img { max-width: 100%; max-height: 20rem; }
+      img, video { max-width: 100%; max-height: 20rem; }
       figure { display: inline-block; width: 9rem; margin: .25rem; }
       .oldest-first { display: flex; flex-direction: column-reverse; }
       </style>
@@ -152,7 +152,17 @@ final class ArchivePage {
       throws IOException {
     for (Picture picture : pictures) {
       Optional<String> path = files.path(picture);
-      if (path.isPresent()) {
+      Optional<String> clip = files.clipPath(picture);
+      if (clip.isPresent()) {
+        if (picture.getClip().getSoundOnly()) {
+          html("<audio src='%s' controls preload='none'></audio>", url(clip.get()));
+        } else {
+          html(
+              "<video src='%s' poster='%s' controls preload='none'></video>",
+              url(clip.get()), url(path.orElse("")));
+        }
+        paragraph(picture.getDescription());
+      } else if (path.isPresent()) {
         image(path.get(), picture.getDescription());
       } else {
         paragraph(picture.getDescription());

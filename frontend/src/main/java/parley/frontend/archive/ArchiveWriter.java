@@ -39,7 +39,6 @@ final class ArchiveWriter extends ZipOutputStream {
   ArchiveWriter(OutputStream out, ZonedDateTime now) {
     super(out);
     this.now = now;
-    setLevel(Deflater.BEST_SPEED);
   }
 
   void begin(String name) throws IOException {
@@ -48,10 +47,20 @@ final class ArchiveWriter extends ZipOutputStream {
 
   /** Begins an entry with a date, in seconds since 1970; 0 for now. */
   void begin(String name, long seconds) throws IOException {
+    begin(name, seconds, Deflater.BEST_SPEED);
+  }
+
+  /** Does the same for a large file that is compressed already. */
+  void beginUncompressed(String name, long seconds) throws IOException {
+    begin(name, seconds, Deflater.NO_COMPRESSION);
+  }
+
+  private void begin(String name, long seconds, int level) throws IOException {
     ZonedDateTime time = seconds == 0 ? now : Instant.ofEpochSecond(seconds).atZone(now.getZone());
     ZipEntry entry = new ZipEntry(name);
     entry.setTimeLocal(time.toLocalDateTime());
     putNextEntry(entry);
+    setLevel(level);
   }
 
   void json(String name, Message message) throws IOException {

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import parley.frontend.archive.ArchiveSource;
+import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.PictureSource;
 import parley.proto.v1.DocumentPiece;
 import parley.proto.v1.DownloadDocumentRequest;
@@ -37,6 +38,27 @@ record ArchiveReads(Request request, BlockingHandlers.Waiter waiter, PictureSour
   @Override
   public Optional<byte[]> file(String name) {
     return waiter.await(() -> pictures.read(name));
+  }
+
+  @Override
+  public Optional<Iterator<ByteString>> clip(String name) {
+    return waiter.await(() -> pictures.clip(name)).map(this::pieces);
+  }
+
+  private Iterator<ByteString> pieces(ClipFile clip) {
+    return new AbstractIterator<>() {
+      private int position;
+
+      @Override
+      protected ByteString computeNext() {
+        if (position == clip.bytes()) {
+          return endOfData();
+        }
+        ByteString piece = waiter.await(() -> clip.read(position, clip.bytes()));
+        position += piece.size();
+        return piece;
+      }
+    };
   }
 
   @Override

@@ -469,6 +469,11 @@ public final class FakeStore implements AutoCloseable {
     hosts.get(host).pictures.put(PictureFolder.nameOf(file), ByteString.copyFrom(file));
   }
 
+  /** Removes a file from all hosts, although the log names it. */
+  public synchronized void losePictureFile(String name) {
+    hosts.values().forEach(host -> host.pictures.remove(name));
+  }
+
   /** The file of a picture, as the host has got it; null for none. */
   public synchronized ByteString pictureFile(int host, String name) {
     return hosts.get(host).pictures.get(name);

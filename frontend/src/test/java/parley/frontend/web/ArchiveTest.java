@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Photos;
 import parley.frontend.mail.AddressBook;
@@ -321,6 +322,70 @@ class ArchiveTest {
         .containsEntry(
             "MISSING_FILES.txt",
             "pictures/" + ((Command.AddPicture) store.command(lost)).picture().name() + "\n");
+  }
+
+  private parley.proto.v1.Picture addClip(byte[] file) {
+    return cluster.parleyClient(1, "Bearer " + ann).addClip("ann", file);
+  }
+
+  @Test
+  void hasEachClipAndItsPagePlaysIt() throws Exception {
+    byte[] video = FakeConverter.video(5 << 20);
+    byte[] sound = FakeConverter.sound(1_000);
+    var play = addClip(video);
+    var note = addClip(sound);
+    act(
+        "POST",
+        "/posts",
+        Map.of(
+            "requestId",
+            "1",
+            "pictures",
+            List.of(Map.of("id", play.getId(), "description", "<Stage>"))));
+    cluster
+        .parleyClient(1, "Bearer " + ann)
+        .call(
+            ParleyGrpc.getSendMessageMethod(),
+            "author: 'ann' people: 'bob' request_id: 'a' pictures { id: %d }"
+                .formatted(note.getId()));
+    Map<String, String> ofMember = archive();
+    endMembership();
+
+    for (var archive : List.of(ofMember, unzip(withPassword("ann", FakeStore.PASSWORD).body()))) {
+      assertThat(archive.get("clips/" + play.getName() + ".mp4").equals(new String(video, UTF_8)))
+          .isTrue();
+      assertThat(archive.get("clips/" + note.getName() + ".m4a"))
+          .isEqualTo(new String(sound, UTF_8));
+      assertThat(archive.keySet())
+          .contains("pictures/" + play.getName() + ".jpeg")
+          .doesNotContain("MISSING_FILES.txt");
+      assertThat(archive.get("index.html"))
+          .contains(
+              "media-src 'self' file:",
+              "<video src='clips/%s.mp4' poster='pictures/%<s.jpeg' controls"
+                  .formatted(play.getName()),
+              "<audio src='clips/%s.m4a' controls".formatted(note.getName()),
+              "&lt;Stage&gt;")
+          .doesNotContain("<img");
+    }
+  }
+
+  @Test
+  void namesALostClip() throws Exception {
+    var clip = addClip(FakeConverter.video(1_000));
+    act(
+        "POST",
+        "/posts",
+        Map.of("requestId", "1", "pictures", List.of(Map.of("id", clip.getId()))));
+    Picture logged =
+        More.decode(((Command.Post) store.command(store.index())).more()).pictures().get(0);
+    store.losePictureFile(Picture.name(logged.clip().orElseThrow().getChunks(0)));
+
+    Map<String, String> archive = archive();
+
+    assertThat(archive).containsEntry("MISSING_FILES.txt", "clips/" + clip.getName() + ".mp4\n");
+    assertThat(archive.keySet()).noneMatch(path -> path.startsWith("clips/"));
+    assertThat(archive.get("index.html")).doesNotContain("<video");
   }
 
   private void postSeveralPages() {
