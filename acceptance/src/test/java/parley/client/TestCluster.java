@@ -4,11 +4,14 @@ import com.google.common.collect.Lists;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.log.EntryCodec;
@@ -71,6 +74,21 @@ public final class TestCluster implements AutoCloseable {
   /** Returns the store, through which a test acts as other programs do. */
   public FakeStore store() {
     return cluster.store();
+  }
+
+  /** Returns the port of a host's frontend, for a further proxy. */
+  public int port(int host) {
+    return cluster.frontend(host).port();
+  }
+
+  /** Returns the converter of all hosts. */
+  public FakeConverter converter() {
+    return cluster.converter();
+  }
+
+  /** See {@link FakeCluster#spooled}. */
+  public List<Path> spooled() throws IOException {
+    return cluster.spooled();
   }
 
   /** Returns the first 1,000 users, oldest first. */

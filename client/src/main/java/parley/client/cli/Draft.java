@@ -3,6 +3,7 @@ package parley.client.cli;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import parley.client.cli.shared.Progress;
 import parley.client.v1.NewPost;
 import parley.client.v1.ParleyClient;
@@ -15,7 +16,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options that posts and messages share: a warning and pictures. */
+/** The options that posts and messages share: a warning, and pictures or a clip. */
 final class Draft {
 
   private static final int PICTURES_MAX = 4;
@@ -41,7 +42,6 @@ final class Draft {
     @Option(
         names = "--picture",
         paramLabel = "FILE",
-        required = true,
         description =
             "Show a picture with the text: a "
                 + PictureFormats.NAMES
@@ -49,9 +49,17 @@ final class Draft {
     private Path file;
 
     @Option(
+        names = {"--video", "--sound"},
+        paramLabel = "FILE",
+        description =
+            "Instead of pictures: one video or sound file. The command waits until the hosts have"
+                + " converted it.")
+    private Path clip;
+
+    @Option(
         names = "--describe",
         paramLabel = "TEXT",
-        description = "What the picture before it shows, for people who can't see it.")
+        description = "What the file before it shows, for people who can't see or hear it.")
     private String description = "";
   }
 
@@ -70,10 +78,21 @@ final class Draft {
    * @param noun "post" or "message"
    */
   boolean readsInput(TypedText typed, String noun) {
+    if (pictures.stream().anyMatch(shown -> shown.file == null && shown.clip == null)) {
+      throw new ParameterException(
+          spec.commandLine(), "each --describe needs its own --picture or --video");
+    }
+    boolean hasClip = pictures.stream().anyMatch(shown -> shown.clip != null);
+    if (hasClip && (pictures.size() > 1 || pictures.get(0).file != null)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "a %s can have one video or sound file, and then no pictures".formatted(noun));
+    }
     if (typed.namesInput() && hasPictures()) {
       throw new ParameterException(
           spec.commandLine(),
-          "--picture belongs to one %s; it can't be used with -".formatted(noun));
+          "%s belongs to one %s; it can't be used with -"
+              .formatted(hasClip ? "--video" : "--picture", noun));
     }
     if (pictures.size() > PICTURES_MAX) {
       throw new ParameterException(
@@ -93,11 +112,44 @@ final class Draft {
   List<Picture> upload(Pictures client) throws InterruptedException, ParleyException {
     List<Picture> uploaded = new ArrayList<>();
     for (Shown picture : pictures) {
-      try (Progress progress = Progress.ofUpload(picture.file)) {
-        uploaded.add(
-            ParleyClient.await(client.upload(picture.file, picture.description, progress::stepTo)));
-      }
+      uploaded.add(
+          picture.clip == null ? uploadPicture(client, picture) : uploadClip(client, picture));
     }
     return uploaded;
+  }
+
+  private static Picture uploadPicture(Pictures client, Shown shown)
+      throws InterruptedException, ParleyException {
+    try (Progress progress = Progress.ofUpload(shown.file)) {
+      return ParleyClient.await(client.upload(shown.file, shown.description, progress::stepTo));
+    }
+  }
+
+  private static Picture uploadClip(Pictures client, Shown shown)
+      throws InterruptedException, ParleyException {
+    long id;
+    try (Progress progress = Progress.ofUpload(shown.clip)) {
+      id = ParleyClient.await(client.uploadClip(shown.clip, shown.description, progress::stepTo));
+    }
+    CompletableFuture<Picture> ready =
+        client.awaitClip(id, state -> Progress.showStatus(words(state)));
+    try {
+      return ParleyClient.await(ready);
+    } catch (InterruptedException e) {
+      // The cluster converts one clip at a time, so others would wait for an abandoned one.
+      ready.cancel(false);
+      ParleyClient.await(client.cancelClip(id));
+      throw e;
+    } finally {
+      Progress.showStatus("");
+    }
+  }
+
+  private static String words(Pictures.Conversion state) {
+    if (state.hasBegun()) {
+      return "converting";
+    }
+    return "waiting for the converter"
+        + (state.ahead() == 0 ? "" : ", %d ahead".formatted(state.ahead()));
   }
 }

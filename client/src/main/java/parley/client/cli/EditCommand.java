@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Corrects a post. It keeps its index, replies and likes.",
       "Readers see that the post was edited. The hosts erase the old text. The post keeps all"
-          + " parts that you don't name, also the warning and the pictures.",
+          + " parts that you don't name, also the warning, the pictures or the video.",
       "Put options before the text, as for post."
     },
     footer = {
@@ -67,7 +67,7 @@ final class EditCommand implements Callable<Integer> {
   @Option(
       names = "--describe",
       paramLabel = "TEXT",
-      description = "What the first picture shows. Repeat the option for the next pictures.")
+      description = "What the video or the first picture shows. Repeat it for the next pictures.")
   private List<String> descriptions = new ArrayList<>();
 
   @Option(names = "--json", description = "Print the edited post as a JSON object.")

@@ -63,7 +63,7 @@ final class MessageCommand implements Callable<Integer> {
       paramLabel = "TEXT",
       description =
           "The text. If it is -, or missing after --to, each line of standard input is a message."
-              + " With --picture, a message needs no text.")
+              + " With --picture or --video, a message needs no text.")
   private List<String> words = List.of();
 
   @Option(

@@ -46,6 +46,7 @@ import picocli.CommandLine.Parameters;
       "  parley post alice --reply-to 4711 I have",
       "  parley post dora --group class5b Bring your boots",
       "  parley post alice --picture cat.jpg --describe 'A black cat' Look",
+      "  parley post alice --video play.mov Our school play",
       "  parley post alice --announce The school is closed today",
       "  parley post alice -- --json is an option",
       "  tail -f news.txt | parley post bot --json"
@@ -63,8 +64,8 @@ final class PostCommand implements Callable<Integer> {
       index = "1..*",
       paramLabel = "TEXT",
       description =
-          "The text. If missing or -, each line of standard input is a post. With --picture, a post"
-              + " needs no text.")
+          "The text. If missing or -, each line of standard input is a post. With --picture or"
+              + " --video, a post needs no text.")
   private List<String> words = List.of();
 
   @Option(names = "--create", description = "Create the author if the user doesn't exist.")

@@ -67,8 +67,8 @@ final class RemoveCommand implements Callable<Integer> {
         names = "--picture",
         paramLabel = "NAME",
         description =
-            "Instead of posts: a picture, by its name or address, with all posts that show it."
-                + " Only an operator or an administrator can do that.")
+            "Instead of posts: a picture, video or sound file, by its name or address, with all"
+                + " posts that show it. Only an operator or an administrator can do that.")
     private String picture;
   }
 

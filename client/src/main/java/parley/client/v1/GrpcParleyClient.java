@@ -1,7 +1,6 @@
 package parley.client.v1;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
@@ -29,7 +28,6 @@ import parley.client.ServerAddress;
 import parley.client.base.DaemonThreads;
 import parley.client.v1.ParleyException.Kind;
 import parley.client.v1.RetryRules.Repeat;
-import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.FollowUserResponse;
@@ -260,9 +258,8 @@ final class GrpcParleyClient implements ParleyClient {
         parley.proto.v1.Post::getIndex);
   }
 
-  /** Uploads a picture. {@code sent} may block. */
-  CompletableFuture<Picture> upload(
-      AddPictureRequest.Opening opening, ByteString file, LongConsumer sent) {
+  /** Uploads a picture or a clip. {@code sent} may block. */
+  CompletableFuture<Picture> upload(PictureUpload.Source file, LongConsumer sent) {
     CompletableFuture<Picture> picture = new CompletableFuture<>();
     Executor turns = MoreExecutors.newSequentialExecutor(callbacks);
     begin(
@@ -271,7 +268,6 @@ final class GrpcParleyClient implements ParleyClient {
             new PictureUpload(
                 loop,
                 connector,
-                opening,
                 file,
                 options.callTimeout(),
                 bytes -> turns.execute(() -> sent.accept(bytes)),

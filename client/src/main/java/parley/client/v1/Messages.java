@@ -259,7 +259,14 @@ final class Messages {
         picture.getName(),
         picture.getWidth(),
         picture.getHeight(),
-        picture.getDescription());
+        picture.getDescription(),
+        Optional.of(picture)
+            .filter(parley.proto.v1.Picture::hasClip)
+            .map(parley.proto.v1.Picture::getClip)
+            .map(
+                clip ->
+                    new Picture.Clip(
+                        clip.getSoundOnly(), clip.getDurationMs(), clip.getSizeBytes())));
   }
 
   static parley.proto.v1.Reaction reaction(Reaction reaction) {

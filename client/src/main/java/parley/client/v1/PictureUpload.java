@@ -1,8 +1,11 @@
 package parley.client.v1;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,20 +13,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import parley.client.v1.ParleyException.Kind;
 import parley.proto.v1.AddPictureRequest;
-import parley.proto.v1.ParleyGrpc;
 
 /**
- * Sends a picture to a frontend. If the connection breaks before the whole file was sent, the
- * upload begins again over the next one. A file that was sent completely is never sent again,
+ * Sends a picture or a clip to a frontend. If the connection breaks before the whole file was sent,
+ * the upload begins again over the next one. A file that was sent completely is never sent again,
  * because it may have crashed the frontend. Owned by the loop.
  */
 final class PictureUpload extends ResumableCall {
   private static final int PIECE_BYTES = 64 << 10;
 
+  /**
+   * A file, and the call that takes it.
+   *
+   * @param blocks reads at least one byte from an offset on. It fails with a {@link
+   *     ParleyException}
+   */
+  record Source(
+      MethodDescriptor<AddPictureRequest, parley.proto.v1.Picture> method,
+      AddPictureRequest.Opening opening,
+      long size,
+      LongFunction<CompletableFuture<ByteString>> blocks) {}
+
   private final AddPictureRequest opening;
-  private final ByteString file;
+  private final Source file;
   private final Duration patience;
   private final LongConsumer progress;
   private final Consumer<PictureUpload> onOver;
@@ -32,31 +47,32 @@ final class PictureUpload extends ResumableCall {
   private Future<?> timeout;
   private String problem = "";
   private boolean isSent;
+  private boolean hasEnded;
 
   /**
    * Creates an upload that does nothing before {@link #begin}.
    *
    * @param patience the time without progress after which the upload fails
    * @param progress receives the number of bytes sent so far
-   * @param answer completes on the loop
+   * @param answer completes on the loop. Cancelling it ends the upload
    */
   PictureUpload(
       Loop loop,
       Connector connector,
-      AddPictureRequest.Opening opening,
-      ByteString file,
+      Source file,
       Duration patience,
       LongConsumer progress,
       CompletableFuture<Picture> answer,
       Consumer<PictureUpload> onOver) {
     super(loop, connector);
-    this.opening = AddPictureRequest.newBuilder().setOpening(opening).build();
+    this.opening = AddPictureRequest.newBuilder().setOpening(file.opening()).build();
     this.file = file;
     this.patience = patience;
     this.progress = progress;
     this.answer = answer;
     this.onOver = onOver;
     this.timeout = loop.schedule(patience.toMillis(), this::onTimeout);
+    var unused = answer.whenComplete((picture, why) -> loop.execute(() -> end(() -> {})));
   }
 
   @Override
@@ -98,7 +114,7 @@ final class PictureUpload extends ResumableCall {
 
   private static ParleyException notStored(String why) {
     return new ParleyException(
-        Kind.UNREACHABLE, "the picture was sent, but may not have been stored: " + why, null);
+        Kind.UNREACHABLE, "the file was sent, but may not have been stored: " + why, null);
   }
 
   private void onError(String where, Throwable failure) {
@@ -119,9 +135,10 @@ final class PictureUpload extends ResumableCall {
   }
 
   private void end(Runnable tell) {
-    if (answer.isDone()) {
+    if (hasEnded) {
       return;
     }
+    hasEnded = true;
     timeout.cancel(false);
     end();
     attempt.ifPresent(Attempt::abandon);
@@ -129,12 +146,17 @@ final class PictureUpload extends ResumableCall {
     tell.run();
   }
 
-  /** One AddPicture. */
+  /** One AddPicture or AddClip. */
   private final class Attempt
       implements ClientResponseObserver<AddPictureRequest, parley.proto.v1.Picture> {
     private final FrontendConnection frontendConnection;
     private ClientCallStreamObserver<AddPictureRequest> call;
-    private int sent;
+    private long sent;
+
+    /** What has been read, but not sent. */
+    private ByteString block = ByteString.EMPTY;
+
+    private boolean isReading;
     private boolean isOver;
 
     Attempt(FrontendConnection frontendConnection) {
@@ -142,7 +164,8 @@ final class PictureUpload extends ResumableCall {
     }
 
     void open() {
-      ParleyGrpc.newStub(frontendConnection.channel()).addPicture(this);
+      ClientCalls.asyncClientStreamingCall(
+          frontendConnection.channel().newCall(file.method(), CallOptions.DEFAULT), this);
       call.onNext(opening);
       pump();
     }
@@ -155,16 +178,35 @@ final class PictureUpload extends ResumableCall {
     }
 
     private void pump() {
-      while (!isOver && !isSent && call.isReady()) {
-        int end = Math.min(file.size(), sent + PIECE_BYTES);
-        isSent = end == file.size();
-        call.onNext(AddPictureRequest.newBuilder().setPiece(file.substring(sent, end)).build());
-        sent = end;
+      while (!isOver && !isSent && !isReading && call.isReady()) {
+        if (block.isEmpty() && sent < file.size()) {
+          isReading = true;
+          var unused =
+              file.blocks()
+                  .apply(sent)
+                  .whenComplete((read, why) -> loop().execute(() -> onRead(read, why)));
+          return;
+        }
+        ByteString piece = block.substring(0, Math.min(block.size(), PIECE_BYTES));
+        block = block.substring(piece.size());
+        sent += piece.size();
+        isSent = sent == file.size();
+        call.onNext(AddPictureRequest.newBuilder().setPiece(piece).build());
         if (isSent) {
           call.onCompleted();
         }
         waitFurther();
         progress.accept(sent);
+      }
+    }
+
+    private void onRead(ByteString read, Throwable why) {
+      isReading = false;
+      if (why != null) {
+        end(() -> answer.completeExceptionally(why));
+      } else {
+        block = read;
+        pump();
       }
     }
 

@@ -3,15 +3,24 @@ package parley.client.v1;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Uploads pictures of one user, and posts them. Only users with a password can do that.
+ * Uploads pictures, videos and sound files of one user, and posts them. Only users with a password
+ * can do that.
  *
  * <p>The cluster removes a picture that neither a post nor a profile has shown for two days. {@link
  * Accounts#showPicture} shows one in the user's profile.
  */
 public interface Pictures {
+
+  /**
+   * The state of a clip that is not ready yet.
+   *
+   * @param ahead until it has begun: how many conversions come before it at its host
+   */
+  record Conversion(boolean hasBegun, int ahead) {}
 
   /**
    * Uploads a {@value parley.common.PictureFormats#NAMES} of up to 8 MB.
@@ -39,8 +48,33 @@ public interface Pictures {
   }
 
   /**
-   * Posts a text with up to four of the user's pictures, exactly once, and returns the index. The
-   * post has no order among posts of an {@link Outbox}.
+   * Uploads a clip, which is a video or a sound file, and returns its id for {@link #awaitClip}. It
+   * reads the file piece by piece, and treats broken connections as {@link #upload(byte[], String,
+   * LongConsumer)} does. Cancelling the result ends the upload.
+   */
+  default CompletableFuture<Long> uploadClip(Path file, String description, LongConsumer sent) {
+    throw new UnsupportedOperationException("this client has no clips");
+  }
+
+  /**
+   * Waits until a clip is converted and durable, which may take minutes. Any frontend can report
+   * that. If the host that has the original fails, the {@link ParleyException#reason} is {@code
+   * CLIP_LOST}, and the file must be uploaded again. Cancelling the result ends only the wait.
+   *
+   * @param states receives the state about twice a second, on a thread of the client
+   */
+  default CompletableFuture<Picture> awaitClip(long id, Consumer<Conversion> states) {
+    throw new UnsupportedOperationException("this client has no clips");
+  }
+
+  /** Ends the conversion of a clip, and deletes its original. Has no effect on a converted one. */
+  default CompletableFuture<Void> cancelClip(long id) {
+    throw new UnsupportedOperationException("this client has no clips");
+  }
+
+  /**
+   * Posts a text with up to four of the user's pictures or one clip, exactly once, and returns the
+   * index. The post has no order among posts of an {@link Outbox}.
    */
   CompletableFuture<Long> post(NewPost post, List<Picture> pictures);
 }

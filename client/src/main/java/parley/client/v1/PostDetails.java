@@ -144,7 +144,9 @@ public interface PostDetails {
     return "";
   }
 
-  /** Returns up to four pictures in the order in which they are shown. */
+  /**
+   * Returns up to four pictures in the order in which they are shown, or one {@link Picture#clip}.
+   */
   default List<Picture> pictures() {
     return List.of();
   }

@@ -29,6 +29,8 @@ class RetryRulesTest {
   @CsvSource({
     "ListPosts, ALWAYS",
     "FollowUser, UNLESS_FULL",
+    "CancelClip, UNLESS_FULL",
+    "AddClip, NEVER",
     "SignIn, NEVER",
     "SetAuthenticator, NEVER",
     "RenewRecoveryCodes, NEVER",

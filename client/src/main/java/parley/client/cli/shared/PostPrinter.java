@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -189,10 +190,9 @@ public final class PostPrinter {
       content.add(post.post().text());
     }
     for (Picture picture : post.pictures()) {
+      String what = picture.clip().map(clip -> clip(clip) + " " + picture.path()).orElse("picture");
       content.add(
-          picture.description().isEmpty()
-              ? "[picture]"
-              : "[picture: " + picture.description() + "]");
+          "[" + what + (picture.description().isEmpty() ? "" : ": " + picture.description()) + "]");
     }
     post.documents().forEach(document -> content.add("[document: " + document.name() + "]"));
     post.poll().map(PostPrinter::poll).ifPresent(content::add);
@@ -206,6 +206,16 @@ public final class PostPrinter {
               + "]");
     }
     return content.toString();
+  }
+
+  private static String clip(Picture.Clip clip) {
+    long seconds = Math.max(1, Math.round(clip.durationMs() / 1_000.0));
+    return String.format(
+        Locale.ROOT,
+        "%s %d:%02d",
+        clip.soundOnly() ? "sound" : "video",
+        seconds / 60,
+        seconds % 60);
   }
 
   private static String quoted(PostDetails post) {

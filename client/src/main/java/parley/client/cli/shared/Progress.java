@@ -39,6 +39,14 @@ public final class Progress implements AutoCloseable {
             : Optional.empty());
   }
 
+  /** Replaces the current line, for work of unknown length. An empty text clears it. */
+  public static void showStatus(String text) {
+    if (isSeen()) {
+      System.err.print(CLEAR_LINE + text);
+      System.err.flush();
+    }
+  }
+
   public static boolean isSeen() {
     return Terminals.isErr();
   }
