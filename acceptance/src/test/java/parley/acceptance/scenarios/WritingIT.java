@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,13 +120,13 @@ class WritingIT extends SingleHost {
     ann = member("ann1", Phone.PSEUDO);
     Path video = Recordings.video(folder);
     ann.call("POST", "/v1/groups", "{'user': 'ann1', 'group': 'band1', 'displayName': 'Хор'}");
-    ann.load("/groups/band1").fill(TEXT, "Концерт");
+    ann.load("/groups/band1").has(".group").write("Концерт");
 
     choose(Files.writeString(folder.resolve("text1.mp4"), "This is no video. ".repeat(200_000)));
     ann.shows(".attachments .problem", "can’t read this kind of file").has(".primary:disabled");
     checkView("clip-refused");
     ann.act("remove-picture").reader().run(HOLD_POLLS);
-    holds(TEXT, "Концерт");
+    holds("dialog [name=text]", "Концерт");
 
     choose(video);
     ann.says(".attachments", "Preparing…").act("remove-picture").lacks(".attachments li");
@@ -136,13 +137,18 @@ class WritingIT extends SingleHost {
     choose(video);
     ann.says(".attached > .problem", "You can add either pictures, or one video or sound file.");
     checkView("clip-preparing");
-    ann.load("/groups/band1").act("post").has("[data-post] video[poster]");
+    ann.load("/groups/band1")
+        .has(".group")
+        .act("write")
+        .act("post")
+        .has("[data-post] video[poster]");
     ann.tap(".views [href$=media]")
         .has(".views [href$=media][aria-current]")
         .has("video[poster]", 1);
     assertThat(ann.requests()).as("nothing plays by itself").noneMatch(it -> it.endsWith(".mp4"));
     ann.tap(".clip summary").shows(".clip details", "Дети поют");
     checkView("clip-media");
+    save(".clip", folder.resolve("video"), "mp4");
     playAndSeek();
 
     ann.reader().run("window.played = " + PLAYER + "; played.loop = true");
@@ -157,10 +163,27 @@ class WritingIT extends SingleHost {
     checkView("clip-message");
     playAndSeek();
     ann.open("/messages").says("main", "Sound file");
+
+    ann.open("/").write("Фото").postTo("");
+    attach("dialog ", "attach", "teal1.png", "");
+    ann.act("post").lacks("dialog").open("/@ann1?show=media").act("picture");
+    checkView("picture-viewer");
+    save(".viewer", folder.resolve("picture"), "png|jpe?g");
+  }
+
+  private void save(String place, Path folder, String extension) {
+    ann.reader().saveDownloadsIn(folder);
+    ann.reader().click(place + " [download]");
+    PATIENCE.await(
+        "the browser saves a file " + extension,
+        () ->
+            Stream.ofNullable(folder.toFile().list())
+                .flatMap(Stream::of)
+                .anyMatch(name -> name.matches("\\w+\\.(" + extension + ")")));
   }
 
   private void choose(Path file) {
-    ann.reader().type("main .attachments [type=file]", file.toString());
+    ann.reader().type(":is(dialog, [data-message-form]) .attachments [type=file]", file.toString());
   }
 
   private void checkView(String view) throws IOException {
