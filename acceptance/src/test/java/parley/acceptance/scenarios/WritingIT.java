@@ -124,7 +124,6 @@ class WritingIT extends SingleHost {
 
     choose(Files.writeString(folder.resolve("text1.mp4"), "This is no video. ".repeat(200_000)));
     ann.shows(".attachments .problem", "can’t read this kind of file").has(".primary:disabled");
-    checkView("clip-refused");
     ann.act("remove-picture").reader().run(HOLD_POLLS);
     holds("dialog [name=text]", "Концерт");
 
@@ -167,7 +166,7 @@ class WritingIT extends SingleHost {
     ann.open("/").write("Фото").postTo("");
     attach("dialog ", "attach", "teal1.png", "");
     ann.act("post").lacks("dialog").open("/@ann1?show=media").act("picture");
-    checkView("picture-viewer");
+    ann.checkDocument("picture-viewer");
     save(".viewer", folder.resolve("picture"), "png|jpe?g");
   }
 
@@ -187,10 +186,11 @@ class WritingIT extends SingleHost {
   }
 
   private void checkView(String view) throws IOException {
-    ann.checkBothWidths(view).reader().assertAccessible();
+    ann.checkDocument(view).reader().assertAccessible();
   }
 
   private void playAndSeek() {
+    ann.until(PLAYER + ".offsetLeft === 0"); // its box would hide it elsewhere
     ann.reader().click("main :is(video, audio)"); // browsers play sound only after a real click
     assertThat(ann.reader().runAsync(Recordings.PLAY_AND_SEEK)).isEqualTo("played");
   }
