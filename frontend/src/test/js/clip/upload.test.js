@@ -56,6 +56,15 @@ for (const [file, metadata, message] of [
   });
 }
 
+test('another clip replaces one that has failed', async () => {
+  const { attachments } = await open(LIMITS);
+  attachments.add([{ ...VIDEO, size: 301 << 20 }]);
+  await settle();
+  assert.equal(attachments.hasFailed, true);
+  attachments.add([VIDEO]);
+  assert.deepEqual([attachments.count, attachments.hasFailed, attachments.refusal.textContent], [1, false, '']);
+});
+
 test('a clip stands alone', async () => {
   const { attachments } = await open(LIMITS);
   attachments.pictures = [clip('READY')];

@@ -143,10 +143,13 @@ export class Attachments {
     return this.#items.some(item => item.isClip);
   }
 
-  /** Adds the video or sound file among some files, or says why not. Returns the others. */
+  /** Adds the video or sound file among some files, or says why not. It replaces a failed one. Returns the others. */
   #takeClips(files) {
     const clips = files.filter(isClip);
     const { clipLimits } = community;
+    if (clips.length && this.#hasClip && this.#items[0].problem) {
+      this.#remove(this.#items[0]);
+    }
     const fits = clipLimits && clips.length > 0 && !this.#items.length;
     if (fits) {
       const item = { description: '', isClip: true };
