@@ -153,7 +153,7 @@ public final class ConversionQueue {
           "{limit} of your videos or sound files are still being prepared; wait until one is ready",
           PER_USER_MAX);
     }
-    if (places.size() >= PER_HOST_MAX) {
+    if (spool.size() >= PER_HOST_MAX) {
       throw new ApiError(
           ErrorReason.TOO_MANY_CONVERSIONS,
           "too many videos are being prepared; try again in a few minutes");

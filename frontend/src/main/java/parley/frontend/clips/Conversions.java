@@ -87,11 +87,15 @@ public record Conversions(
     return new ConversionsGrpc.ConversionsImplBase() {
       @Override
       public void find(ConversionRequest request, StreamObserver<Conversion> reply) {
-        loop.execute(
-            () -> {
-              reply.onNext(queue.find(request));
+        Consumer<Conversion> answer =
+            state -> {
+              reply.onNext(state);
               reply.onCompleted();
-            });
+            };
+        // Anybody may call. A busy frontend has lost nothing, so it lets the user ask again.
+        if (!loop.offer(() -> answer.accept(queue.find(request)))) {
+          answer.accept(Conversion.newBuilder().setAhead(0).build());
+        }
       }
     }.bindService();
   }

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.DiskReserve;
@@ -33,6 +34,7 @@ public final class Spool {
   private final Path folder;
   private final DiskReserve reserve;
   private final Executor thread;
+  private final AtomicInteger entries = new AtomicInteger();
   private long created;
 
   private interface Task {
@@ -90,11 +92,18 @@ public final class Spool {
 
     void delete() {
       Spool.this.delete(path);
+      thread.execute(entries::decrementAndGet);
     }
   }
 
   Entry create() {
+    entries.incrementAndGet();
     return new Entry();
+  }
+
+  /** Counts an entry until its files are gone, so that a stalled disk piles up no work. */
+  int size() {
+    return entries.get();
   }
 
   private void requireRoom(long bytes) {

@@ -120,7 +120,8 @@ final class PictureRoutes {
             : content.apply(file.get()))
         .thenApply(
             it ->
-                it.with("etag", tag(request)).with("cache-control", KEEP).with(Web.POLICY, policy))
+                it.status() < 400 ? it.with("etag", tag(request)).with("cache-control", KEEP) : it)
+        .thenApply(it -> it.with(Web.POLICY, policy))
         .thenApply(it -> isSaved ? it.with("content-disposition", "attachment") : it);
   }
 

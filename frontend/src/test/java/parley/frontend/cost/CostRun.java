@@ -55,6 +55,7 @@ final class CostRun {
     cluster.stop(1);
     values = Population.fill(cluster.store(), size);
     values.put("photo", TextFormat.escapeBytes(photo));
+    cluster.converter().hold();
     values.put("endpoint", phone.endpoint());
     values.put("p256dh", phone.p256dh());
     values.put("auth", phone.auth());

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
@@ -48,9 +47,8 @@ public final class FakeCluster implements AutoCloseable {
   private final TestNetwork network;
   private final FakeConverter converter;
 
-  /** Holds the hosts' originals of clips. It exists only after the first upload of one. */
-  private final Path uploads =
-      Path.of(System.getProperty("java.io.tmpdir"), "parley-uploads-" + UUID.randomUUID());
+  /** Holds the hosts' originals of clips. */
+  private final Path uploads = createUploads();
 
   private final Map<Integer, Frontend> frontends = new ConcurrentHashMap<>();
   private final List<Runnable> connections = new ArrayList<>();
@@ -125,9 +123,6 @@ public final class FakeCluster implements AutoCloseable {
 
   /** Returns the files that all hosts keep on their disks for clips that are not converted yet. */
   public List<Path> spooled() throws IOException {
-    if (!Files.exists(uploads)) {
-      return List.of();
-    }
     try (Stream<Path> files = Files.walk(uploads)) {
       return files.filter(Files::isRegularFile).toList();
     }
@@ -257,6 +252,14 @@ public final class FakeCluster implements AutoCloseable {
     store.close();
     deleteUploads();
     checkThatAllLive();
+  }
+
+  private static Path createUploads() {
+    try {
+      return Files.createTempDirectory("parley-uploads");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void deleteUploads() {

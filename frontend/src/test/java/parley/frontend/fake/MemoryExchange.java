@@ -10,6 +10,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
@@ -83,7 +85,12 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
     request.bodyPublisher().ifPresent(publisher -> publisher.subscribe(new Copy(sent.content())));
     sent.headers().set("host", host).set("content-length", sent.content().readableBytes());
     request.headers().map().forEach(sent.headers()::set);
-    channel.pipeline().addLast(this).writeAndFlush(sent);
+    channel.pipeline().addLast(this);
+    if (request.bodyPublisher().filter(it -> it.contentLength() < 0).isPresent()) {
+      sendByteByByte(sent);
+    } else {
+      channel.writeAndFlush(sent);
+    }
     var unused =
         response.whenComplete(
             (done, failure) -> {
@@ -92,6 +99,19 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
               }
             });
     return response;
+  }
+
+  /** Lets the server handle each byte of a body of unknown length before the next one arrives. */
+  private void sendByteByByte(FullHttpRequest whole) {
+    channel.write(
+        new DefaultHttpRequest(
+            whole.protocolVersion(), whole.method(), whole.uri(), whole.headers()));
+    while (whole.content().isReadable()) {
+      channel.writeAndFlush(new DefaultHttpContent(whole.content().readRetainedSlice(1)));
+      Simulation.settle();
+    }
+    whole.release();
+    channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
   }
 
   @Override

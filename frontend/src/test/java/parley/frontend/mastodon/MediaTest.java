@@ -4,26 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.PictureFormats;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.Photos;
+import parley.frontend.fake.Simulation;
 
-/** Apps upload pictures, and show them in posts and as avatars. */
+/** Apps upload pictures and clips, and show them in posts and as avatars. */
 class MediaTest extends MastodonTest {
   private static final String LINE = "\r\n";
   private static final String BOUNDARY = "--------------------------9051914041544843365972754266";
+
+  private static final String MULTIPART = "multipart/form-data; boundary=" + BOUNDARY;
 
   private static final String ATTACHMENT =
       """
@@ -80,15 +90,29 @@ class MediaTest extends MastodonTest {
   }
 
   private HttpResponse<String> sendAs(String what, String type, Form form) throws Exception {
+    return Simulation.finished(begin(what, type, BodyPublishers.ofByteArray(form.end()))).join();
+  }
+
+  private CompletableFuture<HttpResponse<String>> begin(
+      String what, String type, BodyPublisher body) {
     String[] words = what.split(" ");
     return http.client()
-        .send(
+        .sendAsync(
             http.request(words[1])
                 .header("authorization", "Bearer " + alice)
                 .header("content-type", type)
-                .method(words[0], BodyPublishers.ofByteArray(form.end()))
+                .method(words[0], body)
                 .build(),
             BodyHandlers.ofString());
+  }
+
+  /** Returns the path at which the app polls. The form claims that the file is a photo. */
+  private String uploadClip(byte[] file) throws Exception {
+    Form form = new Form().file("file", file).field("description", "A cat");
+    HttpResponse<String> answer = send("POST /api/v2/media", form);
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
+    assertThat(fields(answer, "url")).isEqualTo("null");
+    return "/api/v1/media/" + fields(answer, "id");
   }
 
   private JsonObject upload(Form form) throws Exception {
@@ -178,6 +202,78 @@ class MediaTest extends MastodonTest {
         json(alice, "POST /api/v1/statuses", "status", "typo", "media_ids[]", again)
             .getAsJsonObject();
     assertThat(attachments(anew)).isEqualTo(attachments(posted));
+  }
+
+  @Test
+  void anAppPollsAVideoAtAnyHostPostsItAndRedraftsIt() throws Exception {
+    cluster.converter().hold();
+    String path = uploadClip(FakeConverter.video(10_000_000));
+    Browser other = cluster.browser(2);
+    HttpResponse<String> early = other.get(path, "authorization", "Bearer " + alice);
+    assertThat(early.statusCode()).isEqualTo(206);
+    String id = fields(early, "id");
+    assertThat(refusal(as(alice, "POST /api/v1/statuses", "media_ids[]", id)))
+        .startsWith("422")
+        .contains("not ready yet");
+    json(alice, "PUT " + path, "description", "A dog");
+
+    cluster.converter().release();
+    Simulation.settle();
+    JsonElement ready = json(alice, "GET " + path);
+    assertThat(fields(ready, "type", "description", "meta.original.size", "meta.original.duration"))
+        .isEqualTo("video A dog 1280x720 2.5");
+    assertThat(fields(ready, "url")).endsWith(".mp4");
+    assertThat(http.get(URI.create(fields(ready, "preview_url")).getPath()).statusCode())
+        .isEqualTo(200);
+
+    String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
+    json(alice, "DELETE /api/v1/statuses/" + post);
+    JsonElement anew = json(alice, "POST /api/v1/statuses", "media_ids[]", id);
+    assertThat(attachments(anew.getAsJsonObject())).containsExactly(ready);
+  }
+
+  @Test
+  void anOlderAppWaitsForTheConversion() throws Exception {
+    cluster.converter().hold();
+    byte[] form = new Form().file("file", FakeConverter.sound(99)).end();
+    var answer = begin("POST /api/v1/media", MULTIPART, BodyPublishers.ofByteArray(form));
+    Simulation.advance(Duration.ofMinutes(2));
+    assertThat(answer).isNotDone();
+
+    cluster.converter().release();
+    assertThat(Simulation.finished(answer).join().statusCode()).isEqualTo(200);
+    assertThat(fields(answer.join(), "type", "meta.original.duration")).isEqualTo("audio 2.5");
+  }
+
+  @Test
+  void anOutageLooksLikeAConversionAndALostClipLikeAMistake() throws Exception {
+    cluster.converter().hold();
+    String path = uploadClip(FakeConverter.video(99));
+    cluster.store().dethrone();
+    assertThat(as(alice, "GET " + path).statusCode()).isEqualTo(206);
+    cluster.store().changePrimary(2);
+
+    json(alice, "DELETE " + path);
+    Simulation.settle();
+    assertThat(refusal(as(alice, "GET " + path))).startsWith("422").contains("upload the file");
+    assertThat(cluster.spooled()).isEmpty();
+  }
+
+  @Test
+  void theContentDecidesEvenIfAFormArrivesByteByByte() throws Exception {
+    for (byte[] file : List.of(FakeConverter.video(99), Photos.jpeg(9, 9), new byte[3])) {
+      List<byte[]> pieces = List.of(new Form().file("file", file).end());
+      var answer = begin("POST /api/v1/media", MULTIPART, BodyPublishers.ofByteArrays(pieces));
+      assertThat(Simulation.finished(answer).join().body())
+          .contains(file.length == 99 ? "\"video\"" : file.length == 3 ? "error" : "\"image\"");
+    }
+  }
+
+  @Test
+  void aProfileRefusesAVideo() throws Exception {
+    Form form = new Form().file("avatar", FakeConverter.video(99));
+    assertThat(refusal(send("PATCH /api/v1/accounts/update_credentials", form))).startsWith("422");
+    assertThat(cluster.converter().begun()).isEmpty();
   }
 
   @Test
@@ -313,13 +409,25 @@ class MediaTest extends MastodonTest {
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
   }
 
+  private JsonObject limits() throws Exception {
+    return json("", "GET /api/v2/instance")
+        .getAsJsonObject()
+        .getAsJsonObject("configuration")
+        .getAsJsonObject("media_attachments");
+  }
+
+  @Test
+  void appsLearnWhatClipsMayBe() throws Exception {
+    assertThat(limits().get("video_size_limit").getAsInt()).isEqualTo(300 << 20);
+    assertThat(limits().get("supported_mime_types").toString())
+        .contains("image/jpeg", "video/quicktime", "audio/ogg");
+  }
+
   @Test
   void appsLearnWhatPicturesMayBe() throws Exception {
-    JsonObject limits =
-        json("", "GET /api/v2/instance")
-            .getAsJsonObject()
-            .getAsJsonObject("configuration")
-            .getAsJsonObject("media_attachments");
+    cluster.converter().turnOff("ffmpeg is missing");
+    JsonObject limits = limits();
+    assertThat(limits.get("video_size_limit").getAsInt()).isZero();
     assertThat(limits.get("image_matrix_limit").getAsInt()).isEqualTo(25_000_000);
     assertThat(limits.get("supported_mime_types").toString())
         .isEqualTo("[\"image/jpeg\",\"image/png\",\"image/gif\"]");

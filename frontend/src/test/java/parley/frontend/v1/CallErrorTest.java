@@ -206,6 +206,7 @@ class CallErrorTest {
       AddPicture         | opening              |
       AddPicture         | opening.user         | opening {}
       AddPicture         | opening.description  | opening { user: 'eve' description: 'x{1501}' }
+      AddPicture         | opening.size_bytes   | opening { user: 'eve' size_bytes: 9000000 }
       AddPicture         | piece                | opening { user: 'eve' }
       AddPicture         | piece                | opening { user: 'eve' } & opening { user: 'eve' }
       AddPicture         | piece                | opening { user: 'eve' } & piece: 'x'
@@ -216,6 +217,14 @@ class CallErrorTest {
       AddDocument        | opening.size_bytes   | opening { user: 'eve' name: 'a.pdf' size_bytes: 9000000 }
       AddDocument        | piece                | opening { user: 'eve' name: 'a.pdf' }
       AddDocument        | piece                | opening { user: 'eve' name: 'a.pdf' } & piece: 'x'
+      AddClip            | opening              |
+      AddClip            | opening.user         | opening {}
+      AddClip            | opening.description  | opening { user: 'eve' description: 'x{1501}' }
+      AddClip            | opening.size_bytes   | opening { user: 'eve' size_bytes: 400000000 }
+      AddClip            | piece                | opening { user: 'eve' }
+      AddClip            | piece                | opening { user: 'eve' } & piece: 'x'
+      CancelClip         | user                 | id: 1
+      CancelClip         | id                   | user: 'ann'
       DownloadDocument   | index                |
       DownloadDocument   | position             | index: 1 position: -1
       GetPicture         | user                 | id: 1
@@ -672,7 +681,8 @@ class CallErrorTest {
       "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
 
   /** The methods that need a token of their user. */
-  private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push|Authenticator|Passkey)";
+  private static final String BY_EVE =
+      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
@@ -65,6 +66,16 @@ class UpgradeTest {
 
   private static void assertTooEarly(Runnable call) {
     assertRefused(Code.FAILED_PRECONDITION, TOO_EARLY, call);
+  }
+
+  @Test
+  void picturesGoOnWithoutClips() throws Exception {
+    store.setFormat(EntryCodec.CLIP_FORMAT - 1);
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    assertThat(ann.upload("ann", "", Photos.jpeg(9, 9)).end().isOk()).isTrue();
+    assertRefused(
+        Code.FAILED_PRECONDITION, TOO_EARLY, ann.uploadClip("ann", FakeConverter.video(99)).end());
+    assertThat(ann.call(ParleyGrpc.getGetCommunityMethod(), "").hasClipLimits()).isFalse();
   }
 
   @Test

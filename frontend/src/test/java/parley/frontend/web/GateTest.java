@@ -117,6 +117,8 @@ class GateTest {
       401 401 403 404 404 GET /v1/users/{user}/pictures/{id}
       401 401 403 404 404 PATCH /v1/users/{user}/pictures/{id}
       403 401 403 403 404 DELETE /v1/pictures/{name}
+      401 401 403 400 400 POST /v1/users/{user}/clips
+      401 401 403 404 404 DELETE /v1/users/{user}/clips/{id}
       401 401 403 400 400 POST /v1/users/{user}/documents ?name=a.pdf
       404 401 403 404 404 GET /v1/posts/{index}/documents/{position}
       200 401 403 200 200 GET /v1/users/{author}/posts
@@ -488,7 +490,7 @@ class GateTest {
           PinPost UnpinPost ListPinnedPosts ListQuotes DetachQuote
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
-          UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument
+          UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument AddClip CancelClip
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts BatchGetPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost

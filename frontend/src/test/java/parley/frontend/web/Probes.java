@@ -19,12 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.log.GroupRef;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.AddDocumentRequest;
+import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.NewPoll;
 import parley.proto.v1.ParleyGrpc;
@@ -57,6 +59,9 @@ record Probes(
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final Pattern LIST_ID = Pattern.compile("(?<=/lists?/)\\d+");
+  private static final Message CLIP =
+      AddPictureRequest.newBuilder().setPiece(ByteString.copyFrom(FakeConverter.video(99))).build();
+
   private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
 
   private static boolean matches(String text, String pattern) {
@@ -154,7 +159,11 @@ record Probes(
     indexFields(empty.getDescriptorForType())
         .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
     return choices.stream()
-        .map(isSet -> new Probe.Call(method, messages(empty, name, isSet), false));
+        .map(isSet -> messages(empty, name, isSet))
+        .map(
+            sent ->
+                method.equals(ParleyGrpc.getAddClipMethod()) ? List.of(sent.get(0), CLIP) : sent)
+        .map(sent -> new Probe.Call(method, sent, false));
   }
 
   private static boolean isIndex(FieldDescriptor field) {

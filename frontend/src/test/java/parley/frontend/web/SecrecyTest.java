@@ -219,6 +219,8 @@ class SecrecyTest {
       this.secret = secret;
       this.hasSecrets = hasSecrets;
       store = cluster.store();
+      // A conversion would take an index at a moment of its own.
+      cluster.converter().hold();
       USERS.forEach(user -> tokens.put(user, store.signUp(user)));
       store.createUsers("dora", "zed");
       store.setStanding("ann", Standing.ADMINISTRATOR);

@@ -28,6 +28,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.proto.store.BackupHeader;
+import parley.proto.store.Clip;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.TestLog;
@@ -75,6 +76,19 @@ class BackupFolderTest {
     assertThat(saved.read(name(DOG))).contains(DOG);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rwx------");
+  }
+
+  @Test
+  void backupKeepsAllFilesOfAClip() throws IOException {
+    byte[] chunk = {3};
+    host.write(name(chunk), chunk);
+    Clip clip = Clip.newBuilder().setPoster(hash(DOG)).addChunks(hash(chunk)).build();
+    add("2030-01-01", List.of(Picture.ofClip(hash(CAT), 1, 1, 1, "", clip)));
+    add("2030-01-02");
+
+    for (byte[] file : List.of(CAT, DOG, chunk)) {
+      assertThat(saved.read(name(file))).contains(file);
+    }
   }
 
   @Test
@@ -218,12 +232,17 @@ class BackupFolderTest {
   }
 
   private long add(String day, byte[]... pictures) throws IOException {
+    return add(
+        day, Stream.of(pictures).map(file -> new Picture(0, hash(file), 1, 1, "", 1)).toList());
+  }
+
+  private static ByteString hash(byte[] file) {
+    return ByteString.fromHex(name(file));
+  }
+
+  private long add(String day, List<Picture> pictures) throws IOException {
     Script uploads = Script.of(7, 4);
-    for (byte[] picture : pictures) {
-      uploads.add(
-          new Command.AddPicture(
-              "ann", new Picture(0, ByteString.fromHex(name(picture)), 1, 1, "", 1), 0));
-    }
+    pictures.forEach(picture -> uploads.add(new Command.AddPicture("ann", picture, 0)));
     List<List<Entry>> batches = new ArrayList<>(TestLog.BATCHES);
     batches.add(uploads.entries());
     LogSlots.Builder log = LogSlots.newBuilder().setUpToSlot(batches.size());

@@ -37,6 +37,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.proto.store.BackupHeader;
+import parley.proto.store.Clip;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.LogSlots;
 import parley.proto.store.StatusReply;
@@ -235,6 +236,24 @@ class BackupMainTest {
   }
 
   @Test
+  void restoreCopiesAllFilesOfAClip() throws IOException {
+    PictureFolder saved = new PictureFolder(folder.resolve("pictures"));
+    List<ByteString> files = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      saved.write(PictureFolder.nameOf(picture(i)), picture(i));
+      files.add(ByteString.fromHex(PictureFolder.nameOf(picture(i))));
+    }
+    Clip clip = Clip.newBuilder().setPoster(files.get(1)).addChunks(files.get(2)).build();
+    Script upload = Script.of(7, 4);
+    upload.add(new Command.AddPicture("ann", Picture.ofClip(files.get(0), 1, 1, 1, "", clip), 0));
+    TestLog.write(timeline(1), logWith(upload));
+    onHost(1, "recover", file.toString(), "--yes");
+
+    assertThat(onHost(2, "restore", file.toString(), "--pictures=" + saved.path()).out())
+        .contains("host2/pictures: 3 new pictures\n");
+  }
+
+  @Test
   void onlyBackupsThatHaveEndedCanBeConfirmed() throws IOException {
     HostFolder host = HostFolder.of(data, 1);
     assertThat(onHost(1, "backup", "--confirm-off").err()).contains("pass the host's --data");
@@ -276,6 +295,10 @@ class BackupMainTest {
           ByteString.copyFrom(HexFormat.of().parseHex(PictureFolder.nameOf(picture(i))));
       uploads.add(new Command.AddPicture("ann", new Picture(0, hash, 1, 1, "a cat", 1), 0));
     }
+    return logWith(uploads);
+  }
+
+  private static List<List<Entry>> logWith(Script uploads) {
     List<List<Entry>> batches = new ArrayList<>(TestLog.BATCHES);
     batches.add(uploads.entries());
     batches.add(List.of());

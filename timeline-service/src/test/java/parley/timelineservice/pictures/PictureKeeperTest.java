@@ -25,10 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.proto.records.StoredPost;
+import parley.proto.store.Clip;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.store.TestReplica;
@@ -41,6 +44,10 @@ class PictureKeeperTest {
   private static final byte[] CAT = "Ann's cat".getBytes(UTF_8);
   private static final byte[] DOG = "Ann's dog".getBytes(UTF_8);
   private static final byte[] SAME_CAT = "Bob's copy of Ann's cat".getBytes(UTF_8);
+
+  /** The files of a clip: its random bytes, its preview, and two chunks. */
+  private static final List<byte[]> CLIP =
+      Stream.of("clip", "poster", "start", "end").map(text -> text.getBytes(UTF_8)).toList();
 
   @TempDir private Path data;
   private TestReplica replica;
@@ -356,5 +363,109 @@ class PictureKeeperTest {
     keeper.turn();
     assertThat(isThere(CAT)).isTrue();
     assertThat(isThere(DOG)).isFalse();
+  }
+
+  /** Commits both entries of a clip that only other hosts have. Returns it as a post shows it. */
+  private Picture uploadClip() {
+    replica.raiseFormat();
+    CLIP.forEach(file -> elsewhere.put(name(file), file));
+    List<ByteString> files = CLIP.stream().map(file -> picture(file).file()).toList();
+    long id =
+        commit(new Command.AddPicture("ann", Picture.ofPendingClip(files.get(0), "a song", 2), 0));
+    Clip clip = Clip.newBuilder().setPoster(files.get(1)).addAllChunks(files.subList(2, 4)).build();
+    Picture ready = Picture.ofClip(files.get(0), 640, 480, 99, "", clip);
+    commit(new Command.AddPicture("ann", ready, id));
+    return ready.withUpload(id);
+  }
+
+  private static Command.Post postWith(Picture clip) {
+    return ClosedCommunity.post("ann", "look").with(More.NONE.withPictures(List.of(clip)));
+  }
+
+  private void assertClipStays() throws IOException {
+    replica.store();
+    pass(0);
+    assertThat(CLIP).allMatch(this::isThere);
+  }
+
+  private void awaitClipGone() {
+    eventually().until(() -> CLIP.stream().noneMatch(this::isThere));
+    replica.awaitNoFileHas("a song");
+  }
+
+  @Test
+  void allFilesOfAClipAreCopiedKeptWhileShownAndDeletedWithItsPost() throws Exception {
+    long post = commit(postWith(uploadClip()));
+    keeper.turn();
+    assertThat(asked).hasSameSizeAs(CLIP);
+    assertThat(store.toCopy()).isZero();
+    pass(1_000);
+    assertClipStays();
+
+    folder.delete(name(CLIP.get(3)));
+    pass(1);
+    assertClipStays();
+
+    commit(new Command.RemovePost("ann", post));
+    awaitClipGone();
+  }
+
+  @Test
+  void clipThatNothingShowsGoesTwoDaysAfterItsRenewal() throws Exception {
+    Picture clip = uploadClip();
+    long post = commit(postWith(clip));
+    pass(1_000);
+    commit(
+        new Command.AddPicture("ann", clip, clip.upload()),
+        new Command.RemovePost("ann", post, true));
+    pass(47);
+    assertClipStays();
+
+    pass(1);
+    awaitClipGone();
+  }
+
+  @Test
+  void clipWhoseConversionFailedGoesAfterTwoDays() throws Exception {
+    replica.raiseFormat();
+    store.write(name(CLIP.get(0)), CLIP.get(0));
+    store.write(name(CLIP.get(2)), CLIP.get(2));
+    Picture pending = Picture.ofPendingClip(picture(CLIP.get(0)).file(), "a song", 2);
+    commit(new Command.AddPicture("ann", pending, 0));
+    pass(0);
+    pass(48);
+    awaitClipGone();
+  }
+
+  @Test
+  void clipGoesWithItsUpload() throws Exception {
+    Picture clip = uploadClip();
+    assertClipStays();
+    commit(new Command.RemovePicture("ann", clip.upload()));
+    awaitClipGone();
+  }
+
+  @Test
+  void clipGoesWithItsUser() throws Exception {
+    commit(postWith(uploadClip()));
+    assertClipStays();
+    commit(new Command.RemoveUser("ann"));
+    awaitClipGone();
+  }
+
+  @Test
+  void openReportKeepsTheClipOfADeletedUser() throws Exception {
+    Command.Post post = postWith(uploadClip());
+    Command.Report report = (Command.Report) ClosedCommunity.report("bob", post);
+    long index = commit(post, report, new Command.RemoveUser("ann")) + 1;
+    pass(1_000);
+    assertClipStays();
+
+    replica.commit(
+        new Deed(Deed.host(1), 0),
+        Command.CloseReport.of(
+            report, index, Command.CloseReport.Result.ACTION_TAKEN, EntryCodec.FORMAT));
+    replica.write();
+    awaitClipGone();
   }
 }

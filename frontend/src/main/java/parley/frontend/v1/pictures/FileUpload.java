@@ -50,7 +50,6 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
           .status();
 
   private final PictureUploads uploads;
-
   private final CommandLane commands;
   private NamedUser user;
 

@@ -79,7 +79,7 @@ public final class LoggedPictures implements PictureSource {
     if (!PictureFolder.isName(name)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
-    return ask(lookups, result -> search(name, 0, result))
+    return ask(lookups, result -> search(name, 0, false, result))
         .thenCompose(
             known -> known.isPresent() ? CompletableFuture.completedStage(known) : catchUp(name));
   }
@@ -87,7 +87,8 @@ public final class LoggedPictures implements PictureSource {
   private CompletionStage<Optional<Picture>> catchUp(String name) {
     return ask(
         catchUps,
-        result -> services.reads().whenCurrent(isWanted(result), () -> search(name, 0, result)));
+        result ->
+            services.reads().whenCurrent(isWanted(result), () -> search(name, 0, false, result)));
   }
 
   /** Starts a step on the loop, unless too many wait. */
@@ -119,8 +120,16 @@ public final class LoggedPictures implements PictureSource {
     }
   }
 
-  /** Searches the file's list after an index. Other files may share it, as its key is a hash. */
-  private void search(String name, long afterIndex, CompletableFuture<Optional<Picture>> result) {
+  /**
+   * Searches the file's list after an index. Other files may share it, as its key is a hash.
+   *
+   * @param wasUploaded whether the list's earlier part has the file's first upload
+   */
+  private void search(
+      String name,
+      long afterIndex,
+      boolean wasUploaded,
+      CompletableFuture<Optional<Picture>> result) {
     long asOf = services.timeline().appliedIndex();
     if (asOf == 0) {
       result.complete(Optional.empty());
@@ -131,23 +140,32 @@ public final class LoggedPictures implements PictureSource {
     Consumer<Lookup.Found> then =
         found -> {
           List<Long> uses = found.lists().get(0);
+          boolean isUploaded =
+              wasUploaded || found.commands().values().stream().anyMatch(LoggedPictures::isUpload);
           Optional<Picture> named =
               found.commands().values().stream()
-                  .flatMap(LoggedPictures::pictures)
+                  .flatMap(use -> pictures(use, isUploaded))
                   .filter(picture -> picture.name().equals(name) && !picture.isPending())
                   .findAny();
           if (named.isPresent() || uses.size() < USES_AT_ONCE) {
             result.complete(named);
           } else {
-            search(name, uses.get(USES_AT_ONCE - 1), result);
+            search(name, uses.get(USES_AT_ONCE - 1), isUploaded, result);
           }
         };
     services.ask(Reader.HOST, oldest, isWanted(result), then);
   }
 
-  /** The upload alone does not decide, because a report can outlast the user who uploaded. */
-  private static Stream<Picture> pictures(Command use) {
-    return use instanceof Command.AddPicture add && !add.removed()
+  private static boolean isUpload(Command use) {
+    return use instanceof Command.AddPicture add && add.again() == 0 && !add.removed();
+  }
+
+  /**
+   * The upload alone does not decide, because a report can outlast the user who uploaded. A clip's
+   * conversion counts only with its upload, which is all that DeletePicture removes.
+   */
+  private static Stream<Picture> pictures(Command use, boolean isUploaded) {
+    return use instanceof Command.AddPicture add && !add.removed() && isUploaded
         ? Stream.of(add.picture())
         : Picture.shownBy(use).stream();
   }
