@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.ServiceProcess;
+import parley.acceptance.load.ClipUser;
 import parley.client.ReplicaStatus;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
@@ -303,6 +304,27 @@ interface Apps extends Scenario {
   default void aWebAppHearsOfAMentionWhileThePrimaryIsKilled(@TempDir Path folder)
       throws Exception {
     mentionWhileThePrimaryIsKilled("js", masto(MASTO, folder), folder);
+  }
+
+  @Test
+  default void aWebAppUploadsAVideoAndPostsIt(@TempDir Path folder) throws Exception {
+    newUser("js-camera");
+    String program =
+        """
+        import { readFileSync } from 'node:fs';
+        const { v1, v2 } = await signIn('js-camera', here);
+        const media = await v2.media.create({ file: new Blob([readFileSync('%s')]), description: 'Stripes' });
+        const status = await v1.statuses.create({ mediaIds: [media.id] });
+        const seen = await createRestAPIClient({ url: elsewhere }).v1.statuses.$select(status.id).fetch();
+        const [{ type, description, meta, url }] = seen.mediaAttachments;
+        assert.deepEqual([type, description, meta.original.width], ['video', 'Stripes', 640]);
+        assert.equal(Math.round(meta.original.duration), 2);
+        const part = await fetch(url, { headers: { range: 'bytes=4-7' } });
+        console.log(part.status, await part.text());
+        """
+            .formatted(ClipUser.record(folder, "640x360", "libx264", 2));
+    assertThat(start(masto(program, folder), folder).await(APP_TIMEOUT).orThrow().output())
+        .isEqualTo("206 ftyp\n");
   }
 
   /** Installs the library, and returns the command that runs a program with it. */

@@ -13,6 +13,7 @@ class ScenariosIT extends SharedHosts
     implements Cuts,
         WrongClocks,
         LostFrontends,
+        LostClips,
         Sleepers,
         Monitoring,
         Strangers,
