@@ -2,12 +2,14 @@ package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.acceptance.scenarios.Machine.DOMAIN;
+import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
@@ -32,6 +34,7 @@ class SystemdIT {
         assertThat(machine.run("java --version")).startsWith("openjdk 21");
         machine.run("parley setup --administrator alice --domain " + DOMAIN);
         machine.run("echo long-enough | parley account ben");
+        convertsConfined(machine);
         assertThat(
                 restarts(
                     machine,
@@ -54,6 +57,35 @@ class SystemdIT {
         assertThat(disk.file("var/lib/parley/host1/timeline")).isNotEmptyDirectory();
       }
     }
+  }
+
+  /** The package has brought ffmpeg, and the service's user can confine it. */
+  private static void convertsConfined(Machine machine) throws Exception {
+    machine.run(
+        """
+        ffmpeg -v error -f lavfi -i testsrc2=s=1280x720:d=1 -f lavfi -i sine=d=1 -preset ultrafast short.mp4
+        ffmpeg -v error -stream_loop 99 -i short.mp4 -c copy long.mp4
+        echo clip | parley post --timeout 120 ben --video short.mp4
+        """);
+    assertThat(machine.run("parley timeline ben --posts")).contains("video", ".mp4");
+
+    CommandRun upload = machine.start("echo lost | parley post ben --video long.mp4");
+    String find = "grep -lsaP '^/bin/ffmpeg\\x00.*libx264' /proc/[0-9]*/cmdline | cut -d/ -f3";
+    PATIENCE.await("ffmpeg runs", () -> !machine.run(find).isEmpty() || !upload.isRunning());
+    String pid = machine.run(find);
+    machine.run("kill -STOP " + pid);
+    assertThat(machine.run("cd /proc/%s/root; find etc var -type f".formatted(pid)).lines())
+        .map(file -> Path.of(file).getFileName().toString())
+        .containsExactlyInAnyOrder("ld.so.cache", "original", "output");
+    assertThat(machine.run("grep -o '^ *[a-z0-9]*:' /proc/%s/net/dev".formatted(pid)))
+        .isEqualTo("lo:");
+    assertThat(machine.run("cat /proc/%s/status".formatted(pid)))
+        .doesNotContainPattern("Cap\\w+:\t0*[1-9a-f]")
+        .contains("Uid:\t" + machine.run("id -u parley") + "\t", "NoNewPrivs:\t1");
+
+    machine.run("read -r _ pid _ </var/lib/parley/host1/run/frontend.info; kill -9 $pid");
+    PATIENCE.await("ffmpeg ends with its frontend", () -> machine.run(find).isEmpty());
+    assertThat(upload.await(Machine.TIMEOUT).status()).isNotZero();
   }
 
   /** Runs commands, posts their text, and tells whether systemd has restarted the service. */
