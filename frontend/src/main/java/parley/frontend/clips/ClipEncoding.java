@@ -60,6 +60,14 @@ final class ClipEncoding {
   /** Keeps only slices and parameter sets. SEI units can hold any data, such as a position. */
   private static final String PICTURES_ONLY = " -bsf:v filter_units=pass_types=1|5|7|8";
 
+  /**
+   * Maps HDR's light to SDR's. The input ends at 1,015 nits, five times HDR's reference white.
+   * Light up to half of that white stays as it is, and brighter light is compressed. As a table,
+   * this takes half the time of ffmpeg's {@code tonemap}.
+   */
+  private static final String TONE_CURVE =
+      "'st(0,5*pow(val/maxval,2.4));maxval*pow(if(lt(ld(0),0.5),ld(0),1-0.25/ld(0)),1/2.4)'";
+
   private static final int SHORT_SIDE_MAX = 720;
   private static final int FRAME_RATE_MAX = 30;
   private static final int COPIED_BITS_PER_SECOND_MAX = 3_000_000;
@@ -156,12 +164,11 @@ final class ClipEncoding {
   /** Returns the last options of the scaling filter, and any filters after it. */
   private static String toBt709(Track track) {
     if (track.has("color_transfer", "smpte2084", "arib-std-b67")) {
-      // HDR's reference white is 203 nits, and phones record highlights up to about five times
-      // that.
       return "out_range=tv,format=yuv420p10le,zscale=rin=tv:min=bt2020nc:pin=bt2020:tin="
           + track.text("color_transfer")
-          + ":t=linear:p=bt709:npl=203,format=gbrpf32le,tonemap=mobius:param=0.5:peak=5:desat=0,"
-          + "zscale=t=bt709:m=bt709:r=tv";
+          + ":t=bt709:p=bt709:npl=1015,format=gbrp12le,lutrgb="
+          + String.join(":", "r=" + TONE_CURVE, "g=" + TONE_CURVE, "b=" + TONE_CURVE)
+          + ",zscale=m=bt709:r=tv";
     }
     boolean isSmall = Math.min(track.number("width"), track.number("height")) < SHORT_SIDE_MAX;
     String matrix =

@@ -47,7 +47,8 @@ class FfmpegConverterTest {
   private static final Path SCRIPT = Path.of("../scripts/sandbox.sh").toAbsolutePath();
   private static final String VIDEO = "-f lavfi -i testsrc2=s=160x90:r=30:d=2 ";
   private static final String SOUND = "-f lavfi -i sine=d=2 ";
-  private static final String BT709 = " -colorspace bt709 -color_trc bt709 -color_primaries bt709 ";
+  private static final String BT709 =
+      " -vf setparams=colorspace=bt709:color_trc=bt709:color_primaries=bt709 ";
 
   @TempDir private Path folder;
   private ClipSettings settings = new ClipSettings(Mode.UNCONFINED, 180, 600, 300);
