@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a program that parses users' files, with limits and the lowest priority. The frontend calls this for ffmpeg.
+# Runs a program that parses users' files, with limits. The frontend calls this for ffmpeg.
 #
 #   sandbox.sh confined|unconfined CPU_SECONDS OUTPUT_BYTES INPUT OUTPUT PROGRAM ARGUMENT...
 #   sandbox.sh confined      only tests, within milliseconds, whether the system allows a sandbox
@@ -25,7 +25,7 @@ if [[ $mode != inside ]]; then
   # The systemd unit passes on the capability for ports 80 and 443.
   plain=(setpriv --ambient-caps -all --inh-caps -all)
   if [[ $mode == unconfined ]]; then
-    exec "${plain[@]}" --no-new-privs prlimit "${limits[@]}" nice -n 19 env -i "${environment[@]}" "${@:6}"
+    exec "${plain[@]}" --no-new-privs prlimit "${limits[@]}" env -i "${environment[@]}" "${@:6}"
   fi
   exec "${plain[@]}" unshare --user --map-root-user --mount --net --ipc "$BASH" "$0" inside "${@:2}"
 fi
@@ -51,7 +51,7 @@ for folder in /usr/lib /usr/lib64 /lib /lib64; do
 done
 shopt -s nullglob
 cp -P --parents /etc/ld.so.cach[e] /etc/alternatives/*.so* $root
-cp "$program" "$(type -P setpriv)" "$(type -P prlimit)" "$(type -P nice)" "$(type -P env)" $root/bin
+cp "$program" "$(type -P setpriv)" "$(type -P prlimit)" "$(type -P env)" $root/bin
 : >"$root$input"
 : >"$root$output"
 bind_read_only "$input"
@@ -60,4 +60,4 @@ mount -n -o remount,bind,ro $root
 
 # Without capabilities, a process can neither leave a changed root nor create a user namespace in it.
 exec unshare --root=$root /bin/setpriv --securebits +noroot,+noroot_locked --bounding-set -all --no-new-privs --pdeathsig keep \
-  /bin/prlimit "${limits[@]}" --nproc=64 /bin/nice -n 19 /bin/env -i "${environment[@]}" "/bin/${program##*/}" "${@:7}"
+  /bin/prlimit "${limits[@]}" --nproc=64 /bin/env -i "${environment[@]}" "/bin/${program##*/}" "${@:7}"

@@ -49,7 +49,7 @@ public final class FfmpegConverter implements ClipConverter {
   /** Enough for 4K with 60 frames a second and HDR. */
   private static final int CPU_SECONDS_PER_VIDEO_SECOND = 10;
 
-  /** On a busy host, the lowest priority gets only a part of a processor. */
+  /** On a busy host, a process of low priority gets only a part of a processor. */
   private static final Duration WAIT_BEYOND_CPU_TIME = Duration.ofMinutes(15);
 
   private static final int REPORT_BYTES_MAX = 1 << 20;

@@ -93,7 +93,6 @@ class SandboxTest {
           .containsPattern("CapPrm:\t0+\n")
           .containsPattern("CapBnd:\t0+\n")
           .contains("NoNewPrivs:\t1");
-      assertThat(Files.readString(proc.resolve("stat")).split(" ", -1)[18]).isEqualTo("19");
 
       parent.destroyForcibly();
 
