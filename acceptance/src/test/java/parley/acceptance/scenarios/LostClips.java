@@ -42,7 +42,7 @@ interface LostClips extends Scenario {
 
     PATIENCE.await("the upload has failed", upload::isCompletedExceptionally);
     PATIENCE.await("the clip is lost", () -> user.poll(2, converting).contains("CLIP_LOST"));
-    assertThat(user.poll(3, converting)).contains("upload it again");
+    assertThat(user.poll(2, converting)).contains("upload it again");
     byte[] whole = Bytes.concat(played, user.play(2, ready, played.length).readAllBytes());
     Clip again = user.upload(2, brief);
     user.await(3, again, "READY");

@@ -1,9 +1,11 @@
 package parley.frontend.clips;
 
+import com.google.common.cache.CacheBuilder;
 import io.grpc.Channel;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,11 +23,8 @@ import parley.proto.v1.ErrorReason;
 /**
  * Finds the state of a pending clip at the frontend that has its original, so that any host can
  * answer a poll. The log holds only the start and the success of a conversion. Owned by the loop.
- *
- * @param frontends channels to the other hosts' frontends
  */
-public record Conversions(
-    FrontendLoop loop, int ownHost, ConversionQueue queue, ReplicaChannels frontends) {
+public final class Conversions {
   /** The error for a pending clip that no frontend knows. */
   public static final ApiError LOST =
       new ApiError(
@@ -34,14 +33,40 @@ public record Conversions(
 
   private static final Logger LOG = LoggerFactory.getLogger(Conversions.class);
 
-  /**
-   * A frontend that is silent for so long counts as failed. The library gives up a poll after 5 s.
-   */
+  /** The library gives up a poll after 5 s. */
   private static final int ANSWER_S = 3;
+
+  /** One timeout may only show a busy host. A frontend that stays silent so long has failed. */
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final int SILENCES_KEPT = 1_024;
+
+  private final FrontendLoop loop;
+  private final int ownHost;
+  private final ConversionQueue queue;
+  private final ReplicaChannels frontends;
+
+  /** The time of the first timeout since the last answer, by the clip's id. */
+  private final Map<Long, Long> silentSinceNanos =
+      CacheBuilder.newBuilder().maximumSize(SILENCES_KEPT).<Long, Long>build().asMap();
+
+  /** Takes this host's queue, and channels to the other hosts' frontends. */
+  public Conversions(
+      FrontendLoop loop, int ownHost, ConversionQueue queue, ReplicaChannels frontends) {
+    this.loop = loop;
+    this.ownHost = ownHost;
+    this.queue = queue;
+    this.frontends = frontends;
+  }
+
+  /** Returns this host's queue. */
+  public ConversionQueue queue() {
+    return queue;
+  }
 
   /**
    * Continues on the loop with a conversion's state. It has none if the frontend does not know it,
-   * or does not answer.
+   * or has failed.
    */
   public void find(Picture pending, boolean cancel, Consumer<Conversion> then) {
     int host = pending.clip().orElseThrow().getHost();
@@ -64,7 +89,11 @@ public record Conversions(
             new StreamObserver<>() {
               @Override
               public void onNext(Conversion state) {
-                loop.execute(() -> then.accept(state));
+                loop.execute(
+                    () -> {
+                      silentSinceNanos.remove(pending.upload());
+                      then.accept(state);
+                    });
               }
 
               @Override
@@ -74,12 +103,19 @@ public record Conversions(
                     host,
                     pending.upload(),
                     Status.fromThrowable(why).getCode());
-                onNext(Conversion.getDefaultInstance());
+                loop.execute(() -> then.accept(afterTimeout(pending)));
               }
 
               @Override
               public void onCompleted() {}
             });
+  }
+
+  private Conversion afterTimeout(Picture pending) {
+    long sinceNanos = silentSinceNanos.computeIfAbsent(pending.upload(), first -> loop.nanoTime());
+    return loop.nanoTime() - sinceNanos < SILENCE_NANOS
+        ? Conversion.newBuilder().setAhead(0).build()
+        : Conversion.getDefaultInstance();
   }
 
   /** Returns the service that answers the other frontends. */

@@ -203,6 +203,10 @@ class ClipUploadTest {
     ann.uploadingClip("user: 'ann'").send(video(MB));
     settle();
     cluster.stop(1);
+    // Each poll waits 3 s for the stopped frontend.
+    for (int timeouts = 0; timeouts < 4; timeouts++) {
+      assertThat(poll(id).getClip().getState()).isEqualTo(Clip.State.WAITING);
+    }
     assertThat(reason(() -> poll(id))).isEqualTo(CLIP_LOST);
     assertThat(cluster.spooled()).hasSize(2);
 
