@@ -219,7 +219,7 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|Challenges|SecondFactorCheck|LoggedPictures"
+                  + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients"
                   + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|GroupDeletion|PollEndTask.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
@@ -252,7 +252,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask.*|PublishTask|PinMethods)")
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask.*|PublishTask|PinMethods|PolicyMethods)")
           .should()
           .accessTargetWhere(
               describe(

@@ -129,6 +129,10 @@ public sealed interface Command {
     R of(SetRetentionClock set);
 
     R of(MarkExpired mark);
+
+    R of(CloseThread close);
+
+    R of(SetAsset set);
   }
 
   /** Returns the answer for this kind of command. */
@@ -1056,6 +1060,22 @@ public sealed interface Command {
       this(name, standing, false);
     }
 
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Closes or reopens the thread whose first post has this author and index. */
+  record CloseThread(String author, long index, boolean closed) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Replaces the {@link Asset} with this ordinal. Empty content removes it. */
+  record SetAsset(int kind, ByteString content) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -12,6 +12,7 @@ import parley.proto.store.SetCommunity;
  * @param onlyStaffCreateGroups whether creating a group needs staff or an administrator
  * @param onlyStaffStartPosts the same for a post outside groups that is no reply
  * @param staffNeedSecondFactor whether administrators and staff need a second factor
+ * @param messages see {@link WriteRule#allowsTalk}
  */
 public record CommunitySettings(
     boolean closed,
@@ -22,7 +23,8 @@ public record CommunitySettings(
     String contact,
     boolean onlyStaffCreateGroups,
     boolean onlyStaffStartPosts,
-    boolean staffNeedSecondFactor) {
+    boolean staffNeedSecondFactor,
+    SetCommunity.Messages messages) {
 
   /** The settings until somebody changes them: everybody reads, and anybody joins. */
   public static final CommunitySettings OPEN =
@@ -62,7 +64,17 @@ public record CommunitySettings(
       String about,
       List<String> rules,
       String contact) {
-    this(closed, joiners, name, about, rules, contact, false, false, false);
+    this(
+        closed,
+        joiners,
+        name,
+        about,
+        rules,
+        contact,
+        false,
+        false,
+        false,
+        SetCommunity.Messages.ALLOWED);
   }
 
   /** Returns the same settings with other readers and joiners. */
@@ -76,7 +88,8 @@ public record CommunitySettings(
         contact,
         onlyStaffCreateGroups,
         onlyStaffStartPosts,
-        staffNeedSecondFactor);
+        staffNeedSecondFactor,
+        messages);
   }
 
   /** Returns the text of the rule with this number; empty if there is none, or no longer. */
@@ -100,6 +113,7 @@ public record CommunitySettings(
         .setOnlyStaffCreateGroups(onlyStaffCreateGroups)
         .setOnlyStaffStartPosts(onlyStaffStartPosts)
         .setStaffNeedSecondFactor(staffNeedSecondFactor)
+        .setMessages(messages)
         .setReplaces(replaces)
         .build();
   }
@@ -111,10 +125,14 @@ public record CommunitySettings(
    */
   public static CommunitySettings of(SetCommunity message) {
     if (message.getReaders() == SetCommunity.Readers.UNRECOGNIZED
-        || message.getJoiners() == SetCommunity.Joiners.UNRECOGNIZED) {
+        || message.getJoiners() == SetCommunity.Joiners.UNRECOGNIZED
+        || message.getMessages() == SetCommunity.Messages.UNRECOGNIZED) {
       throw new MalformedEntries(
-          "no community has readers %d and joiners %d"
-              .formatted(message.getReadersValue(), message.getJoinersValue()));
+          "no community has readers %d, joiners %d and messages %d"
+              .formatted(
+                  message.getReadersValue(),
+                  message.getJoinersValue(),
+                  message.getMessagesValue()));
     }
     return new CommunitySettings(
         message.getReaders() == SetCommunity.Readers.MEMBERS,
@@ -125,6 +143,7 @@ public record CommunitySettings(
         message.getContact(),
         message.getOnlyStaffCreateGroups(),
         message.getOnlyStaffStartPosts(),
-        message.getStaffNeedSecondFactor());
+        message.getStaffNeedSecondFactor(),
+        message.getMessages());
   }
 }

@@ -28,7 +28,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 24;
+  public static final int FORMAT = 25;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -118,6 +118,9 @@ public final class EntryCodec {
 
   /** The first format with videos and sound files, and with the lists of posts that have media. */
   public static final int CLIP_FORMAT = 24;
+
+  /** Adds reply, quote and message policies, closed threads, and the community's {@link Asset}s. */
+  public static final int POLICY_FORMAT = 25;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

@@ -70,6 +70,8 @@ public enum Lifetime {
           CREATE_GROUP,
           SET_GROUP,
           SET_MEMBERSHIP,
+          CLOSE_THREAD,
+          SET_ASSET,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

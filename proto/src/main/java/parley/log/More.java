@@ -2,6 +2,7 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.proto.store.Clip;
+import parley.proto.store.Policy;
 
 /**
  * The additions to a post's text, as one message that is copied whole. The log holds them as bytes
@@ -66,6 +68,20 @@ public record More(parley.proto.store.More message) {
 
   /** Checks the plain fields. Frontends refuse a request with a flaw, and so does the primary. */
   public Optional<Flaw> flaw() {
+    Policy replies = message.getReplyPolicy();
+    Policy quotes = message.getQuotePolicy();
+    if (replies == Policy.FOLLOWERS || replies == Policy.UNRECOGNIZED) {
+      return Optional.of(
+          new Flaw("reply_policy", replies.name(), "is not EVERYBODY, MENTIONED or NOBODY"));
+    }
+    if (replies != Policy.EVERYBODY && isReply()) {
+      return Optional.of(
+          new Flaw("reply_policy", replies.name(), "is only for the first post of a thread"));
+    }
+    if (quotes == Policy.MENTIONED || quotes == Policy.UNRECOGNIZED) {
+      return Optional.of(
+          new Flaw("quote_policy", quotes.name(), "is not EVERYBODY, FOLLOWERS or NOBODY"));
+    }
     String language = message.getLanguage();
     return language.isEmpty() || isLanguage(language)
         ? Optional.empty()
@@ -80,6 +96,19 @@ public record More(parley.proto.store.More message) {
   /** Returns the author of the answered post; empty for none. */
   public String replyToAuthor() {
     return message.getReplyToAuthor();
+  }
+
+  /**
+   * Returns the index of the thread's first post; 0 in that post. A reply from before {@link
+   * EntryCodec#POLICY_FORMAT} knows only its parent.
+   */
+  public long highestAncestor() {
+    return message.getRoot() == 0 ? replyTo() : message.getRoot();
+  }
+
+  /** Returns the same reply with the index of its thread's first post; 0 if that is unknown. */
+  public More withRoot(long root) {
+    return new More(message.toBuilder().setRoot(root == replyTo() ? 0 : root).build());
   }
 
   /** Tells whether the post answers another one. */
@@ -195,6 +224,10 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (message.getReplyPolicy() != Policy.EVERYBODY
+        || message.getQuotePolicy() != Policy.EVERYBODY) {
+      return EntryCodec.POLICY_FORMAT;
+    }
     if (clip().isPresent()) {
       return EntryCodec.CLIP_FORMAT;
     }
@@ -233,7 +266,7 @@ public record More(parley.proto.store.More message) {
 
   /**
    * Returns the same additions with what no edit changes: the answered and the quoted post, who
-   * finds it, the documents and the poll.
+   * finds it, the policies, the documents and the poll.
    */
   public More withPlaceOf(More other) {
     More placed =
@@ -241,6 +274,9 @@ public record More(parley.proto.store.More message) {
                 message.toBuilder()
                     .setUnlisted(other.unlisted())
                     .setQuoteDetached(other.isQuoteDetached())
+                    .setRoot(other.message.getRoot())
+                    .setReplyPolicy(other.message.getReplyPolicy())
+                    .setQuotePolicy(other.message.getQuotePolicy())
                     .clearPoll()
                     .build())
             .withQuoteOf(other.quoteOf(), other.quotedAuthor())
@@ -295,7 +331,12 @@ public record More(parley.proto.store.More message) {
   private static void copy(
       MessageOrBuilder from, FieldDescriptor source, Message.Builder to, FieldDescriptor target) {
     if (source.isRepeated() ? from.getRepeatedFieldCount(source) > 0 : from.hasField(source)) {
-      to.setField(target, from.getField(source));
+      Object value = from.getField(source);
+      to.setField(
+          target,
+          value instanceof EnumValueDescriptor constant
+              ? target.getEnumType().findValueByNumberCreatingIfUnknown(constant.getNumber())
+              : value);
     }
   }
 

@@ -60,6 +60,8 @@ public final class NoticeChanges {
           SET_GROUP,
           SET_MEMBERSHIP,
           VOTE,
+          CLOSE_THREAD,
+          SET_ASSET,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

@@ -105,6 +105,8 @@ public final class PostingKeys {
           CREATE_GROUP,
           SET_GROUP,
           DROP,
+          CLOSE_THREAD,
+          SET_ASSET,
           SET_RETENTION,
           MARK_EXPIRED,
           COMMAND_NOT_SET ->

@@ -55,7 +55,9 @@ public enum RecordKind {
   /** The last message of a hidden conversation, as an Int64Value, by the conversation's id. */
   HIDDEN_TALK(24, 2_000, 20, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
   /** A post that waits for its time, by a hash of its request id. See {@link ScheduledPosts}. */
-  SCHEDULED_POST(21, 50, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
+  SCHEDULED_POST(21, 50, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
+  /** The PolicyChange of one of the owner's posts, by its index. */
+  POST_POLICY(25, 5_000, 16, Readers.OWNER, EntryCodec.POLICY_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

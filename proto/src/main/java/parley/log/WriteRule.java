@@ -1,5 +1,7 @@
 package parley.log;
 
+import parley.proto.store.SetCommunity.Messages;
+
 /**
  * Decides who may post to an audience. The state machine applies it to each post. Frontends apply
  * it to a post that is scheduled or moved, so that its author hears the same answer early.
@@ -35,6 +37,22 @@ public final class WriteRule {
       return Outcome.NOT_IN_GROUP;
     }
     return managersOnly || announces ? Outcome.NOT_MANAGER : Outcome.DONE;
+  }
+
+  /**
+   * Returns whether a manager or an administrator may close or reopen a thread. Its author cannot
+   * overrule another one.
+   *
+   * @param closedBy empty for an open thread
+   */
+  public static boolean mayModerateThread(String moderator, String author, String closedBy) {
+    return !moderator.equals(author) || closedBy.isEmpty() || closedBy.equals(author);
+  }
+
+  /** Returns whether a conversation accepts messages, given whether it includes staff now. */
+  public static boolean allowsTalk(CommunitySettings settings, boolean hasStaff) {
+    return settings.messages() == Messages.ALLOWED
+        || settings.messages() == Messages.WITH_STAFF && hasStaff;
   }
 
   /** Judges the first post of a thread for the author's followers. */

@@ -17,6 +17,14 @@ record Answer(int status, String body, long called, long returned, String what) 
   }
 
   /**
+   * Returns whether a refusal tells the state: the object is missing, or its rules forbid the call.
+   */
+  boolean isNegative() {
+    return status == 404
+        || Stream.of("THREAD_CLOSED", "REPLIES_LIMITED", "QUOTES_LIMITED").anyMatch(body::contains);
+  }
+
+  /**
    * Returns the values at a path of names, separated by commas. A path that ends in {@code =TEXT}
    * tells whether one of them is that text. What is missing or false is empty.
    */

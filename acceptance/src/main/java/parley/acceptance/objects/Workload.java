@@ -189,7 +189,7 @@ public final class Workload {
   private void read(Row row, boolean atSecondDevice) {
     boolean needsToken = !row.method().equals("GET") || row.path().startsWith("/v1/users/$ann/");
     Answer answer = send(row, "", atSecondDevice && needsToken);
-    if (answer.isOk() || answer.status() == 404) {
+    if (answer.isOk() || answer.isNegative()) {
       String value = answer.read(fill(row.result(), ""));
       register(row).add(answer.asRead(value));
       note(row, value);

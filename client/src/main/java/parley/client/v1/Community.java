@@ -49,6 +49,14 @@ public interface Community {
     ADMINISTRATOR
   }
 
+  /** Which conversations accept messages. */
+  enum MessageRule {
+    ALLOWED,
+    /** Only those in which staff or an administrator takes part. */
+    WITH_STAFF,
+    OFF
+  }
+
   /**
    * The settings that administrators have chosen. Each text may be empty.
    *
@@ -59,6 +67,7 @@ public interface Community {
    * @param onlyStaffStartPosts the same for a post outside groups that is no reply
    * @param staffNeedSecondFactor whether administrators and staff need a second factor, unless they
    *     use single sign-on
+   * @param messages which conversations accept messages
    */
   record Settings(
       Readers readers,
@@ -69,9 +78,34 @@ public interface Community {
       String contact,
       boolean onlyStaffCreateGroups,
       boolean onlyStaffStartPosts,
-      boolean staffNeedSecondFactor) {
+      boolean staffNeedSecondFactor,
+      MessageRule messages) {
     public Settings {
       rules = List.copyOf(rules);
+    }
+
+    /** Creates settings that allow all messages. */
+    public Settings(
+        Readers readers,
+        Joiners joiners,
+        String name,
+        String about,
+        List<String> rules,
+        String contact,
+        boolean onlyStaffCreateGroups,
+        boolean onlyStaffStartPosts,
+        boolean staffNeedSecondFactor) {
+      this(
+          readers,
+          joiners,
+          name,
+          about,
+          rules,
+          contact,
+          onlyStaffCreateGroups,
+          onlyStaffStartPosts,
+          staffNeedSecondFactor,
+          MessageRule.ALLOWED);
     }
 
     /** Creates settings that require no second factor. */

@@ -7,6 +7,7 @@ import parley.client.v1.Community.Invitation;
 import parley.client.v1.Community.Joiners;
 import parley.client.v1.Community.Links;
 import parley.client.v1.Community.Member;
+import parley.client.v1.Community.MessageRule;
 import parley.client.v1.Community.Offer;
 import parley.client.v1.Community.Overview;
 import parley.client.v1.Community.Readers;
@@ -33,7 +34,8 @@ final class CommunityMessages {
             message.getContact(),
             message.getOnlyStaffCreateGroups(),
             message.getOnlyStaffStartPosts(),
-            message.getStaffNeedSecondFactor()),
+            message.getStaffNeedSecondFactor(),
+            Messages.known(MessageRule.values(), message.getMessages()).orElse(MessageRule.OFF)),
         Messages.known(Standing.values(), message.getStanding()),
         message.getAdministratorsList(),
         message.getWaiting(),

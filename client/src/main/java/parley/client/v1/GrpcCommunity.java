@@ -57,6 +57,9 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   @Override
   public CompletableFuture<Overview> update(SettingsChange change) {
     UpdateCommunityRequest request = change.request();
+    if (request.hasMessages()) {
+      return sendIfKnown(change, parley.proto.v1.Community::hasMessages, "is no rule for messages");
+    }
     if (request.hasStaffNeedSecondFactor()) {
       return sendIfKnown(
           change, parley.proto.v1.Community::hasStaffNeedSecondFactor, "are no second factors");

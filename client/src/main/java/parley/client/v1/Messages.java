@@ -155,6 +155,30 @@ final class Messages {
     }
 
     @Override
+    public boolean isThreadClosed() {
+      return message.getThreadClosed();
+    }
+
+    @Override
+    public Optional<PostPolicy> replyPolicy() {
+      return limit(message.getReplyPolicy());
+    }
+
+    @Override
+    public Optional<PostPolicy> quotePolicy() {
+      return limit(message.getQuotePolicy());
+    }
+
+    private static Optional<PostPolicy> limit(parley.proto.v1.Post.Policy policy) {
+      return known(PostPolicy.values(), policy).filter(it -> it != PostPolicy.EVERYBODY);
+    }
+
+    @Override
+    public boolean viewerMayQuote() {
+      return message.getViewerMayQuote();
+    }
+
+    @Override
     public boolean isPinned() {
       return message.getPinned();
     }

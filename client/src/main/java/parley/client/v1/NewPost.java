@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.NewPoll;
+import parley.proto.v1.Post.Policy;
 import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.UpdatePostRequest;
@@ -71,6 +72,19 @@ public final class NewPost {
    */
   public NewPost asUnlisted() {
     return with(post -> post.setUnlisted(true));
+  }
+
+  /**
+   * Returns the same post with a limit on who may reply in its thread. A reply can't have one.
+   * Edits and direct messages ignore it, and so do hosts of release 1.1 or older.
+   */
+  public NewPost withReplyPolicy(PostPolicy policy) {
+    return with(post -> post.setReplyPolicy(Policy.valueOf(policy.name())));
+  }
+
+  /** Does the same for who may quote it, in place of the author's default. */
+  public NewPost withQuotePolicy(PostPolicy policy) {
+    return with(post -> post.setQuotePolicy(Policy.valueOf(policy.name())));
   }
 
   /** Returns the same post with the language of its text, such as "de" (ISO 639). */

@@ -236,4 +236,29 @@ public interface PostDetails {
   default boolean isThreadMuted() {
     return false;
   }
+
+  /**
+   * Returns whether a moderator has closed the thread; false for posts from a {@link Subscription}.
+   */
+  default boolean isThreadClosed() {
+    return false;
+  }
+
+  /** Returns who may reply in the thread that this post begins; empty if there is no limit. */
+  default Optional<PostPolicy> replyPolicy() {
+    return Optional.empty();
+  }
+
+  /** Returns who may quote this public post; empty if there is no limit. */
+  default Optional<PostPolicy> quotePolicy() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether a {@link #quotePolicy} admits the viewer; false if there is none, and for posts
+   * from a {@link Subscription}.
+   */
+  default boolean viewerMayQuote() {
+    return false;
+  }
 }

@@ -72,6 +72,12 @@ public final class SettingsChange {
     return new SettingsChange(request.toBuilder().setStaffNeedSecondFactor(isRequired));
   }
 
+  /** Also decides which conversations accept messages. Old messages stay readable. */
+  public SettingsChange withMessages(Community.MessageRule rule) {
+    return new SettingsChange(
+        request.toBuilder().setMessages(parley.proto.v1.Community.Messages.valueOf(rule.name())));
+  }
+
   UpdateCommunityRequest request() {
     return request;
   }

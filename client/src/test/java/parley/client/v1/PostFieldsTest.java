@@ -34,6 +34,8 @@ class PostFieldsTest {
           .at(TIME)
           .inReplyTo(9)
           .quoting(8)
+          .withReplyPolicy(PostPolicy.NOBODY)
+          .withQuotePolicy(PostPolicy.FOLLOWERS)
           .withWarning("pets")
           .asUnlisted()
           .withPoll(List.of("yes", "no"), Duration.ofHours(1), true)

@@ -102,7 +102,7 @@ public final class TokenRenewal {
   private void submit(Command.RenewToken renew, TokenLease lease) {
     CommandLane.References none =
         (commands, isWanted, then) ->
-            then.accept(new CommandLane.Found(List.copyOf(commands), Optional.empty(), ""));
+            then.accept(new CommandLane.Found(List.copyOf(commands), Optional.empty()));
     OutcomeListener listener =
         (sent, outcome, index) -> {
           underWay--;

@@ -217,6 +217,13 @@ public final class ErrorTexts {
           Text.of("Only managers of {group} can do this.", value.apply("group"));
       case POSTS_RESERVED_FOR_STAFF ->
           Text.of("Only staff can post to everyone. You can reply, and post in your groups.");
+      case MESSAGES_OFF -> Text.of("Messages are turned off in this community.");
+      case MESSAGES_NEED_STAFF ->
+          Text.of("In this community, each conversation must include a member of staff.");
+      case THREAD_CLOSED ->
+          Text.of("A moderator has closed this thread, so nobody can reply or edit in it.");
+      case REPLIES_LIMITED -> Text.of("The author of this thread has limited who can reply.");
+      case QUOTES_LIMITED -> Text.of("The author of that post has limited who can quote it.");
       case HOST_BUSY, RATE_LIMITED -> Text.of("The server is busy. Try again in a moment.");
       case TOO_MANY_WAITING_USERS ->
           Text.of("Many people are waiting already. Try again tomorrow.");

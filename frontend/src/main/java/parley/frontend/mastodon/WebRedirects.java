@@ -14,25 +14,18 @@ import parley.frontend.web.Router;
 final class WebRedirects {
   /** Mastodon's paths, by the view that replaces them. */
   private static final Map<String, List<String>> PATHS =
-      Map.of(
-          "/community",
-          List.of("/about", "/about/more", "/privacy-policy", "/terms", "/terms-of-service"),
-          "/community?show=decide",
-          List.of("/admin/reports", "/admin/reports/{id}"),
-          "/forgot-password",
-          List.of("/auth/password/new"),
-          "/login",
-          List.of("/auth/sign_in"),
-          "/settings",
-          List.of("/settings/preferences"),
-          "/settings?show=data",
-          List.of("/settings/delete"),
-          "/settings?show=profile",
-          List.of("/settings/profile"),
-          "/settings?show=security",
-          List.of("/auth/edit"),
-          "/signup",
-          List.of("/auth/sign_up"));
+      Map.ofEntries(
+          Map.entry("/community", List.of("/about", "/about/more")),
+          Map.entry("/privacy", List.of("/privacy-policy", "/terms")),
+          Map.entry("/legal", List.of("/terms-of-service")),
+          Map.entry("/community?show=decide", List.of("/admin/reports", "/admin/reports/{id}")),
+          Map.entry("/forgot-password", List.of("/auth/password/new")),
+          Map.entry("/login", List.of("/auth/sign_in")),
+          Map.entry("/settings", List.of("/settings/preferences")),
+          Map.entry("/settings?show=data", List.of("/settings/delete")),
+          Map.entry("/settings?show=profile", List.of("/settings/profile")),
+          Map.entry("/settings?show=security", List.of("/auth/edit")),
+          Map.entry("/signup", List.of("/auth/sign_up")));
 
   private WebRedirects() {}
 

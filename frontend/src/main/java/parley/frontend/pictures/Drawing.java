@@ -112,7 +112,10 @@ final class Drawing {
   }
 
   private static byte[] compress(BufferedImage pixels) {
-    String format = pixels.getColorModel().hasAlpha() ? "png" : "jpeg";
+    return compress(pixels, pixels.getColorModel().hasAlpha() ? "png" : "jpeg");
+  }
+
+  static byte[] compress(BufferedImage pixels, String format) {
     ImageWriter writer = ImageIO.getImageWritersByFormatName(format).next();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (MemoryCacheImageOutputStream output = new MemoryCacheImageOutputStream(out)) {

@@ -40,8 +40,13 @@ public final class PictureTranscoder {
         });
   }
 
-  private CompletableFuture<TranscodedPicture> inTurn(Callable<TranscodedPicture> drawing) {
-    CompletableFuture<TranscodedPicture> result = new CompletableFuture<>();
+  /** Makes a {@link LogoFile} from a picture that this class has re-encoded before. */
+  public CompletableFuture<byte[]> transcodeLogo(byte[] picture, int bytesMax) {
+    return inTurn(() -> LogoFile.of(PixelReader.read(BareFile.of(picture)), bytesMax));
+  }
+
+  private <T> CompletableFuture<T> inTurn(Callable<T> drawing) {
+    CompletableFuture<T> result = new CompletableFuture<>();
     thread.execute(
         () -> {
           try {

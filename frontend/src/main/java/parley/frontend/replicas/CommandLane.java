@@ -79,11 +79,15 @@ public final class CommandLane {
    *
    * @param commands the first commands, completed with their references, ready to be sent
    * @param refusal the outcome of the command after these, if it must not be sent
-   * @param namedGroup makes the refusal one for {@link OutcomeListener#onGroupNamed}; else empty
+   * @param denial makes the refusal one for {@link OutcomeListener#onDenied}
    */
-  public record Found(List<Command> commands, Optional<Outcome> refusal, String namedGroup) {
-    Found(List<Command> commands, Optional<Outcome> refusal) {
-      this(commands, refusal, "");
+  public record Found(List<Command> commands, Optional<Outcome> refusal, Optional<Denial> denial) {
+    public Found(List<Command> commands, Optional<Outcome> refusal) {
+      this(commands, refusal, Optional.empty());
+    }
+
+    Found(List<Command> commands, Denial denial) {
+      this(commands, Optional.of(Outcome.NOT_IN_GROUP), Optional.of(denial));
     }
   }
 
@@ -187,10 +191,10 @@ public final class CommandLane {
     if (!held.isEmpty()) {
       findReferences();
     }
-    if (why.namedGroup().isEmpty()) {
+    if (why.denial().isEmpty()) {
       listener.onOutcome(refused, why.refusal().orElseThrow(), 0);
     } else {
-      listener.onGroupNamed(refused, why.namedGroup());
+      listener.onDenied(refused, why.denial().get());
     }
   }
 

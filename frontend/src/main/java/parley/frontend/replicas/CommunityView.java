@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import java.util.List;
 import java.util.Optional;
+import parley.log.Asset;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.proto.store.CommunityReply;
@@ -20,6 +21,11 @@ public record CommunityView(CommunityReply reply) {
   /** Returns the invitation of the link in the question; empty unless the link works. */
   public Optional<CommunityReply.Invitation> ofLink() {
     return reply.hasOfLink() ? Optional.of(reply.getOfLink()) : Optional.empty();
+  }
+
+  /** Finds an asset. It has its content only if the question has asked for that. */
+  public Optional<CommunityReply.Asset> asset(Asset kind) {
+    return Optional.ofNullable(reply.getAssetsMap().get(kind.ordinal()));
   }
 
   /** Returns the key for push notifications. Only hosts get its private part. */

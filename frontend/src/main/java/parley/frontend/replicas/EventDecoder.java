@@ -185,6 +185,8 @@ public final class EventDecoder {
           END_POLL,
           SET_JOIN_REASON,
           VOTE,
+          CLOSE_THREAD,
+          SET_ASSET,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

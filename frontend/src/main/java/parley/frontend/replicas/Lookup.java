@@ -20,6 +20,7 @@ import parley.proto.store.HistoryRequest;
 import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
+import parley.proto.store.PostRules;
 import parley.proto.store.Postings;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.ThreadCursor;
@@ -72,6 +73,11 @@ public final class Lookup extends Query<Lookup.Found> {
       return reply.getRootsOrDefault(post, post);
     }
 
+    /** Returns the rules for the post or boost at an index, see {@link Lookup#rules}. */
+    public PostRules rules(long index) {
+      return reply.getRulesOrDefault(index, PostRules.getDefaultInstance());
+    }
+
     /** Returns the length of a list that the question has counted. */
     public int length(long key) {
       return lengths.get(key);
@@ -107,6 +113,13 @@ public final class Lookup extends Query<Lookup.Found> {
         ? Query.answered(
             Found.of(LookupRequest.getDefaultInstance(), LookupReply.getDefaultInstance()))
         : new Lookup().commands(indexes);
+  }
+
+  /** Does the same, and also asks whether the reader may answer and quote these posts. */
+  public static Query<Found> rules(Collection<Long> indexes) {
+    Lookup lookup = new Lookup().commands(indexes);
+    lookup.request.setWithRules(true);
+    return indexes.isEmpty() ? of(indexes) : lookup;
   }
 
   /** Asks for the post at exactly this index. */

@@ -15,10 +15,8 @@ public interface OutcomeListener {
    */
   void onOutcome(Command command, Outcome outcome, long index);
 
-  /**
-   * A post or an edit was not sent, because it names one of its author's groups and is not in it.
-   */
-  default void onGroupNamed(Command command, String group) {
+  /** A post or an edit was not sent. */
+  default void onDenied(Command command, Denial why) {
     onOutcome(command, Outcome.NOT_IN_GROUP, 0);
   }
 }

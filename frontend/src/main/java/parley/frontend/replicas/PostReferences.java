@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.delivery.AppliedTimeline;
@@ -28,12 +27,13 @@ import parley.log.Standing;
 import parley.log.TextLinks;
 import parley.proto.store.GroupMembersReply;
 import parley.proto.store.HistoryReply;
+import parley.proto.store.PostRules;
 import parley.proto.store.Profile;
 
 /**
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
- * text mentions, and the authors of the posts that a post answers and quotes. It knows everything
- * that was committed before. Owned by the loop.
+ * text mentions, and the authors and rules of the posts that a post answers and quotes. It knows
+ * everything that was committed before. Owned by the loop.
  *
  * @param logFormat see {@link Replicas#logFormat}
  * @param submissionBytesMax see {@link CommandProducer}
@@ -164,7 +164,7 @@ public record PostReferences(
                     found.stream()
                         .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
                         .forEach(user -> outsiders.remove(user.getProfile().getName()));
-                    return Lookup.of(answered);
+                    return Lookup.rules(answered);
                   });
       // The author can only mention and answer what the author sees.
       Runnable refuse =
@@ -202,18 +202,16 @@ public record PostReferences(
         // The answered posts are too large for one answer. A single one always fits.
         find(commands.subList(0, 1), origin, isWanted, then);
       } else {
-        complete(found::post);
+        complete(found);
       }
     }
 
-    private void complete(LongFunction<PostPlace> answered) {
+    private void complete(Lookup.Found answered) {
       List<Command> complete = new ArrayList<>();
       for (Command command : commands) {
         Optional<String> named = otherGroupIn(text(command));
         if (named.isPresent()) {
-          refuse(
-              command,
-              new CommandLane.Found(complete, Optional.of(Outcome.NOT_IN_GROUP), named.get()));
+          refuse(command, new CommandLane.Found(complete, new Denial.GroupNamed(named.get())));
           return;
         }
 
@@ -225,8 +223,8 @@ public record PostReferences(
           continue;
         }
         More more = More.decode(post.more());
-        PostPlace place = answered.apply(more.replyTo());
-        PostPlace quoted = answered.apply(more.quoteOf());
+        PostPlace place = answered.post(more.replyTo());
+        PostPlace quoted = answered.post(more.quoteOf());
         // A thread never crosses a group's boundary, and only public posts are quoted. A post's
         // audience never changes, so neither check can race.
         if (more.isReply() && (place.isNone() || !place.group().equals(origin.group()))
@@ -234,8 +232,16 @@ public record PostReferences(
           refuse(post, new CommandLane.Found(complete, Optional.of(Outcome.NO_SUCH_POST)));
           return;
         }
+        PostRules thread = answered.rules(more.replyTo());
+        Optional<Denial> denial =
+            Denial.inThread(thread).or(() -> Denial.ofQuote(answered.rules(more.quoteOf())));
+        if (denial.isPresent()) {
+          refuse(post, new CommandLane.Found(complete, denial.get()));
+          return;
+        }
         More placed =
             more.withReplyTo(place.index(), place.author())
+                .withRoot(logFormat.getAsInt() < EntryCodec.POLICY_FORMAT ? 0 : thread.getRoot())
                 .withQuoteOf(quoted.index(), quoted.author());
         Command.Post linked =
             logFormat.getAsInt() < EntryCodec.SAFEGUARD_FORMAT

@@ -194,7 +194,7 @@ public final class Queries {
     }
     return call(
             StoreGrpc.getCommunityMethod(),
-            request.getWithInvitations() ? NAMES_WEIGHT : 1,
+            request.getWithInvitations() || request.getAssetsCount() > 0 ? NAMES_WEIGHT : 1,
             asker ->
                 request
                     .setCaller(asker.reader().caller())

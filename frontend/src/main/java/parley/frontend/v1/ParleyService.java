@@ -21,6 +21,7 @@ import parley.frontend.v1.accounts.Passwords;
 import parley.frontend.v1.accounts.SignInMethods;
 import parley.frontend.v1.accounts.SignUpMethod;
 import parley.frontend.v1.accounts.UserMethods;
+import parley.frontend.v1.community.AssetMethods;
 import parley.frontend.v1.community.CommunityMethods;
 import parley.frontend.v1.community.DeedsMethod;
 import parley.frontend.v1.community.InvitationMails;
@@ -53,6 +54,7 @@ import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.posts.EditMethod;
 import parley.frontend.v1.posts.PinMethods;
+import parley.frontend.v1.posts.PolicyMethods;
 import parley.frontend.v1.posts.PollMethods;
 import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
@@ -124,6 +126,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal, s.sender)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
+          new Feature<>(PolicyMethods.CALLS, s -> new PolicyMethods(s.pages)),
           new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
           new Feature<>(ReactionMethods.CALLS, s -> new ReactionMethods(s.pages)),
           new Feature<>(PictureUploads.CALLS, s -> call -> s.uploads.open(s.userNames, call)),
@@ -181,6 +184,8 @@ public final class ParleyService implements AutoCloseable {
               s ->
                   new MailInvitationsMethod(
                       new InvitationMethods(s.services, s.pages), s.mail.addresses())),
+          new Feature<>(
+              AssetMethods.CALLS, s -> new AssetMethods(s.loop, s.files, s.uploads.transcoder())),
           new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
           new Feature<>(RetentionMethods.CALLS, s -> new RetentionMethods()),

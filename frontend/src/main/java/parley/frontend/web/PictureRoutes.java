@@ -15,6 +15,8 @@ import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.GetLogoRequest;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. For a
@@ -46,7 +48,21 @@ final class PictureRoutes {
         name -> source.read(name).thenApply(file -> file.filter(PictureFile::isPicture));
     router.add("GET /media/{name}", request -> media(request, source, pictures));
     add(router, pictures, "/media/{name}/small", PictureFile::small);
+    router.add("GET /logo.png", PictureRoutes::logo);
     add(router, name -> avatar(name, drawing), "/avatars/{name}", UnaryOperator.identity());
+  }
+
+  /** Serves the community's logo to anybody, or else Parley's icon. */
+  private static CompletionStage<Response> logo(Request request) {
+    return request
+        .call(ParleyGrpc.getGetLogoMethod(), GetLogoRequest.getDefaultInstance())
+        .thenApply(
+            logo ->
+                logo.getPng().isEmpty()
+                    ? Response.redirect("/icon-192.png")
+                    : picture(logo.getPng().toByteArray())
+                        .with("cache-control", KEEP)
+                        .with(Web.POLICY, NOTHING));
   }
 
   static CompletableFuture<Optional<byte[]>> avatar(String name, Executor drawing) {

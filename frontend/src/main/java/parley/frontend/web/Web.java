@@ -62,6 +62,8 @@ public final class Web implements AutoCloseable {
           "/scheduled",
           "/tags/{name}",
           "/community",
+          "/privacy",
+          "/legal",
           "/invite/{code}",
           "/forgot-password",
           "/login",

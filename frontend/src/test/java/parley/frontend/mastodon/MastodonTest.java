@@ -84,6 +84,27 @@ public abstract class MastodonTest {
     return JsonParser.parseString(answer.body());
   }
 
+  /** Calls parley.v1 at another host than the app does. The JSON has single quotes. */
+  HttpResponse<String> tryV1(String token, String what, String body) throws Exception {
+    return cluster
+        .browser(2)
+        .send(
+            what,
+            body.replace('\'', '"'),
+            "authorization",
+            "Bearer " + token,
+            "content-type",
+            "application/json",
+            "parley-features",
+            "groups");
+  }
+
+  JsonElement v1Json(String token, String what, String body) throws Exception {
+    HttpResponse<String> answer = tryV1(token, what, body);
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return JsonParser.parseString(answer.body());
+  }
+
   /** Returns the status and the text of an error. */
   static String refusal(HttpResponse<String> answer) {
     assertThat(answer.body()).startsWith("{\"error\"");

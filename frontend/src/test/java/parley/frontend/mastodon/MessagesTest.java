@@ -109,7 +109,7 @@ class MessagesTest extends MastodonTest {
     assertThat(refusal(write(alice, "Hi"))).startsWith("422 Begin with the names");
     assertThat(refusal(write(alice, "@bob "))).startsWith("422 The message is empty");
     assertThat(refusal(write(alice, "@emil Hi"))).startsWith("422").contains("has no password");
-    assertThat(refusal(write(alice, "@dora Hi"))).startsWith("422 There is no @dora here");
+    assertThat(refusal(write(alice, "@dora Hi"))).startsWith("422 @dora can't get your messages");
     assertThat(refusal(write("", "@bob Hi"))).startsWith("401");
     assertThat(cluster.store().index()).isEqualTo(before);
   }

@@ -408,6 +408,17 @@ class CallErrorTest {
       ListQuotes         | range.after          | index: 1 range { after: -1 }
       DetachQuote        | user                 | user: ''
       DetachQuote        | index                | user: 'ann'
+      UpdatePostPolicy   | author               | author: ''
+      UpdatePostPolicy   | index                | author: 'ann'
+      GetReplyRule       | user                 | user: ''
+      GetReplyRule       | index                | user: 'ann'
+      CloseThread        | index                | index: -1
+      CloseThread        | rule                 | index: 1 rule: 9
+      UpdateNotices      | privacy              | privacy: 'x{20001}'
+      UpdateNotices      | legal                | legal: 'x{20001}'
+      SetLogo            | picture              | picture: -1
+      SetLogo            | user                 | picture: 1
+      UpdatePreferences  | quote_policy         | user: 'ann' quote_policy: MENTIONED
       ListReactors       | index                | reaction: LIKE
       ListReactors       | reaction             | index: 1 reaction: BOOKMARK           | bookmarks are private: ask for LIKE or BOOST
       ListReactors       | page_size            | index: 1 reaction: LIKE page_size: -1

@@ -190,6 +190,9 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
       200 401 403 200 200 GET /v1/posts/{index}/quotes
       401 401 403 404 404 DELETE /v1/users/{user}/quotes/{index}
+      401 401 403 404 404 PATCH /v1/users/{author}/posts/{index}/policy {}
+      401 401 403 200 200 GET /v1/users/{user}/reply-rules/{index}
+      401 401 403 403 200 PUT /v1/posts/{index}/closure {"reopen":true}
       401 401 403 200 200 GET /v1/users/{user}/home
       401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
       401 401 403 200 200 GET /v1/users/{user}/home/events
@@ -226,6 +229,11 @@ class GateTest {
       200 200 200 200 200 GET /v1/community ?invitation=x
       401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
       401 401 403 403 200 GET /v1/community/deeds
+      200 200 200 200 200 GET /v1/community/notices
+      401 401 403 403 200 PATCH /v1/community/notices {}
+      200 200 200 200 200 GET /v1/community/logo
+      401 401 403 403 200 PUT /v1/community/logo {}
+      302 302 302 302 302 GET /logo.png
       200 200 200 200 200 GET /v1/retention
       401 401 403 403 200 GET /v1/retention/preview ?days=30
       401 401 403 403 200 PUT /v1/retention {"days":30}
@@ -271,6 +279,8 @@ class GateTest {
       200 200 200 200 200 GET /messages/{talk}
       200 200 200 200 200 GET /tags/{name}
       200 200 200 200 200 GET /community
+      200 200 200 200 200 GET /privacy
+      200 200 200 200 200 GET /legal
       200 200 200 200 200 GET /invite/{code}
       401 401 401 401 401 GET /invite/{code} JSON
       200 200 200 200 200 GET /login
@@ -329,6 +339,9 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/instance/activity
       200 200 200 200 200 GET /api/v1/instance/domain_blocks
       200 200 200 200 200 GET /api/v1/instance/extended_description
+      404 404 404 404 404 GET /api/v1/instance/privacy_policy
+      404 404 404 404 404 GET /api/v1/instance/terms_of_service
+      404 404 404 404 404 GET /api/v1/instance/terms_of_service/{date}
       200 200 200 200 200 GET /api/v1/instance/languages
       200 200 200 200 200 GET /api/v1/instance/translation_languages
       200 200 200 200 200 GET /api/v1/notifications/requests
@@ -431,7 +444,7 @@ class GateTest {
       200 401 403 200 200 GET /api/v1/statuses/{id}/reblogged_by
       200 401 403 200 200 GET /api/v1/statuses/{id}/quotes
       401 401 403 404 404 POST /api/v1/statuses/{id}/quotes/{index}/revoke
-      401 401 403 422 422 PUT /api/v1/statuses/{id}/interaction_policy
+      401 401 403 200 200 PUT /api/v1/statuses/{id}/interaction_policy {"quote_approval_policy":"public"}
       401 401 403 200 200 GET /api/v1/favourites
       401 401 403 200 200 GET /api/v1/bookmarks
       200 200 200 200 200 GET /api/v1/tags/{tag}
@@ -474,7 +487,7 @@ class GateTest {
       Map.of(
           Caller.STRANGER,
           "Login CreateUser SignIn SetPassword RequestPasswordReset GetCluster GetCommunity"
-              + " GetRetention CreatePasskeyChallenge",
+              + " GetRetention CreatePasskeyChallenge GetNotices GetLogo",
           Caller.WAITING,
           """
           SignOut DeleteUser GetSecondFactors CreateAuthenticatorSecret SetAuthenticator
@@ -487,7 +500,7 @@ class GateTest {
           SetPush GetPush DeletePush
           GetEmail SendEmailCode CancelEmailCode VerifyEmail UpdateEmail DeleteEmail
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
-          PinPost UnpinPost ListPinnedPosts ListQuotes DetachQuote
+          PinPost UnpinPost ListPinnedPosts ListQuotes DetachQuote UpdatePostPolicy GetReplyRule CloseThread
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument AddClip CancelClip
@@ -508,6 +521,7 @@ class GateTest {
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes ResetSecondFactors
+          UpdateNotices SetLogo
           ListReports CloseReport RenewPushKey ListDeeds GetRetentionPreview SetRetention ResumeRetention\
           """);
 

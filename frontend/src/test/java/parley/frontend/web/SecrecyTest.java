@@ -45,7 +45,10 @@ import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.store.Policy;
+import parley.proto.store.PolicyChange;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Preferences;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
@@ -106,6 +109,7 @@ class SecrecyTest {
         "GET /api/v1/statuses/{id}"),
     GROUP_POSTS(
         "ListGroupPosts",
+        "GetReplyRule",
         "ListGroups",
         "ListPinnedPosts",
         "GetPost",
@@ -128,6 +132,7 @@ class SecrecyTest {
         "GET /api/v2/search"),
     FOLLOWERS_POSTS(
         "GetPost",
+        "GetReplyRule",
         "BatchGetPosts",
         "GetThread",
         "ListPosts",
@@ -339,6 +344,12 @@ class SecrecyTest {
             Deed.NONE,
             RecordKind.PIN.put("alice", index, ByteString.EMPTY, Command.RecordWrite.NEW));
       }
+      ByteString policy =
+          PolicyChange.newBuilder().setReplyPolicy(Policy.MENTIONED).build().toByteString();
+      commitSecret(
+          GroupRef.NONE,
+          Deed.NONE,
+          RecordKind.POST_POLICY.put("alice", index, policy, Command.RecordWrite.NEW));
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
     }
@@ -582,7 +593,7 @@ class SecrecyTest {
     return probes(
             Who.READER,
             secrets,
-            "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|polls|home|reactions|announcements|list|search).*")
+            "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|polls|home|reactions|announcements|list|search|reply-rules).*")
         .stream()
         .filter(probe -> !isLive(probe))
         .filter(probe -> ask(Who.READER, probe).differs())
@@ -647,6 +658,31 @@ class SecrecyTest {
         .filteredOn(answer -> answer.contains("Look"))
         .isNotEmpty()
         .noneMatch(answer -> answer.contains("alice"));
+  }
+
+  @Test
+  void noReadShowsOthersWhoseMessagesAMemberAccepts() {
+    start(Secret.MESSAGES);
+    both(
+        side ->
+            side.commitSecret(
+                GroupRef.NONE,
+                Deed.NONE,
+                RecordKind.PREFERENCES.put(
+                    "alice",
+                    0,
+                    Preferences.newBuilder().setLimitNewTalks(true).build().toByteString(),
+                    Command.RecordWrite.NEW)));
+    for (Who who : List.of(Who.NOBODY, Who.FOLLOWER, Who.ADMINISTRATOR)) {
+      awaitEqual(
+          probes(who, with.store.index(), "GET .*").stream()
+              .filter(probe -> !isLive(probe))
+              .map(probe -> ask(who, probe))
+              .filter(Asked::differs)
+              .toList());
+    }
+    assertThat(probes(Who.AUTHOR, 1, "GET /v1/.*/preferences"))
+        .anyMatch(probe -> ask(Who.AUTHOR, probe).differs());
   }
 
   @Test

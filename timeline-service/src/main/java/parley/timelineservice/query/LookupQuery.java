@@ -183,6 +183,12 @@ final class LookupQuery {
     if (request.hasThreadCursor()) {
       reply.setThreadNext(threads.next());
     }
+    if (request.getWithRules()) {
+      request.getIndexesList().stream()
+          .distinct()
+          .filter(commands::containsKey)
+          .forEach(index -> addRules(index, reply));
+    }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
     }
@@ -205,6 +211,15 @@ final class LookupQuery {
       }
     }
     return details.answer(posts, actors);
+  }
+
+  private void addRules(long index, LookupReply.Builder reply) {
+    Command command = commands.get(index).found.entry().command();
+    if (command instanceof Command.Post || isBoost(command)) {
+      long post = isBoost(command) ? post(command) : index;
+      long root = threads.roots(new TreeSet<>(List.of(post))).getOrDefault(post, post);
+      reply.putRules(index, new PolicyQuery(reads, request.getCaller()).rules(post, root));
+    }
   }
 
   private void addTalks(LookupReply.Builder reply) {

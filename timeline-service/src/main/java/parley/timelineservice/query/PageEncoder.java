@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import parley.log.More;
 import parley.log.Standing;
+import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.SocialGraph;
@@ -58,7 +59,7 @@ final class PageEncoder {
     this.reads = reads;
   }
 
-  EncodedPost post(TimelineReads.IndexedPost found, Counts counts) {
+  EncodedPost post(TimelineReads.IndexedPost found, Counts counts, PolicyQuery policies) {
     More more = More.decode(found.post().more());
     List<String> addressed = new ArrayList<>(more.mentions());
     if (more.isReply()) {
@@ -70,9 +71,11 @@ final class PageEncoder {
             .boost()
             .map(boost -> new int[] {author, reads.graph().idEver(boost.name())})
             .orElse(new int[] {author});
+    IndexedPost.Builder post = ReplyCodec.toProto(found);
+    long index = found.boost().isPresent() ? found.boost().get().index() : found.index();
+    policies.describe(index, found.post().author(), more, post);
     ByteString bytes =
-        ReplyCodec.toProto(found)
-            .setReplies(counts.replies)
+        post.setReplies(counts.replies)
             .setLikes(counts.likes)
             .setBoosts(counts.boosts)
             .setQuotes(counts.quotes)

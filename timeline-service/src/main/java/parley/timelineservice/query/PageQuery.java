@@ -216,12 +216,14 @@ final class PageQuery {
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
     List<EncodedPost> encoded = new ArrayList<>(indexes.length);
     List<Long> polls = new ArrayList<>();
+    PolicyQuery policies = new PolicyQuery(reads, request.getIsOwn() ? request.getViewer() : "");
     for (int i = 0; i < indexes.length; i++) {
       int own = reactions.getOrDefault(indexes[i], 0);
       EncodedPost post =
           encoder.post(
               posts.get(i),
-              new PageEncoder.Counts(replies[i], likes[i], boosts[i], quotes[i], own));
+              new PageEncoder.Counts(replies[i], likes[i], boosts[i], quotes[i], own),
+              policies);
       encoded.add(post);
       if (post.more().poll().isPresent()) {
         polls.add(indexes[i]);

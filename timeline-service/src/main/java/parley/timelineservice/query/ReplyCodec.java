@@ -1,8 +1,10 @@
 package parley.timelineservice.query;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Picture;
@@ -13,6 +15,7 @@ import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
 import parley.proto.store.SetSecondFactors;
 import parley.timelineservice.state.Account;
+import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.SecondFactors;
 import parley.timelineservice.state.SocialGraph;
@@ -21,6 +24,25 @@ import parley.timelineservice.state.TimelineReads;
 /** Converts posts, users and invitations to the protobuf messages of replies. */
 final class ReplyCodec {
   private ReplyCodec() {}
+
+  /** Lists the assets that are neither removed nor erased, and adds the content of some kinds. */
+  static void addAssets(
+      Map<Integer, Community.StoredAsset> assets,
+      List<Integer> kinds,
+      CommunityReply.Builder reply) {
+    assets.forEach(
+        (kind, asset) -> {
+          if (!asset.content().isEmpty() && asset.content().byteAt(0) != 0) {
+            reply.putAssets(
+                kind,
+                CommunityReply.Asset.newBuilder()
+                    .setIndex(asset.index())
+                    .setTimeMs(asset.timeMs())
+                    .setContent(kinds.contains(kind) ? asset.content() : ByteString.EMPTY)
+                    .build());
+          }
+        });
+  }
 
   /**
    * Converts posts, as many as fit.

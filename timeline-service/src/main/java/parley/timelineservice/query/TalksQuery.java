@@ -186,6 +186,7 @@ final class TalksQuery {
             .setTalk(seat.talk())
             .setReadIndex(Math.max(0, seat.readIndex()))
             .addAllOthers(others)
+            .setReadOnly(!graph.community().allowsTalk(request.getCaller(), others))
             .addAllHidden(others.stream().filter(other -> !visibility.mayRead(other)).toList());
     long newsBehind = request.getTalks().getByNews() ? 0 : seat.readIndex();
     List<Long> newest = newest(List.of(seat.talk()), LOOKED_AT_MAX).get(0);

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
+import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ThreadCursor;
@@ -247,7 +248,11 @@ final class ThreadQuery {
     while (!level.isEmpty() && parents.size() < ANCESTORS_MAX) {
       Cancellation.check();
       for (TimelineReads.IndexedEntry found : reads.commands(level)) {
-        parents.put(found.index(), LookupQuery.answered(found.entry().command()));
+        parents.put(
+            found.index(),
+            found.entry().command() instanceof Command.Post post
+                ? More.decode(post.more()).highestAncestor()
+                : 0L);
       }
       SortedSet<Long> above = new TreeSet<>();
       level.forEach(post -> above.add(parents.computeIfAbsent(post, this::parentOfDeleted)));

@@ -343,6 +343,7 @@ public final class TimelineQueries {
         .setLinkUsedUp(invitations.isUsedUp(link))
         .setCallerIsLocked(community.locks().isLocked(request.getCaller()))
         .setCallerIsStaff(community.isStaff(request.getCaller()));
+    ReplyCodec.addAssets(community.assets(), request.getAssetsList(), reply);
     Phones phones = community.phones();
     phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));
     if (Deed.isHost(request.getCaller())) {

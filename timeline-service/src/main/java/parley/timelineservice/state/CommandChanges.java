@@ -133,6 +133,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.addAll(account(id, Account.NONE));
     changes.add(new Change.UserRemoved(id));
     String name = remove.name();
+    changes.addAll(ended(community.suspendedAdministratorSince(name)));
     changes.addAll(withoutStanding(name));
     changes.addAll(ended(community.staffSince(name)));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
@@ -442,10 +443,22 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   public List<Change> of(Command.SetStanding set) {
     String name = set.name();
     List<Change> changes = new ArrayList<>();
+    // The roles of a suspended user stay in force, only for Community.allowsTalk.
+    boolean keepsRoles =
+        format >= EntryCodec.POLICY_FORMAT
+            && set.standing() == Standing.SUSPENDED
+            && !set.membershipEnded();
+    Standing before = community.standing(name);
+    if (before == Standing.SUSPENDED && !keepsRoles) {
+      changes.addAll(ended(community.suspendedAdministratorSince(name)));
+      changes.addAll(ended(community.staffSince(name)));
+    }
     if (set.standing() != Standing.MEMBER) {
       changes.add(inForce());
     }
-    changes.addAll(withoutStanding(name));
+    if (before != Standing.ADMINISTRATOR || !keepsRoles) {
+      changes.addAll(withoutStanding(name));
+    }
     boolean isAdministrator = set.standing() == Standing.ADMINISTRATOR;
     Predicate<Invitation> stays =
         one ->
@@ -461,7 +474,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
       changes.addAll(follows.endRequestsBy(name));
-      changes.addAll(ended(community.staffSince(name)));
+      if (before != Standing.SUSPENDED && !keepsRoles) {
+        changes.addAll(ended(community.staffSince(name)));
+      }
     }
     return changes;
   }
@@ -612,6 +627,20 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return join(
         mark.rule() == Command.MarkExpired.UNPINNED ? List.of() : List.of(inForce()),
         ended(community.retention().endingWith(mark)));
+  }
+
+  @Override
+  public List<Change> of(Command.CloseThread close) {
+    return community
+        .closure(close.index())
+        .map(closure -> ended(closure.index()))
+        .orElse(List.of(inForce()));
+  }
+
+  @Override
+  public List<Change> of(Command.SetAsset set) {
+    Community.StoredAsset old = community.assets().get(set.kind());
+    return join(List.of(inForce()), old == null ? List.of() : erased(old.index()));
   }
 
   private List<Change> withoutRecords(String owner) {

@@ -638,11 +638,14 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (byKey != Outcome.DONE) {
       return byKey;
     }
+    if (message.talk() != 0 && !namesAllSeats(message)) {
+      return Outcome.NO_SUCH_POST;
+    }
+    if (!community.allowsTalk(message.author(), message.others())) {
+      return Outcome.NOT_STAFF;
+    }
     if (message.talk() == 0) {
       return beginning(message.author(), message.others());
-    }
-    if (!namesAllSeats(message)) {
-      return Outcome.NO_SUCH_POST;
     }
     List<String> others = message.others();
     boolean isUnheard =
@@ -788,6 +791,23 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
             || community.retention().ruleAt(mark.rule()).index() != 0
         ? Outcome.DONE
         : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
+  public Outcome of(Command.CloseThread close) {
+    Optional<Community.Closure> present = community.closure(close.index());
+    if (present.isPresent() == close.closed()) {
+      return Outcome.ALREADY_FOLLOWING;
+    }
+    return WriteRule.mayModerateThread(
+            entry.sender(), close.author(), present.map(Community.Closure::by).orElse(""))
+        ? Outcome.DONE
+        : Outcome.INVALID_USER;
+  }
+
+  @Override
+  public Outcome of(Command.SetAsset set) {
+    return Outcome.DONE;
   }
 
   private Outcome needsGroup() {

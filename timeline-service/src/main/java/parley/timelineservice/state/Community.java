@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -22,13 +23,14 @@ import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
+import parley.log.WriteRule;
 
 /**
  * The settings of the community, standings, staff, reasons to join, freed names, blocks, locks,
- * invitations, open reports, phones, second factors, records and the settings of groups. All of it
- * follows from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block
- * that has not ended, and so on. So storage keeps only their indexes, and a start reads these
- * entries again, in order.
+ * invitations, open reports, closed threads, assets, phones, second factors, records and the
+ * settings of groups. All of it follows from the entries that are <em>in force</em>: the last
+ * {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
+ * indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -61,6 +63,12 @@ public final class Community {
   /** Why a waiting user wants to join, and the index of its command. */
   record JoinReason(String text, long index) {}
 
+  /** The command that has closed a thread. */
+  public record Closure(long index, String by) {}
+
+  /** The content of an asset, with the index and the cluster time of its command. */
+  public record StoredAsset(long index, long timeMs, ByteString content) {}
+
   private record Report(String name, String about) {}
 
   /** An entry in force: its user, the memory that it takes, and how it ends. */
@@ -73,8 +81,16 @@ public final class Community {
   private final Map<Standing, Set<String>> byStanding = new EnumMap<>(Standing.class);
   private final Map<String, JoinReason> joinReasons = new TreeMap<>();
 
-  /** The index of the SetStaff of each user who is staff. */
+  /** The index of the SetStaff of each user who is staff, or was until a suspension. */
   private final Map<String, Long> staff = new TreeMap<>();
+
+  /** The same for the SetStanding of administrators. */
+  private final Map<String, Long> administrators = new TreeMap<>();
+
+  /** By the index of the thread's first post. */
+  private final Map<Long, Closure> closures = new TreeMap<>();
+
+  private final Map<Integer, StoredAsset> assets = new TreeMap<>();
 
   /** The index of each removal that has freed a name, by the name in lower case. */
   private final Map<String, Long> freedNames = new TreeMap<>();
@@ -152,8 +168,34 @@ public final class Community {
   }
 
   /** Returns whether a user is staff. Such a user is a member, and has a password. */
-  public boolean isStaff(String user) {
-    return staffSince(user) != 0;
+  public synchronized boolean isStaff(String user) {
+    return staffSince(user) != 0 && standing(user) != Standing.SUSPENDED;
+  }
+
+  /**
+   * Returns whether the settings allow messages among these people. Suspended staff count, because
+   * a refusal would reveal the suspension.
+   */
+  public synchronized boolean allowsTalk(String user, List<String> others) {
+    return WriteRule.allowsTalk(
+        settings.settings(),
+        Stream.concat(Stream.of(user), others.stream())
+            .anyMatch(name -> staff.containsKey(name) || administrators.containsKey(name)));
+  }
+
+  /** Returns the index at which a suspended user had become an administrator; 0 for others. */
+  synchronized long suspendedAdministratorSince(String user) {
+    return standing(user) == Standing.SUSPENDED ? administrators.getOrDefault(user, 0L) : 0;
+  }
+
+  /** Finds what has closed the thread that begins at an index. */
+  public synchronized Optional<Closure> closure(long root) {
+    return Optional.ofNullable(closures.get(root));
+  }
+
+  /** Returns the newest version of each asset, by its kind. */
+  public synchronized Map<Integer, StoredAsset> assets() {
+    return new TreeMap<>(assets);
   }
 
   /** Returns whether a user is staff or an administrator. */
@@ -161,7 +203,7 @@ public final class Community {
     return isStaff(user) || administers(user);
   }
 
-  /** Returns the index at which a user became staff; 0 for others. */
+  /** Returns the index at which a user became staff, also a suspended one; 0 for others. */
   synchronized long staffSince(String user) {
     return staff.getOrDefault(user, 0L);
   }
@@ -319,6 +361,9 @@ public final class Community {
     if (command instanceof Command.SetSecondFactors set) {
       return RECORD_BYTES + set.bytes();
     }
+    if (command instanceof Command.SetAsset set) {
+      return set.content().size();
+    }
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
     }
@@ -362,6 +407,12 @@ public final class Community {
       }
       // A use ends only together with its invitation.
       invitations.use(joining, index);
+      return () -> {};
+    } else if (command instanceof Command.CloseThread close) {
+      closures.put(close.index(), new Closure(index, entry.sender()));
+      return () -> closures.remove(close.index());
+    } else if (command instanceof Command.SetAsset set) {
+      assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set.content()));
       return () -> {};
     } else if (command instanceof Command.SetStaff set) {
       staff.put(set.name(), index);
@@ -446,7 +497,11 @@ public final class Community {
       byStanding.get(before.standing()).remove(user);
     }
     byStanding.computeIfAbsent(status.standing(), first -> new TreeSet<>()).add(user);
+    if (status.standing() == Standing.ADMINISTRATOR) {
+      administrators.put(user, status.index());
+    }
     return () -> {
+      administrators.remove(user, status.index());
       if (standings.remove(user, status)) {
         byStanding.get(status.standing()).remove(user);
       }

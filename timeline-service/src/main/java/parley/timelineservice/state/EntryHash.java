@@ -184,7 +184,8 @@ final class EntryHash implements Command.Cases<Long> {
         hash(sender, 26, settings.closed() ? 1 : 0, settings.joiners().ordinal()),
         (settings.onlyStaffCreateGroups() ? 1 : 0)
             + (settings.onlyStaffStartPosts() ? 2 : 0)
-            + (settings.staffNeedSecondFactor() ? 4 : 0));
+            + (settings.staffNeedSecondFactor() ? 4 : 0)
+            + 8L * settings.messages().getNumber());
   }
 
   @Override
@@ -331,6 +332,16 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.MarkExpired mark) {
     return hash(sender, 502, mark.rule(), mark.throughIndex());
+  }
+
+  @Override
+  public Long of(Command.CloseThread close) {
+    return of(close.closed() ? 900 : 901, close.author(), close.index());
+  }
+
+  @Override
+  public Long of(Command.SetAsset set) {
+    return of(902, "", set.kind());
   }
 
   @Override

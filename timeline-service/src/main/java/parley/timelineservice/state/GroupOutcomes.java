@@ -76,7 +76,8 @@ final class GroupOutcomes {
       return settings(set);
     } else if (command instanceof Command.SetRetention) {
       return administers ? Outcome.DONE : Outcome.NOT_PROVEN;
-    } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT) {
+    } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT
+        || command instanceof Command.CloseThread) {
       return asManager();
     }
     return command instanceof Command.SetMembership set

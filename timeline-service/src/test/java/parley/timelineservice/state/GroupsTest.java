@@ -35,6 +35,7 @@ import parley.log.More;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.store.SetCommunity;
 
 /** Ann manages a closed group with the member bob. Cy is outside, and root is an administrator. */
 class GroupsTest extends TimelineTest {
@@ -210,7 +211,8 @@ class GroupsTest extends TimelineTest {
                 "",
                 false,
                 true,
-                false),
+                false,
+                SetCommunity.Messages.ALLOWED),
             0));
 
     expectProven(

@@ -117,6 +117,12 @@ public final class CommunityCommand implements Callable<Integer> {
   private Permitted posters;
 
   @Option(
+      names = "--messages",
+      paramLabel = "RULE",
+      description = "Direct messages: allowed, with_staff (in each conversation), or off.")
+  private Community.MessageRule messages;
+
+  @Option(
       names = "--staff-second-factor",
       paramLabel = "NEED",
       description = "Whether administrators and staff need a second factor: required or optional.")
@@ -170,6 +176,7 @@ public final class CommunityCommand implements Callable<Integer> {
                 joiners,
                 groupCreators,
                 posters,
+                messages,
                 staffSecondFactor)
             .anyMatch(Objects::nonNull);
     if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
@@ -235,6 +242,9 @@ public final class CommunityCommand implements Callable<Integer> {
       }
       if (posters != null) {
         change = change.withOnlyStaffStartPosts(posters == Permitted.STAFF);
+      }
+      if (messages != null) {
+        change = change.withMessages(messages);
       }
       if (staffSecondFactor != null) {
         change = change.withStaffNeedSecondFactor(staffSecondFactor == Need.REQUIRED);

@@ -2,9 +2,11 @@ package parley.client.cli.community;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import parley.client.cli.shared.Json;
 import parley.client.v1.Community.Joiners;
+import parley.client.v1.Community.MessageRule;
 import parley.client.v1.Community.Overview;
 import parley.client.v1.Community.Readers;
 import parley.client.v1.Community.Settings;
@@ -19,6 +21,7 @@ final class OverviewPrinter {
       Joiners joiners,
       String groupCreators,
       String posters,
+      MessageRule messages,
       String staffSecondFactor,
       String name,
       String about,
@@ -41,6 +44,7 @@ final class OverviewPrinter {
             settings.joiners(),
             settings.onlyStaffCreateGroups() ? "staff" : null,
             settings.onlyStaffStartPosts() ? "staff" : null,
+            settings.messages() == MessageRule.ALLOWED ? null : settings.messages(),
             settings.staffNeedSecondFactor() ? "required" : null,
             settings.name(),
             settings.about(),
@@ -62,6 +66,12 @@ final class OverviewPrinter {
     add(lines, "joiners", Words.of(settings.joiners()));
     add(lines, "group creators", settings.onlyStaffCreateGroups() ? "staff" : "");
     add(lines, "posters", settings.onlyStaffStartPosts() ? "staff" : "");
+    add(
+        lines,
+        "messages",
+        settings.messages() == MessageRule.ALLOWED
+            ? ""
+            : settings.messages().name().toLowerCase(Locale.ROOT));
     add(
         lines,
         "second factor",

@@ -86,6 +86,7 @@ final class AccountEndpoints {
    */
   static Response update(AppRequest request, Map<String, Picture> pictures) {
     Preferences old = restrict(request);
+    PreferenceEndpoints.updateQuotePolicy(request, old);
     PreferenceEndpoints.updateLanguage(request, old);
     boolean hasProfile = !pictures.isEmpty() || hasProfileText(request);
     if (hasProfile) {
@@ -99,6 +100,7 @@ final class AccountEndpoints {
     if (!hasProfile
         && !request.has(LOCKED)
         && !request.has(PreferenceEndpoints.LANGUAGE)
+        && !request.has(PreferenceEndpoints.QUOTE_POLICY)
         && !PreferenceEndpoints.hasVisibility(request)) {
       MissingFeatures.refuseSettings(request);
       PreferenceEndpoints.refuseUnknownVisibility(request);

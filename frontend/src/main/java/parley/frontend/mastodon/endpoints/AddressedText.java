@@ -141,13 +141,16 @@ record AddressedText(List<String> first, List<String> further, String text) {
     }
     Matcher unknown = AddressPrefix.WORD.matcher(written).region(rest, written.length());
     if (mayGoOn && unknown.lookingAt()) {
-      throw AppErrors.impossible(
-          Text.of(
-              "There is no {name} here. Correct the name, or write it without @.",
-              "%.80s".formatted(unknown.group())));
+      throw unreachable("%.80s".formatted(unknown.group()));
     }
     return new AddressedText(
         without(author, first), without(author, further), written.substring(rest));
+  }
+
+  /** A user who blocks the author is unknown here, so all unreachable names get the same error. */
+  static RuntimeException unreachable(String mention) {
+    return AppErrors.impossible(
+        Text.of("{name} can't get your messages. Check the name, or write it without @.", mention));
   }
 
   private static List<String> without(String author, List<String> names) {

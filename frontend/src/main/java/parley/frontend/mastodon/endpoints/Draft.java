@@ -36,6 +36,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
       kept.setQuoteOf(post.getQuoteOf());
     }
     Draft draft = of(request, EMPTY_POST, post.getText(), kept.build());
+    QuoteEndpoints.policy(request, QuoteEndpoints.POLICY).ifPresent(post::setQuotePolicy);
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
     }

@@ -34,6 +34,9 @@ public final class EndpointRoutes {
     add("GET /api/v2/instance", InstanceEndpoints::second);
     add("GET /api/v1/instance/rules", InstanceEndpoints::rules);
     add("GET /api/v1/instance/extended_description", InstanceEndpoints::extendedDescription);
+    add("GET /api/v1/instance/privacy_policy", NoticeEndpoints::privacy);
+    add("GET /api/v1/instance/terms_of_service", NoticeEndpoints::legal);
+    add("GET /api/v1/instance/terms_of_service/{date}", NoticeEndpoints::legalOfDate);
     routes.addImmediate("GET /api/v1/instance/languages", InstanceEndpoints::languages);
 
     routes.addImmediate("GET /.well-known/nodeinfo", DiscoveryEndpoints::nodeInfos);

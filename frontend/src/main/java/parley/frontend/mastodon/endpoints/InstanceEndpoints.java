@@ -32,6 +32,7 @@ import parley.log.ProfileDetails;
 import parley.log.RecordKind;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
+import parley.proto.v1.GetLogoRequest;
 import parley.proto.v1.GetRetentionRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Retention;
@@ -91,7 +92,7 @@ final class InstanceEndpoints {
         "version", VERSION,
         "urls", object("streaming_api", streaming(request)),
         "stats", stats,
-        "thumbnail", null,
+        "thumbnail", logo(request, community).orElse(null),
         "languages", List.of("en"),
         "registrations", takesSignUps(community),
         "approval_required", community.getJoiners() == Community.Who.APPROVED,
@@ -117,19 +118,50 @@ final class InstanceEndpoints {
             "message",
             takesSignUps(community) ? null : "<p>" + LINK_NEEDED.html(request.language()) + "</p>");
     return object(
-        "domain", domain(request),
-        "title", SignInPage.communityName(community),
-        "version", VERSION,
-        "api_versions", object("mastodon", API_VERSION),
-        "source_url", "",
-        "description", about(request, community),
-        "usage", object("users", object("active_month", 0)),
-        "thumbnail", object("url", request.http().origin() + "/avatar.png"),
-        "languages", List.of("en"),
-        "configuration", configuration(request, community),
-        "registrations", registrations,
-        "contact", object("email", eMail(community), "account", contact.orElse(null)),
-        "rules", rules(community));
+        "domain",
+        domain(request),
+        "title",
+        SignInPage.communityName(community),
+        "version",
+        VERSION,
+        "api_versions",
+        object("mastodon", API_VERSION),
+        "source_url",
+        "",
+        "description",
+        about(request, community),
+        "usage",
+        object("users", object("active_month", 0)),
+        "thumbnail",
+        object("url", logo(request, community).orElse(request.http().origin() + "/avatar.png")),
+        "icon",
+        icons(request, community),
+        "languages",
+        List.of("en"),
+        "configuration",
+        configuration(request, community),
+        "registrations",
+        registrations,
+        "contact",
+        object("email", eMail(community), "account", contact.orElse(null)),
+        "rules",
+        rules(community));
+  }
+
+  private static Optional<String> logo(AppRequest request, Community community) {
+    return Optional.of(community.getLogoPath())
+        .filter(path -> !path.isEmpty())
+        .map(request.http().origin()::concat);
+  }
+
+  private static List<JsonObject> icons(AppRequest request, Community community) {
+    if (community.getLogoPath().isEmpty()) {
+      return List.of();
+    }
+    int side =
+        request.call(ParleyGrpc.getGetLogoMethod(), GetLogoRequest.getDefaultInstance()).getSize();
+    return List.of(
+        object("src", logo(request, community).orElseThrow(), "size", side + "x" + side));
   }
 
   /** Answers with the community's description, contact and retention, which strangers may read. */
@@ -243,6 +275,13 @@ final class InstanceEndpoints {
     JsonObject configuration = limits(request, community);
     if (!community.getPushKey().isEmpty()) {
       configuration.add("vapid", object("public_key", community.getPushKey()));
+    }
+    JsonObject urls = configuration.getAsJsonObject("urls");
+    if (community.getHasPrivacyNotice()) {
+      urls.addProperty("privacy_policy", request.http().origin() + "/privacy-policy");
+    }
+    if (community.getHasLegalNotice()) {
+      urls.addProperty("terms_of_service", request.http().origin() + "/terms-of-service");
     }
     return configuration;
   }

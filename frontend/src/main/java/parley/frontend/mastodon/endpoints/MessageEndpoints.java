@@ -1,5 +1,6 @@
 package parley.frontend.mastodon.endpoints;
 
+import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.JsonText;
@@ -17,6 +19,7 @@ import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.DeleteMessageRequest;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListMessagesRequest;
 import parley.proto.v1.ListMessagesResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -147,6 +150,13 @@ final class MessageEndpoints {
     try {
       sent = request.call(ParleyGrpc.getSendMessageMethod(), message);
     } catch (StatusRuntimeException e) {
+      Optional<String> unreachable =
+          ApiError.detail(e, ErrorInfo.class)
+              .filter(info -> AppErrors.reason(e) == ErrorReason.RECIPIENT_UNREACHABLE)
+              .map(info -> info.getMetadataMap().get("name"));
+      if (unreachable.isPresent()) {
+        throw AddressedText.unreachable("@" + unreachable.get());
+      }
       // Apps show no text with a 404, but the user must learn which person or picture is missing.
       boolean isMissing = AppErrors.hasCode(e, Status.Code.NOT_FOUND) && !request.isFromNobody(e);
       throw isMissing ? AppErrors.impossible(e.getStatus().getDescription()) : e;

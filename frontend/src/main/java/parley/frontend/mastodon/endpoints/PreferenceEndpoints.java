@@ -18,10 +18,11 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.UpdatePreferencesRequest;
 
-/** Reads and changes the default visibility and language of new posts. */
+/** Reads and changes the default visibility, language and quote policy of new posts. */
 final class PreferenceEndpoints {
   private static final String PRIVACY = "source[privacy]";
   static final String LANGUAGE = "source[language]";
+  static final String QUOTE_POLICY = "source[quote_policy]";
 
   /** The possible defaults, from the widest audience to the narrowest. */
   private static final List<String> VISIBILITIES = List.of("public", "unlisted", Entities.PRIVATE);
@@ -41,7 +42,7 @@ final class PreferenceEndpoints {
             "posting:default:language",
             Strings.emptyToNull(own.getLanguage()),
             "posting:default:quote_policy",
-            QuoteEntities.POLICY,
+            QuoteEntities.POLICIES.get(own.getQuotePolicy()),
             "reading:expand:media",
             "default",
             "reading:expand:spoilers",
@@ -106,6 +107,14 @@ final class PreferenceEndpoints {
         .filter(code -> code.isEmpty() || More.isLanguage(code))
         .filter(code -> !code.equals(old.getLanguage()))
         .ifPresent(code -> save(request, UpdatePreferencesRequest.newBuilder().setLanguage(code)));
+  }
+
+  /** Stores the default quote policy if the app has sent another one. */
+  static void updateQuotePolicy(AppRequest request, Preferences old) {
+    QuoteEndpoints.policy(request, QUOTE_POLICY)
+        .filter(policy -> policy != old.getQuotePolicy())
+        .ifPresent(
+            policy -> save(request, UpdatePreferencesRequest.newBuilder().setQuotePolicy(policy)));
   }
 
   private static void save(AppRequest request, UpdatePreferencesRequest.Builder change) {

@@ -1,9 +1,10 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import parley.frontend.error.AppErrors;
-import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -15,9 +16,11 @@ import parley.proto.v1.ListQuotesResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Quote;
+import parley.proto.v1.UpdatePostPolicyRequest;
 
-/** Lists and revokes the quotes of a status. */
+/** Lists, revokes and limits the quotes of a status. */
 final class QuoteEndpoints {
+  static final String POLICY = "quote_approval_policy";
   private static final int PAGE_MAX = 40;
 
   private QuoteEndpoints() {}
@@ -67,14 +70,51 @@ final class QuoteEndpoints {
             DetachQuoteRequest.newBuilder().setUser(self).setIndex(quoting.getIndex()).build()));
   }
 
-  /** Accepts only the policy that holds anyway. */
+  /** Changes who may quote a status. Nobody can quote a message, whatever the app asks for. */
   static Response setPolicy(AppRequest request) {
     request.self();
-    Response status = StatusEndpoints.one(request);
-    if (!request.value("quote_approval_policy").equals(QuoteEntities.POLICY)) {
-      throw AppErrors.impossible(
-          Text.of("Every public post can be quoted here. You can remove yours from a quote."));
+    if (policy(request, POLICY).isEmpty()) {
+      throw unknownPolicy(POLICY);
     }
-    return status;
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        () -> StatusEndpoints.answer(request, applyPolicy(request, request.post(request.id()))),
+        message -> StatusEndpoints.one(request));
+  }
+
+  /**
+   * Stores the request's policy. Apps also send an unchanged one, even before all hosts know
+   * policies.
+   */
+  static Post applyPolicy(AppRequest request, Post old) {
+    return policy(request, POLICY)
+        .filter(
+            policy ->
+                policy != old.getQuotePolicy()
+                    && !Entities.visibility(old).equals(Entities.PRIVATE))
+        .map(
+            policy ->
+                request.call(
+                    ParleyGrpc.getUpdatePostPolicyMethod(),
+                    UpdatePostPolicyRequest.newBuilder()
+                        .setAuthor(request.self())
+                        .setIndex(old.getIndex())
+                        .setQuotePolicy(policy)
+                        .build()))
+        .orElse(old);
+  }
+
+  /** Reads a policy; empty if the field is missing or empty. */
+  static Optional<Post.Policy> policy(AppRequest request, String field) {
+    String name = request.value(field);
+    if (!name.isEmpty() && !QuoteEntities.POLICIES.containsValue(name)) {
+      throw unknownPolicy(field);
+    }
+    return Optional.ofNullable(QuoteEntities.POLICIES.inverse().get(name));
+  }
+
+  private static RuntimeException unknownPolicy(String field) {
+    return AppErrors.impossible("the %s must be public, followers or nobody".formatted(field));
   }
 }

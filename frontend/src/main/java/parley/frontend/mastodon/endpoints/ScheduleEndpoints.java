@@ -162,7 +162,7 @@ final class ScheduleEndpoints {
         "quoted_status_id",
         post.getQuoteOf() == 0 ? null : Json.id(post.getQuoteOf()),
         "quote_approval_policy",
-        QuoteEntities.POLICY,
+        QuoteEntities.POLICIES.get(post.getQuotePolicy()),
         "language",
         post.getLanguage().isEmpty() ? null : post.getLanguage(),
         "application_id",

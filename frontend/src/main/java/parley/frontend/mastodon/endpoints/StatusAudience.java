@@ -13,8 +13,8 @@ import parley.proto.v1.Post;
  * Refuses a status or boost that more people would read than the app has asked for. It also knows
  * the fields of Mastodon's forks, which their apps send to any server.
  *
- * <p>Quote and interaction policies and {@code searchability} are ignored, because they do not
- * change who may read.
+ * <p>GoToSocial's {@code interaction_policy} and {@code searchability} are ignored, because they do
+ * not change who may read.
  */
 final class StatusAudience {
   private static final String VISIBILITY = "visibility";

@@ -24,6 +24,7 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.Standing;
+import parley.proto.v1.UpdatePostRequest;
 
 /** Reads, writes, edits and deletes posts. It hands messages on to {@link MessageEndpoints}. */
 final class StatusEndpoints {
@@ -121,10 +122,14 @@ final class StatusEndpoints {
     return JsonText.array(request.findStatuses(ids)).response();
   }
 
-  /** Answers with one post. A new quote is read again, because it lacks the quoted post. */
+  /**
+   * Answers with one post. A new one is read again if it lacks the quoted post or the viewer's
+   * right to quote.
+   */
   static Response answer(AppRequest request, Post post) {
     List<JsonText> whole =
-        post.getQuoteOf() == 0 || post.hasQuote()
+        (post.getQuoteOf() == 0 || post.hasQuote())
+                && (post.getQuotePolicy() == Post.Policy.EVERYBODY || post.hasViewerMayQuote())
             ? List.of()
             : request.findStatuses(List.of(post.getIndex()));
     return (whole.isEmpty() ? status(request, post) : whole.get(0)).response();
@@ -189,8 +194,9 @@ final class StatusEndpoints {
             Text.of("Messages can't be edited. You can delete yours, and write it anew."));
     StatusAudience.checkUnchanged(request, old);
     String text = GroupAddress.within(request, old).text();
-    request.call(
-        ParleyGrpc.getUpdatePostMethod(), Draft.edit(request, text, old).setIndex(index).build());
+    UpdatePostRequest edit = Draft.edit(request, text, old).setIndex(index).build();
+    QuoteEndpoints.applyPolicy(request, old);
+    request.call(ParleyGrpc.getUpdatePostMethod(), edit);
     // Only a post that is read has its numbers, and the user's own reactions.
     return answer(request, request.post(index));
   }

@@ -169,7 +169,7 @@ public record AccountEntities(String origin, StatusRenderer renderer) {
             "privacy",
             defaultVisibility(defaults),
             "quote_policy",
-            QuoteEntities.POLICY,
+            QuoteEntities.POLICIES.get(defaults.getQuotePolicy()),
             "sensitive",
             false,
             "language",

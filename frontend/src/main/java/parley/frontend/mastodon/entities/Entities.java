@@ -111,7 +111,11 @@ public record Entities(
 
   /** Returns the empty post that stands for the boost of a post. */
   private static Post boost(Post post) {
-    return Post.newBuilder()
+    Post.Builder boost = Post.newBuilder().setQuotePolicy(post.getQuotePolicy());
+    if (post.hasViewerMayQuote()) {
+      boost.setViewerMayQuote(post.getViewerMayQuote());
+    }
+    return boost
         .setIndex(index(post))
         .setAuthor(bringer(post))
         .setCreateTime(post.getBoost().getTime())
@@ -194,7 +198,7 @@ public record Entities(
       "quote",
       quote.quote(),
       "quote_approval",
-      QuoteEntities.approval(!visibility(post).equals(PRIVATE)),
+      quote.approval(),
       "in_reply_to_id",
       post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
       "in_reply_to_account_id",

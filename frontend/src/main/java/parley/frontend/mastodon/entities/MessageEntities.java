@@ -76,7 +76,7 @@ public record MessageEntities(Entities entities) {
         "visibility",
         DIRECT,
         "quote_approval",
-        QuoteEntities.approval(false),
+        QuoteEntities.NOT_QUOTABLE,
         "mentions",
         mentions);
   }

@@ -2,6 +2,7 @@ package parley.frontend.mastodon.entities;
 
 import static parley.frontend.mastodon.entities.Json.id;
 
+import com.google.common.collect.ImmutableBiMap;
 import java.util.List;
 import java.util.Optional;
 import parley.proto.v1.Post;
@@ -9,18 +10,41 @@ import parley.proto.v1.Quote;
 
 /** Converts what one post quotes into the fields of its Status. */
 public record QuoteEntities(Entities entities, Post post) {
-  /** The only quote policy: anybody who may read a public post may quote it. */
-  public static final String POLICY = "public";
+  /** Mastodon's names of the quote policies. */
+  public static final ImmutableBiMap<Post.Policy, String> POLICIES =
+      ImmutableBiMap.of(
+          Post.Policy.EVERYBODY,
+          "public",
+          Post.Policy.FOLLOWERS,
+          "followers",
+          Post.Policy.NOBODY,
+          "nobody");
 
-  private static final JsonText QUOTABLE =
-      JsonText.object(
-          "automatic", List.of(POLICY), "manual", List.of(), "current_user", "automatic");
-  private static final JsonText NOT_QUOTABLE =
-      JsonText.object("automatic", List.of(), "manual", List.of(), "current_user", "denied");
+  static final JsonText NOT_QUOTABLE = approval(Post.Policy.NOBODY, "denied");
+  private static final JsonText QUOTABLE = approval(Post.Policy.EVERYBODY, "automatic");
 
-  /** Returns a QuoteApproval. */
-  static JsonText approval(boolean isQuotable) {
-    return isQuotable ? QUOTABLE : NOT_QUOTABLE;
+  /** Returns a QuoteApproval. A live stream does not know whether its reader follows the author. */
+  JsonText approval() {
+    if (Entities.visibility(post).equals(Entities.PRIVATE)) {
+      return NOT_QUOTABLE;
+    }
+    if (post.getQuotePolicy() == Post.Policy.EVERYBODY) {
+      return QUOTABLE;
+    }
+    boolean isKnown = post.hasViewerMayQuote() || post.getQuotePolicy() == Post.Policy.NOBODY;
+    return approval(
+        post.getQuotePolicy(),
+        post.getViewerMayQuote() ? "automatic" : isKnown ? "denied" : "unknown");
+  }
+
+  private static JsonText approval(Post.Policy policy, String currentUser) {
+    return JsonText.object(
+        "automatic",
+        policy == Post.Policy.NOBODY ? List.of() : List.of(POLICIES.get(policy)),
+        "manual",
+        List.of(),
+        "current_user",
+        currentUser);
   }
 
   /**

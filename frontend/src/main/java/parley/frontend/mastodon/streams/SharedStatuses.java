@@ -51,7 +51,10 @@ final class SharedStatuses {
    * @param post as {@code parley.v1} has shown it to this request
    */
   CompletionStage<Optional<String>> json(AppRequest request, Post post) {
-    return share(request, post, 1).thenApply(Rendered::json);
+    boolean isOwnLimited =
+        post.getQuotePolicy() != Post.Policy.EVERYBODY && post.getAuthor().equals(request.self());
+    return share(request, isOwnLimited ? post.toBuilder().setViewerMayQuote(true).build() : post, 1)
+        .thenApply(Rendered::json);
   }
 
   private CompletionStage<Rendered> share(AppRequest request, Post post, int round) {

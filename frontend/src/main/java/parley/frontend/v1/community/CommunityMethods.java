@@ -23,6 +23,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.Asset;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
@@ -143,6 +144,13 @@ public record CommunityMethods(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.reply().getLinkUsedUp())
             .setNeedsSecondFactor(caller.needsSecondFactor());
+    if (services.knows(EntryCodec.POLICY_FORMAT)) {
+      encoded
+          .setMessagesValue(settings.messages().getNumber())
+          .setLogoPath(AssetMethods.logoPath(view))
+          .setHasPrivacyNotice(view.asset(Asset.PRIVACY_NOTICE).isPresent())
+          .setHasLegalNotice(view.asset(Asset.LEGAL_NOTICE).isPresent());
+    }
     if (services.knows(EntryCodec.CLIP_FORMAT)) {
       clips.limits().ifPresent(encoded::setClipLimits);
     }
@@ -187,6 +195,9 @@ public record CommunityMethods(
     }
     if (request.getStaffNeedSecondFactor()) {
       call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);
+    }
+    if (request.getMessages() != Community.Messages.ALLOWED) {
+      call.requireFormat(EntryCodec.POLICY_FORMAT);
     }
     while (true) {
       CommunityView view = current(call, "");

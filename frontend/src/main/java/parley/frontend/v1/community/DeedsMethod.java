@@ -12,6 +12,7 @@ import parley.frontend.v1.pages.Slice;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.Asset;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.PostingKind;
@@ -71,6 +72,9 @@ public record DeedsMethod(Pages pages) {
     if (command instanceof Command.AddLinks add) {
       return add.forUser();
     }
+    if (command instanceof Command.CloseThread close) {
+      return close.author();
+    }
     return command instanceof Command.CloseReport close ? close.about() : command.user();
   }
 
@@ -111,6 +115,17 @@ public record DeedsMethod(Pages pages) {
               "withdrew link %d of invitation %d".formatted(remove.link(), remove.index()));
     } else if (command instanceof Command.CloseReport close) {
       return describe(close);
+    } else if (command instanceof Command.CloseThread close) {
+      return (close.closed()
+              ? deed(Action.CLOSE_THREAD, "closed a thread by " + user)
+              : deed(Action.REOPEN_THREAD, "reopened a thread by " + user))
+          .setThread(close.index());
+    } else if (command instanceof Command.SetAsset set) {
+      return switch (Asset.values()[set.kind()]) {
+        case LOGO -> deed(Action.UPDATE_LOGO, "changed the logo");
+        case PRIVACY_NOTICE -> deed(Action.UPDATE_PRIVACY_NOTICE, "changed the privacy notice");
+        case LEGAL_NOTICE -> deed(Action.UPDATE_LEGAL_NOTICE, "changed the legal notice");
+      };
     } else if (command instanceof Command.RemovePost) {
       return deed(Action.DELETE_POST, "deleted a post by " + user);
     } else if (command instanceof Command.RemoveMessage) {

@@ -6,6 +6,8 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
+import parley.proto.store.SetCommunity;
+import parley.proto.v1.Community;
 import parley.proto.v1.Community.Who;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.UpdateCommunityRequest;
@@ -24,6 +26,9 @@ final class SettingsChange {
     }
     if (request.getJoiners() == Who.MEMBERS || request.getJoiners() == Who.UNRECOGNIZED) {
       throw new InvalidInput("joiners", "the joiners can be EVERYBODY, APPROVED or INVITED");
+    }
+    if (request.getMessages() == Community.Messages.UNRECOGNIZED) {
+      throw new InvalidInput("messages", "messages can be ALLOWED, WITH_STAFF or OFF");
     }
     checkLine("name", request.getName(), CommunitySettings.NAME_CHARS_MAX);
     InputRules.checkChars("about", request.getAbout(), CommunitySettings.ABOUT_CHARS_MAX);
@@ -70,6 +75,9 @@ final class SettingsChange {
             : present.onlyStaffStartPosts(),
         request.hasStaffNeedSecondFactor()
             ? request.getStaffNeedSecondFactor()
-            : present.staffNeedSecondFactor());
+            : present.staffNeedSecondFactor(),
+        request.hasMessages()
+            ? SetCommunity.Messages.forNumber(request.getMessagesValue())
+            : present.messages());
   }
 }

@@ -53,6 +53,14 @@ final class SettingsDiff {
         changes::setStaffNeedSecondFactor,
         "administrators and staff need %s second factor"
             .formatted(after.staffNeedSecondFactor() ? "a" : "no"));
+    compare(
+        settings -> settings.messages().getNumber(),
+        changes::setMessagesValue,
+        switch (after.messages()) {
+          case WITH_STAFF -> "conversations must include staff";
+          case OFF -> "nobody sends messages";
+          default -> "all members send messages";
+        });
     compare(CommunitySettings::name, changes::setName, "the name");
     compare(CommunitySettings::about, changes::setAbout, "the description");
     compare(CommunitySettings::contact, changes::setContact, "the contact");

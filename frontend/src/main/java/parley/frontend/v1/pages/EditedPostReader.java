@@ -15,7 +15,9 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.log.PolicyRule;
 import parley.proto.store.HistoryRequest;
+import parley.proto.store.Policy;
 import parley.proto.store.PollResults;
 import parley.proto.store.PostView;
 import parley.proto.v1.Post;
@@ -141,6 +143,14 @@ public final class EditedPostReader {
             .setPinned(
                 isPinned && (!post.getGroup().isEmpty() || post.getAuthor().equals(waiter.user)));
     PostMapping.addReactions(view.getReactions(), own);
+    if (post.hasViewerMayQuote()) {
+      own.setViewerMayQuote(
+          PolicyRule.admits(
+              Policy.forNumber(post.getQuotePolicyValue()),
+              post.getAuthor().equals(waiter.user),
+              false,
+              view.getFollowsAuthor()));
+    }
     PollResults votes = found.reply().getPage().getPollsMap().get(post.getIndex());
     if (votes != null) {
       own.setPoll(

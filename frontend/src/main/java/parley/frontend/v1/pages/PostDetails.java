@@ -174,16 +174,24 @@ public final class PostDetails {
   /** Keeps a post's own text, which may be newer than the replica's. */
   private Post withCounts(Post post) {
     Post counted = posts.getOrDefault(post.getIndex(), post);
-    return counted.equals(post)
-        ? post
-        : post.toBuilder()
-            .setReplyCount(counted.getReplyCount())
-            .setQuoteCount(counted.getQuoteCount())
-            .setLikeCount(counted.getLikeCount())
-            .setBoostCount(counted.getBoostCount())
-            .clearViewerReactions()
-            .addAllViewerReactions(counted.getViewerReactionsList())
-            .build();
+    if (counted.equals(post)) {
+      return post;
+    }
+    Post.Builder merged = post.toBuilder();
+    if (counted.hasViewerMayQuote()) {
+      merged.setViewerMayQuote(counted.getViewerMayQuote());
+    }
+    return merged
+        .setReplyPolicy(counted.getReplyPolicy())
+        .setQuotePolicy(counted.getQuotePolicy())
+        .setThreadClosed(counted.getThreadClosed())
+        .setReplyCount(counted.getReplyCount())
+        .setQuoteCount(counted.getQuoteCount())
+        .setLikeCount(counted.getLikeCount())
+        .setBoostCount(counted.getBoostCount())
+        .clearViewerReactions()
+        .addAllViewerReactions(counted.getViewerReactionsList())
+        .build();
   }
 
   /** Adds quotes, poll results and marks to posts of the answers. */

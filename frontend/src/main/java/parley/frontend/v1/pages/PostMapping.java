@@ -18,6 +18,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.store.IndexedPost;
+import parley.proto.store.PolicyChange;
 import parley.proto.v1.Boost;
 import parley.proto.v1.CreatePostRequestOrBuilder;
 import parley.proto.v1.LinkPreview;
@@ -81,6 +82,11 @@ public final class PostMapping {
       throw new InvalidInput(
           path + "quote_of", "an announcement can't quote: write the post's address into its text");
     }
+    return checked(path, more);
+  }
+
+  /** Throws {@link InvalidInput} if no post can have these additions. */
+  public static More checked(String path, More more) {
     More.Flaw flaw = more.flaw().orElse(null);
     if (flaw != null) {
       String field = path + flaw.field();
@@ -161,11 +167,26 @@ public final class PostMapping {
             .setBoostCount(found.getBoosts())
             .setQuoteCount(found.getQuotes());
     addReactions(found.getViewerReactions(), post);
+    addRules(found, post);
     if (found.hasBoost()) {
       Command.React boost = EntryCodec.react(found.getBoost());
       post.setBoost(boost(boost.name(), found.getIndex(), boost.timeMs()));
     }
     return post.build();
+  }
+
+  private static void addRules(IndexedPost found, Post.Builder post) {
+    PolicyChange change = found.getPolicyChange();
+    if (change.hasReplyPolicy()) {
+      post.setReplyPolicyValue(change.getReplyPolicyValue());
+    }
+    if (change.hasQuotePolicy()) {
+      post.setQuotePolicyValue(change.getQuotePolicyValue());
+    }
+    if (found.hasViewerMayQuote()) {
+      post.setViewerMayQuote(found.getViewerMayQuote());
+    }
+    post.setThreadClosed(found.getThreadClosed());
   }
 
   private static Post.Builder builder(LoggedPost logged) {

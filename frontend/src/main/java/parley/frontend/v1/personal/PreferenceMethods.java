@@ -12,11 +12,13 @@ import parley.log.More;
 import parley.log.RecordKind;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.UpdatePreferencesRequest;
 
 /**
- * Reads and changes the defaults for a user's new posts, and the language of push notifications.
+ * Reads and changes the defaults for a user's new posts, who may begin a conversation, and the
+ * language of push notifications.
  */
 public record PreferenceMethods(PersonalRulesCache personal) {
   public static final List<Rpc<PreferenceMethods>> CALLS =
@@ -49,6 +51,13 @@ public record PreferenceMethods(PersonalRulesCache personal) {
     if (request.getFollowersOnly()) {
       call.requireFormat(EntryCodec.FOLLOWERS_DEFAULT_FORMAT);
     }
+    if (More.NONE.withPlainFieldsOf(request).flaw().isPresent()) {
+      throw new InvalidInput(
+          "quote_policy", "the quote_policy can be EVERYBODY, FOLLOWERS or NOBODY");
+    }
+    if (request.getLimitNewTalks() || request.getQuotePolicy() != Post.Policy.EVERYBODY) {
+      call.requireFormat(EntryCodec.POLICY_FORMAT);
+    }
     Preferences saved =
         PREFERENCES
             .open(call, user)
@@ -79,6 +88,9 @@ public record PreferenceMethods(PersonalRulesCache personal) {
     boolean unlisted = request.hasUnlisted() ? request.getUnlisted() : old.getUnlisted();
     return old.toBuilder()
         .setFollowersOnly(followersOnly)
+        .setQuotePolicy(request.hasQuotePolicy() ? request.getQuotePolicy() : old.getQuotePolicy())
+        .setLimitNewTalks(
+            request.hasLimitNewTalks() ? request.getLimitNewTalks() : old.getLimitNewTalks())
         .setUnlisted(followersOnly || unlisted)
         .setLanguage(request.hasLanguage() ? request.getLanguage() : old.getLanguage())
         .setLocale(request.hasLocale() ? request.getLocale() : old.getLocale())

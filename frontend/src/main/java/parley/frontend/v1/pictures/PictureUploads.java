@@ -82,6 +82,10 @@ public final class PictureUploads {
     loop.every(TICK_MS, places::tick);
   }
 
+  public PictureTranscoder transcoder() {
+    return transcoder;
+  }
+
   /** Returns the handler for a new call. */
   public StreamHandler<AddPictureRequest> open(
       UserNames userNames, StreamCall<AddPictureRequest, Picture> call) {

@@ -5,10 +5,12 @@ import com.google.common.base.Splitter;
 import com.google.protobuf.util.Timestamps;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
@@ -82,8 +84,10 @@ public record EditMethod(Pages pages, PostSender sender) {
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
+      Lookup.Found answer = call.ask(call.readerAs(author.name()), Lookup.rules(List.of(index)));
       LoggedPost found =
-          call.ask(call.readerAs(author.name()), Lookup.post(index))
+          answer
+              .logged(index)
               .filter(it -> it.post().author().equals(author.name()))
               .orElseThrow(() -> gone);
       Command.Post post = found.post();
@@ -102,6 +106,11 @@ public record EditMethod(Pages pages, PostSender sender) {
       if (post.text().equals(text)
           && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
         return new LoggedPost(index, post, group);
+      }
+      // Otherwise people could go on quarrelling in their old replies.
+      Optional<Denial> denial = Denial.inThread(answer.rules(index));
+      if (denial.isPresent()) {
+        throw PostingRights.refusal("", denial.get());
       }
       checkVersion(request, post);
       if (CharMatcher.whitespace().matchesAllOf(text)

@@ -84,7 +84,7 @@ public record PostMethods(
     }
     create(
         call,
-        request.getPost().toBuilder().setUnlisted(false).build(),
+        notPublic(request.getPost()),
         Optional.of(
             blocking -> {
               // The log checks the membership, so that a former member's retry still finds its
@@ -97,7 +97,7 @@ public record PostMethods(
   private void createForFollowers(UnaryCall<?, Post> call, CreatePostRequest request) {
     create(
         call,
-        request.toBuilder().setUnlisted(false).build(),
+        notPublic(request),
         Optional.of(blocking -> FollowersAudience.find(blocking, request)));
   }
 
@@ -137,6 +137,11 @@ public record PostMethods(
           }
           submit(call, to, post, whole, request, 0);
         });
+  }
+
+  /** Overrides the fields and the defaults that apply only to public posts. */
+  public static CreatePostRequest notPublic(CreatePostRequest request) {
+    return request.toBuilder().setUnlisted(false).setQuotePolicy(Post.Policy.EVERYBODY).build();
   }
 
   /** Validates a request, and returns its post without files and poll. */

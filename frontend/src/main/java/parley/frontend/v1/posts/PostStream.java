@@ -10,15 +10,16 @@ import parley.frontend.call.StreamCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
@@ -182,10 +183,10 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   }
 
   @Override
-  public void onGroupNamed(Command command, String group) {
+  public void onDenied(Command command, Denial why) {
     services.budget().release((Command.Post) command);
     if (state() == State.OPEN) {
-      refuse(GroupAccess.namedInText("post.text", group));
+      refuse(PostingRights.refusal("post.", why));
       loop.atEndOfTurn(acknowledge);
     }
   }

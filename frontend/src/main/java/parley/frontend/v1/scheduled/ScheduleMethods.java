@@ -114,9 +114,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private StoredPost draft(Call call, NamedUser author, SchedulePostRequest request, More plain) {
     GroupRef group = audience(call, author, request);
     CreatePostRequest post =
-        group.isNone()
-            ? request.getPost()
-            : request.getPost().toBuilder().setUnlisted(false).build();
+        group.isNone() ? request.getPost() : PostMethods.notPublic(request.getPost());
     PersonalRules rules = call.ask(personal.of(author.name()));
     More more =
         PostMapping.withDefaults(plain.withPlainFieldsOf(post), post, rules.defaults())
@@ -192,8 +190,8 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
         call.await(
             then ->
                 call.services().references().of(origin).find(List.of(post), call::isPending, then));
-    if (!found.namedGroup().isEmpty()) {
-      throw GroupAccess.namedInText("text", found.namedGroup());
+    if (found.denial().isPresent()) {
+      throw PostingRights.refusal("", found.denial().get());
     }
     if (found.refusal().equals(Optional.of(Outcome.NO_SUCH_POST))) {
       throw CallError.noReferredPost("", post);

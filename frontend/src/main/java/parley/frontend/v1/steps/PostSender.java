@@ -6,6 +6,7 @@ import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -31,7 +32,7 @@ public final class PostSender {
 
   /**
    * Sends a command in the caller's name. Ends the call instead if a limit is reached, or if the
-   * text seems meant for another group.
+   * post meets a {@link Denial}.
    *
    * @param defaults see {@link Precondition#defaults}
    */
@@ -66,9 +67,9 @@ public final class PostSender {
           }
 
           @Override
-          public void onGroupNamed(Command sent, String group) {
+          public void onDenied(Command sent, Denial why) {
             underWay--;
-            call.fail(GroupAccess.namedInText("text", group));
+            call.fail(PostingRights.refusal("", why));
           }
         };
     CommandLane lane = services.commands(call.caller(), call.host(), to, 0, defaults, counted);

@@ -4,6 +4,7 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.GroupRef;
@@ -18,8 +19,8 @@ public final class PostingRights {
   private PostingRights() {}
 
   /**
-   * Applies {@link WriteRule} to the current state. The caller may act as the author. The right to
-   * reply is the right to read the answered post, which {@code PostReferences} checks.
+   * Applies {@link WriteRule} to the current state. The caller may act as the author. {@code
+   * PostReferences} checks the right to reply.
    */
   public static Outcome predict(Call call, String author, Destination to, boolean isReply) {
     GroupRef audience = to.group();
@@ -62,6 +63,29 @@ public final class PostingRights {
       case NO_SUCH_POST -> CallError.noReferredPost("", post);
       default ->
           GroupAccess.refusal(to.group(), outcome).orElseGet(() -> CallError.unexpected(outcome));
+    };
+  }
+
+  /**
+   * Returns the error for a post that was not sent.
+   *
+   * @param path the path of the request's fields, such as "post."
+   */
+  public static ApiError refusal(String path, Denial denial) {
+    if (denial instanceof Denial.GroupNamed named) {
+      return GroupAccess.namedInText(path + "text", named.group());
+    }
+    return switch ((Denial.Rule) denial) {
+      case THREAD_CLOSED ->
+          new ApiError(
+              ErrorReason.THREAD_CLOSED,
+              "A moderator has closed this thread, so nobody can reply or edit in it.");
+      case REPLIES_LIMITED ->
+          new ApiError(
+              ErrorReason.REPLIES_LIMITED, "The author of this thread has limited who can reply.");
+      case QUOTES_LIMITED ->
+          new ApiError(
+              ErrorReason.QUOTES_LIMITED, "The author of that post has limited who can quote it.");
     };
   }
 

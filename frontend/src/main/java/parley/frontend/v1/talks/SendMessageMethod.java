@@ -10,7 +10,6 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
-import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.Documents;
@@ -26,8 +25,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostingKind;
-import parley.log.Standing;
-import parley.proto.store.Profile;
+import parley.proto.store.SetCommunity;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
@@ -144,15 +142,17 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       List<String> others =
           talk.<List<String>>map(parley.proto.store.Talk::getOthersList).orElse(people);
       // A talk goes on while one of its people can read it. No error tells why the others cannot.
-      List<String> unreachable = talks.unreachable(call, others);
-      if (!unreachable.isEmpty() && id == 0) {
+      Optional<String> unreachable =
+          id == 0 ? recipients().firstUnreachable(others) : Optional.empty();
+      if (unreachable.isPresent()) {
         return originalOr(
             new ApiError(
                 ErrorReason.RECIPIENT_UNREACHABLE,
                 "{name} can't get your messages.",
-                unreachable.get(0)));
+                unreachable.get()));
       }
-      if (id != 0 && unreachable.containsAll(others)) {
+      // The log names the community's rule before a block, so a suspension must not come first.
+      if (id != 0 && !talk.get().getReadOnly() && recipients().areAllInactive(others)) {
         return originalOr(UNHEARD);
       }
       CommandResult sent =
@@ -169,6 +169,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
             submit(talks.find(call, talks.currentReader(call, author), id), text, more);
         case INVALID_USER -> explain(id == 0 ? UNREACHABLE : UNHEARD);
         case NOT_PROVEN -> explain(CallError.mayNotActAs(call.caller(), author.name()));
+        case NOT_STAFF -> throw forbidden();
         case TOO_MANY -> throw MANY_TALKS;
         default -> throw CallError.unexpected(sent.outcome());
       };
@@ -191,8 +192,20 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     }
 
     private Optional<ApiError> findObstacle() {
-      List<Profile> found = call.ask(reader, Queries.profiles(people, reader.muting()));
-      return people.stream().flatMap(name -> obstacle(name, found).stream()).findFirst();
+      return recipients().obstacle(reader, people);
+    }
+
+    private Recipients recipients() {
+      return new Recipients(call, talks.personal(), author.name());
+    }
+
+    private ApiError forbidden() {
+      call.sync();
+      return call.services().settings().messages() == SetCommunity.Messages.OFF
+          ? new ApiError(ErrorReason.MESSAGES_OFF, "Messages are turned off in this community.")
+          : new ApiError(
+              ErrorReason.MESSAGES_NEED_STAFF,
+              "In this community, each conversation must include a member of staff.");
     }
 
     /** Throws the error, unless an earlier call has sent this message. */
@@ -213,23 +226,5 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
           .stream()
           .findAny();
     }
-  }
-
-  /** Returns why the author cannot write to a user, given the profiles that the author finds. */
-  private static Optional<ApiError> obstacle(String name, List<Profile> found) {
-    NamedUser named = new NamedUser("people", name);
-    Profile user =
-        found.stream().filter(each -> each.getName().equals(name)).findAny().orElse(null);
-    if (user == null || Standing.of(user.getStandingValue()) == Standing.WAITING) {
-      return Optional.of(CallError.noUser(named));
-    } else if (user.getBlockedByViewer()) {
-      return Optional.of(CallError.blocked(named));
-    }
-    String text =
-        "{name} has no password, so anybody could read this. Ask an administrator for a link that"
-            + " sets one.";
-    return user.getHasPassword()
-        ? Optional.empty()
-        : Optional.of(CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
   }
 }

@@ -57,7 +57,8 @@ public final class TalkMapping {
                     .toList())
             .setHiddenPeople(talk.getHiddenList().size())
             .setUnread(talk.getNewsIndex() > talk.getReadIndex())
-            .setReadIndex(talk.getReadIndex());
+            .setReadIndex(talk.getReadIndex())
+            .setReadOnly(talk.getReadOnly());
     Optional.ofNullable(messages.get(talk.getNewestIndex())).ifPresent(encoded::setLastMessage);
     return encoded.build();
   }

@@ -26,8 +26,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
-import parley.log.Standing;
-import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.TalkMessage;
 
@@ -145,17 +143,6 @@ public record TalkReader(PersonalRulesCache personal) {
     return isProven(call, user, account)
         ? messages(call, withMessages(call.readerAs(user.name())), lookup).values()
         : List.of();
-  }
-
-  /**
-   * Returns those of some users who cannot sign in to read a message. It reads as the host, because
-   * a suspension is secret.
-   */
-  List<String> unreachable(Call call, List<String> names) {
-    return call.ask(Reader.HOST, Queries.profiles(names, "")).stream()
-        .filter(user -> !Standing.of(user.getStandingValue()).isMember())
-        .map(Profile::getName)
-        .toList();
   }
 
   /** Reads the selected messages that the reader may read, by index. */

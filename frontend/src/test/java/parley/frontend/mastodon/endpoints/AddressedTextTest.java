@@ -58,8 +58,8 @@ class AddressedTextTest {
           @bob? I saw @dora            | @dora won't get this message
           @bob's party: not for @dora  | @dora won't get this message
           @bob\uFF0C @dora is ill       | @dora won't get this message
-          @bob @carlo Hi               | There is no @carlo here
-          @bob@far.example Hi @carol   | There is no @bob@far.example here
+          @bob @carlo Hi               | @carlo can't get your messages
+          @bob@far.example Hi @carol   | @bob@far.example can't get your messages
           Hi                           | Begin with the names of those who should read this
           @alice Buy milk              | Begin with the names of those who should read this
           """)

@@ -149,6 +149,8 @@ class PostFieldsTest {
       case BOOLEAN -> "true";
       case STRING, BYTE_STRING -> "'some %s'".formatted(field.getName());
       case MESSAGE -> "{}";
+      // The post is a reply, which has no reply policy.
+      case ENUM -> field.getName().equals("reply_policy") ? "EVERYBODY" : "NOBODY";
       default -> "1";
     };
   }

@@ -1,0 +1,137 @@
+package parley.frontend.mastodon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.frontend.fake.Browser.fields;
+
+import com.google.gson.JsonElement;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.FakeStore;
+import parley.log.Command;
+import parley.log.Standing;
+
+/** Alice and Bob are pupils, Tina teaches, and Ann and Olga administer. */
+class MessageRulesTest extends MastodonTest {
+  private final FakeStore store = cluster.store();
+  private final String tina = newUser("tina");
+  private final String ann = newUser("ann");
+  private int requests;
+
+  @BeforeEach
+  void appointStaff() {
+    newUser("olga");
+    store.setStanding("ann", Standing.ADMINISTRATOR);
+    store.setStanding("olga", Standing.ADMINISTRATOR);
+    store.commitDeed(new Command.SetStaff("tina", true), 0);
+  }
+
+  private void setRule(String rule) throws Exception {
+    v1Json(ann, "PATCH /v1/community", "{'messages': '%s'}".formatted(rule));
+  }
+
+  private void limitBob(boolean limits) throws Exception {
+    v1Json(bob, "PATCH /v1/users/bob/preferences", "{'limitNewTalks': %s}".formatted(limits));
+  }
+
+  private HttpResponse<String> direct(String token, String names) throws Exception {
+    return as(token, "POST /api/v1/statuses", "status", names + " Hi", "visibility", "direct");
+  }
+
+  private HttpResponse<String> aliceWrites(String to) throws Exception {
+    return tryV1(
+        alice,
+        "POST /v1/users/alice/messages",
+        "{'requestId': '%d', 'text': 'Hi', %s}".formatted(++requests, to));
+  }
+
+  @Test
+  void eachMessageIsJudgedByThePresentPeople() throws Exception {
+    setRule("WITH_STAFF");
+    assertThat(refusal(direct(alice, "@bob"))).contains("must include a member of staff");
+    assertThat(direct(tina, "@bob").statusCode()).isEqualTo(200);
+    assertThat(direct(bob, "@ann").statusCode()).isEqualTo(200);
+    String talk = fields(direct(alice, "@bob @tina"), "id");
+
+    v1Json(tina, "DELETE /v1/users/tina/talks/" + talk, "");
+    assertThat(aliceWrites("'talk': " + talk).body()).contains("MESSAGES_NEED_STAFF");
+    JsonElement old = v1Json(bob, "GET /v1/users/bob/talks/" + talk, "");
+    assertThat(fields(old, "talk.readOnly", "talk.lastMessage.text")).isEqualTo("true Hi");
+
+    setRule("OFF");
+    assertThat(refusal(direct(ann, "@tina"))).contains("turned off");
+    setRule("ALLOWED");
+    assertThat(aliceWrites("'talk': " + talk).statusCode()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tina", "olga"})
+  void staffCountWhileSuspendedButHaveNoRights(String staff) throws Exception {
+    setRule("WITH_STAFF");
+    String talk = "'talk': " + fields(direct(alice, "@bob @" + staff), "id");
+
+    store.setStanding(staff, Standing.SUSPENDED);
+    store.commitDeed(new Command.SetStanding(staff, Standing.SUSPENDED), 1);
+    assertThat(aliceWrites(talk).statusCode()).isEqualTo(200);
+    assertThat(v1Json(ann, "GET /v1/users/" + staff, "").toString())
+        .doesNotContain("staff", "ADMINISTRATOR");
+
+    store.setStanding(staff, Standing.MEMBER);
+    assertThat(aliceWrites(talk).body()).contains("MESSAGES_NEED_STAFF");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tina", "olga"})
+  void formerMembersDoNotCount(String staff) throws Exception {
+    setRule("WITH_STAFF");
+    String talk = "'talk': " + fields(direct(alice, "@bob @" + staff), "id");
+
+    store.setStanding(staff, Standing.SUSPENDED);
+    store.commitDeed(new Command.SetStanding(staff, Standing.SUSPENDED, true), 0);
+    assertThat(aliceWrites(talk).body()).contains("MESSAGES_NEED_STAFF");
+  }
+
+  @Test
+  void aMembersSettingAdmitsStaffFolloweesAndOldConversations() throws Exception {
+    String carol = newUser("carol");
+    direct(carol, "@bob");
+    limitBob(true);
+    store.follow("alice", "bob");
+
+    assertThat(direct(alice, "@bob").statusCode()).isEqualTo(422);
+    assertThat(direct(alice, "@tina @bob").statusCode()).isEqualTo(422);
+    store.follow("bob", "alice");
+    for (String token : List.of(alice, carol, tina, ann)) {
+      assertThat(direct(token, "@bob").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aBlockASuspensionAndASettingGiveOneRefusal() throws Exception {
+    limitBob(true);
+    List<String> bySetting = refusals();
+    assertThat(bySetting).allMatch(text -> text.contains("get your messages"));
+    limitBob(false);
+
+    store.commit(new Command.Block("bob", "alice", false));
+    assertThat(refusals()).isEqualTo(bySetting);
+    store.commit(new Command.Block("bob", "alice", true));
+
+    store.setStanding("bob", Standing.SUSPENDED);
+    assertThat(refusals()).isEqualTo(bySetting);
+  }
+
+  private List<String> refusals() throws Exception {
+    return List.of(
+            direct(alice, "@bob"),
+            direct(alice, "@tina @bob"),
+            aliceWrites("'people': ['bob']"),
+            aliceWrites("'people': ['tina', 'bob']"))
+        .stream()
+        .map(answer -> answer.statusCode() + answer.body())
+        .toList();
+  }
+}
