@@ -206,6 +206,7 @@ class WritingIT extends SingleHost {
         .tap(form + "[name=announce]");
     useDocuments(form);
     usePollAndClock(form);
+    usePolicy(form, "replyPolicy");
     send(form, "post");
     awaitPosted("/v1/groups/choir/posts", place);
   }
@@ -215,6 +216,7 @@ class WritingIT extends SingleHost {
     useCommonControls(form, place);
     useDocuments(form);
     usePollAndClock(form);
+    usePolicy(form, "quotePolicy");
     send(form, "answer");
     awaitPosted("/v1/users/anna/posts", place);
   }
@@ -258,6 +260,11 @@ class WritingIT extends SingleHost {
   private void attach(String form, String action, String name, String content) {
     ann.reader().run(CHOOSE_FILE, name, content);
     ann.tap(form + "[data-action=%s]".formatted(action));
+  }
+
+  private void usePolicy(String form, String policy) {
+    ann.tap(form + "[data-action=choose-policy]").tap("[name=%s][value=NOBODY]".formatted(policy));
+    ann.act("confirm").lacks("[data-policy]").has(form + ".limited");
   }
 
   private void useDocuments(String form) {

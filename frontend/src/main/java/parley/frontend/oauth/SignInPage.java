@@ -61,8 +61,9 @@ public record SignInPage(Community community, Language language) {
 
   private static final String SCRIPT =
       "<script type=\"module\" src=\"/entrance/authorize.js\"></script>";
-  private static final String SCRIPT_POLICY =
-      PlainPage.POLICY + "; script-src 'self'; connect-src 'self'";
+  private static final String LOGO =
+      "<img class=\"logo\" src=\"%s\" alt=\"\" width=\"64\" height=\"64\">";
+  private static final String SCRIPT_POLICY = "; script-src 'self'; connect-src 'self'";
 
   /** Shows the code to a user who must copy it to the app. */
   Response code(App app, String code) {
@@ -170,7 +171,7 @@ public record SignInPage(Community community, Language language) {
     }
     String form = PASSKEY_FORM.formatted(escape(domain), hidden, html(button));
     return page(language.scriptElement() + SCRIPT, before + form + after)
-        .with("content-security-policy", SCRIPT_POLICY);
+        .with("content-security-policy", policy() + SCRIPT_POLICY);
   }
 
   private static String hidden(Map<String, String> fields) {
@@ -191,7 +192,11 @@ public record SignInPage(Community community, Language language) {
 
   /** Returns the heading of a form as HTML. */
   public String heading() {
-    return "<h1>" + html(title()) + "</h1>\n";
+    String logo = community.getLogoPath();
+    return (logo.isEmpty() ? "" : LOGO.formatted(escape(logo)))
+        + "<h1>"
+        + html(title())
+        + "</h1>\n";
   }
 
   private Text title() {
@@ -229,7 +234,24 @@ public record SignInPage(Community community, Language language) {
 
   /** Creates a {@link PlainPage} with the title of all sign-in pages. Both texts are HTML. */
   public Response page(String head, String content) {
-    return PlainPage.of(language, title(), head, content);
+    return PlainPage.of(language, title(), head, content + noticeLinks())
+        .with("content-security-policy", policy());
+  }
+
+  private String policy() {
+    return PlainPage.POLICY + (community.getLogoPath().isEmpty() ? "" : "; img-src 'self'");
+  }
+
+  private String noticeLinks() {
+    String links =
+        (community.getHasPrivacyNotice() ? link("/privacy", Text.of("Privacy notice")) : "")
+            + (community.getHasLegalNotice() ? link("/legal", Text.of("Legal notice")) : "");
+    return links.isEmpty() ? "" : "<p class=\"notice-links\">" + links + "</p>";
+  }
+
+  /** Opens a new tab, because a step of a sign-in cannot be loaded again. */
+  private String link(String path, Text text) {
+    return "<a href=\"%s\" target=\"_blank\">%s</a>".formatted(path, html(text));
   }
 
   /** Returns the name by which apps and these pages call a community. */

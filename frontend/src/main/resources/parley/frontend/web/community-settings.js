@@ -1,8 +1,9 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
-import { community, isClosed, learnCommunity } from './community.js';
+import { community, isClosed, knowsPolicies, learnCommunity } from './community.js';
 import { ask, changesOf, choice, field, form, h, say } from './dom.js';
 import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
+import { logoSettings, noticeSettings } from './identity/settings.js';
 import { passwordOffer, withoutPassword } from './invitation/passwords.js';
 import { call } from './net.js';
 import { retentionSection } from './retention/settings.js';
@@ -199,6 +200,21 @@ function admission() {
   );
 }
 
+function messages() {
+  const option = (/** @type {string} */ value, /** @type {string} */ label) =>
+    choice({ type: 'radio', name: 'messages', value, checked: community.messages === value }, label);
+  const options = h(
+    'fieldset',
+    { class: 'stacked' },
+    h('legend', {}, t('Who can send messages')),
+    option('ALLOWED', t('Everyone')),
+    option('WITH_STAFF', t('Only in conversations with staff or an administrator')),
+    option('OFF', t('Nobody')),
+  );
+  const hint = h('p', { class: 'muted' }, t('Earlier messages stay readable.'));
+  return form([options, hint], t('Save'), values => save(values).then(() => say(t('Saved'))));
+}
+
 /** The part of the community's view that has its settings. */
 export function settingsPart() {
   const section = (name, title, content) => h('section', { 'data-settings': name }, h('h2', {}, title), content);
@@ -210,9 +226,12 @@ export function settingsPart() {
       { class: 'settings' },
       section('admission', t('Readers and members'), admission()),
       staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
+      knowsPolicies() && section('messages', t('Messages'), messages()),
       requirementSection(save),
       section('description', t('Description'), description()),
+      knowsPolicies() && section('logo', t('Logo'), logoSettings()),
       section('rules', t('Rules'), rules()),
+      knowsPolicies() && section('notices', t('Privacy and legal notices'), noticeSettings()),
       retentionSection(),
     ),
   };

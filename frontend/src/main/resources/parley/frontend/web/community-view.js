@@ -6,6 +6,7 @@ import {
   community,
   introduction,
   isClosed,
+  noticeLinks,
   learnCommunity,
   refreshCommunity,
   toDecide,
@@ -57,6 +58,7 @@ function aboutPart() {
               }),
             ),
       ),
+      noticeLinks(),
     ),
   };
 }

@@ -21,6 +21,9 @@ export const isClosed = () => community.readers === 'MEMBERS';
 
 export const administers = () => community.standing === 'ADMINISTRATOR';
 
+/** Returns whether all hosts know the rules for replies, quotes and messages, the logo and the notices. */
+export const knowsPolicies = () => Boolean(community.messages);
+
 /** Whether this connection may carry passwords. The host has written that into the page. */
 export const takesPasswords = document.documentElement.dataset.takesPasswords === 'true';
 
@@ -97,6 +100,19 @@ export function hostLabel(by) {
   return number ? t('(host {number})', { number }) : t('(host)');
 }
 
+/** Creates the logo, if there is one. The community's name stands beside it, so it needs no description. */
+export const logo = () =>
+  community.logoPath ? h('img', { class: 'logo', src: community.logoPath, alt: '', width: 64, height: 64 }) : null;
+
+export const NOTICE_TITLES = { privacy: t('Privacy notice'), legal: t('Legal notice') };
+
+/** Creates the links to the notices that the community has. */
+export function noticeLinks() {
+  const kinds = [community.hasPrivacyNotice && 'privacy', community.hasLegalNotice && 'legal'].filter(Boolean);
+  const links = kinds.map(kind => h('a', { href: `/${kind}` }, NOTICE_TITLES[kind]));
+  return links.length > 0 && h('p', { class: 'notice-links' }, links);
+}
+
 /** Creates the sections in which the community describes itself: text, rules and contact. */
 export function introduction() {
   const { about, rules = [], contact } = community;
@@ -113,8 +129,10 @@ export function introduction() {
 
 bus.addEventListener('session', () => {
   const { readers, joiners, name, about, rules, contact, signOnProvider, sendsEmail } = community;
+  const { messages, logoPath, hasPrivacyNotice, hasLegalNotice } = community;
   // The rest was for the previous reader.
   community = { readers, joiners, name, about, rules, contact, signOnProvider, sendsEmail };
+  Object.assign(community, { messages, logoPath, hasPrivacyNotice, hasLegalNotice });
   answered = asked;
   first = refreshCommunity();
 });

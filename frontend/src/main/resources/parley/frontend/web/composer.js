@@ -7,6 +7,7 @@ import { t } from './i18n/translate.js';
 import { nameCompletion } from './names.js';
 import { isLimited, send } from './outbox.js';
 import { displayName } from './people.js';
+import { PolicyChoice } from './policy/choice.js';
 import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
 import { bus, me } from './session.js';
@@ -49,12 +50,16 @@ function draftOf({ open, inGroup, forFollowers }) {
   return typeof draft === 'string' ? { text: draft } : (draft ?? {});
 }
 
+/** Returns whether the reader has begun a reply. @param {import('./post/post.js').Post} post */
+export const hasReplyDraft = post => Boolean(draftOf(draftKeys(post, post.group)).text);
+
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
 function keepDraft({ open, inGroup, forFollowers }, draft = {}) {
-  const { text, warning, pictures, documents, poll, quoteOf, announce, group, followersOf } = draft;
+  const { text, warning, pictures, documents, poll, quoteOf, announce, group, followersOf, replyPolicy, quotePolicy } = draft;
   const whole = { text, warning: warning || undefined, ...filesIn(draft), poll, quoteOf, announce, group, followersOf };
+  Object.assign(whole, { replyPolicy, quotePolicy });
   if (open) {
-    const hasMore = warning || pictures?.length || documents || poll || quoteOf || announce;
+    const hasMore = warning || pictures?.length || documents || poll || quoteOf || announce || replyPolicy || quotePolicy;
     remember(open, isLimited(draft) ? null : hasMore ? whole : text || null);
   }
   if (forFollowers) {
@@ -289,6 +294,8 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const stored = draftKeys(answered, group);
   const attachments = attachmentsOf(stored);
   const audience = new Audience(group, Boolean(answered), answered?.followersOf);
+  const policy = new PolicyChoice(() => ({ ...audience.chosen, replyTo: answered?.index }), keep);
+  audience.ondraw = () => policy.draw();
   const poll = new PollEditor();
   const quoted = h('div', { class: 'draft-quote' });
   let quoteOf;
@@ -299,7 +306,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     const { text, warning } = form.elements;
     const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft && !quoteOf;
     const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...filesIn(attachments) };
-    keepDraft(stored, isNew ? emptyDraft() : { ...draft, poll: poll.draft, quoteOf });
+    keepDraft(stored, isNew ? emptyDraft() : { ...draft, ...policy.chosen, poll: poll.draft, quoteOf });
   }
 
   const withQuotes = action => load('quote').then(action).catch(error => say(error.message));
@@ -318,12 +325,14 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     poll.draft = draft.poll;
     form.fill({ text: beginning, ...draft });
     audience.show(draft);
+    policy.show(draft);
   }
 
   const addressed = written => ({
       ...written,
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
       ...audience.chosen,
+    ...policy.chosen,
     ...(quoteOf && { quoteOf }),
     });
 
@@ -355,7 +364,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     attachments,
     poll,
     notes: [quoted, !answered && audience.announceBox],
-    footer: audience.line,
+    footer: h('div', { class: 'composer-footer' }, audience.line, policy.button),
     onchange: keep,
     validate: () => audience.validate(),
     submit: post,

@@ -60,6 +60,7 @@ function newMentions({ author, replyToAuthor = '', mentions = [] }) {
  * of its end. Lists keep such an article, so that nobody loses a text.
  *
  * @param button gets the focus back
+ * @returns {HTMLElement} the form
  */
 export function edit(article, post, button) {
   if (!article.editing) {
@@ -76,6 +77,7 @@ export function edit(article, post, button) {
   const form = article.querySelector('[data-edit]');
   form.elements.text.focus();
   form.scrollIntoView({ block: 'nearest' });
+  return form;
 }
 
 function editor(post, close) {

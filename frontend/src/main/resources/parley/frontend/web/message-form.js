@@ -35,6 +35,7 @@ export const dropDraft = talk => rememberOwn(draftKey(talk), null);
 /**
  * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` takes a refused
  * message, which replaces the draft. Its `resume` takes the draft back from a later form for the same talk.
+ * Where nobody can write, a form that `hasDraft` stays visible, so that its text is not lost.
  *
  * @param talk the id of the talk, or `new`
  * @param destination returns or promises where it goes, as {@link sendMessage} takes it; nothing if it cannot go yet
@@ -82,8 +83,10 @@ export function messageForm({ talk, destination, done = () => {} }) {
   });
   form.toggleAttribute('data-message-form');
   form.drawReaders = others => readers.replaceChildren(...readersWords(others));
+  form.hasDraft = () => Boolean(form.elements.text.value || attachments.count);
   form.edit = entry => {
     show(entry);
+    form.hidden = false;
     form.elements.text.focus();
   };
   form.resume = () => {

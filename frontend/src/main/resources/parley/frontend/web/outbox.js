@@ -289,6 +289,7 @@ function end(entry) {
 function refuse(entry, { message }) {
   if (!entry.reaction) {
     keep(entry, { state: 'refused', problem: message });
+    tell('refused'); // the rule of a thread or conversation may have changed
     say(isMessage(entry) ? t('Not sent: {message}', { message }) : t('Not posted: {message}', { message }));
   } else if (isLast(entry)) {
     say(message);

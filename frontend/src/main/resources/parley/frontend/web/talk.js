@@ -1,4 +1,5 @@
 /** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
+import { community, refreshCommunity } from './community.js';
 import { ask, h, icon, say } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { facesOf, othersOf, unsentMessageList } from './message.js';
@@ -8,6 +9,7 @@ import { reportSomeoneButton } from './moderation.js';
 import { call, inTurn, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { introduce, nameLink, userLink } from './people.js';
+import { readOnlyReason } from './policy/messages.js';
 import { hear, me, tell } from './session.js';
 import { actionMenu, menuItem } from './shell/menu.js';
 
@@ -42,7 +44,7 @@ async function leave(talk) {
 }
 
 /** Creates the lines about people who are missing. */
-function remarksOn({ id, people, hiddenPeople }, deleted) {
+function remarksOn({ id, people, hiddenPeople, readOnly }, deleted) {
   const remark = (...words) => h('p', { class: 'happened' }, ...words);
   const offer = h('button', { class: 'link', onclick: () => leave(id) }, t('Leave'));
   return [
@@ -62,6 +64,7 @@ function remarksOn({ id, people, hiddenPeople }, deleted) {
     !people.length &&
       !hiddenPeople &&
       remark(t('Nobody else is here any more. You can read, but not write.'), ' ', offer),
+    readOnly && people.length > 0 && remark(readOnlyReason(), ' ', t('You can’t write here.')),
   ].filter(Boolean);
 }
 
@@ -83,6 +86,7 @@ export async function talkView(index, go) {
   let readIndex = Number(talk.readIndex);
   let wasShown = false;
   let isClosed = false;
+  let messageRule = community.messages;
 
   const log = new MessageLog(async parameters => {
     const page = await load(id, parameters, Infinity);
@@ -140,7 +144,7 @@ export async function talkView(index, go) {
       faces.replaceChildren(facesOf(page.talk));
     }
     talk = page.talk;
-    form.hidden = !talk.people.length;
+    form.hidden = !talk.people.length || (Boolean(talk.readOnly) && !form.hasDraft());
     form.drawReaders(talk);
     drawDeleted(page);
   }
@@ -251,6 +255,13 @@ export async function talkView(index, go) {
     message: receive,
     deletedUser: forget,
     listening: changed,
+    refused: changed,
+    community: () => {
+      if (messageRule !== community.messages) {
+        messageRule = community.messages;
+        changed();
+      }
+    },
     outbox: drawUnsent,
     connection: drawUnsent,
   });
@@ -258,6 +269,9 @@ export async function talkView(index, go) {
   log.renew(first, []);
   log.drawLineBehind(readIndex);
   drawPeople(first);
+  if (talk.readOnly) {
+    refreshCommunity(); // its setting is the reason
+  }
   return {
     title: t('Conversation'), // browsers keep titles in their history, so it names nobody
     element,

@@ -8,6 +8,7 @@ import { messageForm } from './message-form.js';
 import { call, inTurn, path, query } from './net.js';
 import { introduce, nameLabel, nameParts } from './people.js';
 import { mediaName } from './pictures.js';
+import { messageRuleNotice, messagesAreOff } from './policy/messages.js';
 import { loadRuleNotice } from './retention/notice.js';
 import { hear, me, token } from './session.js';
 import { talkView } from './talk.js';
@@ -126,7 +127,8 @@ function listView(go) {
     [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
     shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
     if (!shown.length) {
-      list.append(h('div', { class: 'nothing' }, t('No messages yet. Write to one person, or to a few.')));
+      const words = messagesAreOff() ? t('No messages') : t('No messages yet. Write to one person, or to a few.');
+      list.append(h('div', { class: 'nothing' }, words));
     }
     if (focused && !focused.contains(document.activeElement)) {
       shown.find(row => row.dataset.talk === focused.dataset.talk)?.focus({ preventScroll: true });
@@ -140,6 +142,13 @@ function listView(go) {
     list.children[number]?.focus();
   }
 
+  const begin = h(
+    'a',
+    { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' },
+    icon('write'),
+    t('New message'),
+  );
+  const rule = messageRuleNotice(isOff => (begin.hidden = isOff));
   const element = h(
     'div',
     { class: 'talks' },
@@ -147,13 +156,9 @@ function listView(go) {
       'header',
       {},
       h('h1', { tabindex: '-1' }, t('Messages')),
-      h(
-        'a',
-        { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' },
-        icon('write'),
-        t('New message'),
-      ),
+      begin,
     ),
+    rule,
     unsent,
     list,
     more,
@@ -177,6 +182,7 @@ function listView(go) {
       message: changed,
       deletedUser: changed,
       inbox: changed,
+      community: rule.draw,
       listening: changed,
       outbox: unsent.draw,
       connection: unsent.draw,
@@ -222,6 +228,7 @@ async function newView(people, go) {
     entry => {
       addressees.names = entry.people;
       form.edit(entry);
+      rule.draw();
     },
   );
   addressees.input.addEventListener('keydown', event => {
@@ -232,10 +239,12 @@ async function newView(people, go) {
   });
   form.drawReaders({ people: [] });
   addressees.names = people;
+  const rule = messageRuleNotice(isOff => (addressees.element.hidden = form.hidden = isOff && !form.hasDraft()));
   const element = h(
     'div',
     { class: 'new-talk' },
     h('h1', { tabindex: '-1' }, t('New message')),
+    rule,
     addressees.element,
     form,
     earlier,
@@ -251,6 +260,7 @@ async function newView(people, go) {
     end: hear({
       outbox: unsent.draw,
       connection: unsent.draw,
+      community: rule.draw,
       begun: ({ detail: talk }) => {
         if (element.isConnected && !form.elements.text.value) {
           go(`/messages/${talk}#write`, { replace: true });

@@ -4,6 +4,8 @@ import { h } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { displayName } from './people.js';
+import { loadRule } from './policy/rules.js';
+import { threadRule } from './policy/thread.js';
 import { meetPosts, postElement } from './post/post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
@@ -77,18 +79,19 @@ function deletedReplies(known, { post, replies, next }, written) {
 
 /** The view of one post. */
 export async function threadView({ index }) {
-  const { ancestors, post, ...first } = await load(index);
+  const [{ ancestors, post, ...first }, firstRule] = await Promise.all([load(index), loadRule(index)]);
+  const rule = threadRule({ ancestors, post }, firstRule);
   const replies = new Replies(post.index);
   let next = first.next;
   let waiting = [];
   const written = new Set();
 
-  const article = postElement({ ...post, open: true }, { ...IN_THREAD, menuItems: [muteThreadItem(post)] });
+  const article = postElement({ ...post, open: true }, { ...IN_THREAD, menuItems: [muteThreadItem(post), rule.item] });
   const facts = h('p', { class: 'facts' });
   article.classList.add('large');
   article.removeAttribute('data-opens');
   article.querySelector('.reactions').before(facts);
-  article.append(replyBox(post, article) ?? '');
+  article.append(rule.note, replyBox(post, article) ?? '');
 
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const more = h('button', { 'data-action': 'more', onclick: showMore }, t('Show more replies'));
@@ -137,6 +140,7 @@ export async function threadView({ index }) {
       const loaded = page.replies.map(reply => replies.has(reply.index)).lastIndexOf(true) + 1;
       waiting = next ? page.replies.slice(0, loaded) : page.replies;
       deletedReplies(before, page, written).forEach(known => replies.remove(known));
+      rule.follow(page);
       drawReactions(element);
       draw();
     } catch (error) {
@@ -158,7 +162,9 @@ export async function threadView({ index }) {
   const listeners = {
     inbox: () => Date.now() - asked > POLL_MS / 5 && refresh(), // the notification may be about a reply
     outbox: () => outbox.draw(),
+    refused: rule.refresh,
     connection: () => outbox.draw(),
+    policy: rule.refresh,
     wish: () => drawFacts(facts, post),
     posted: ({ detail }) => {
       if (detail.replyTo === post.index || replies.has(detail.replyTo)) {
@@ -201,6 +207,7 @@ export async function threadView({ index }) {
     more,
   );
   replies.append(first.replies);
+  rule.draw();
   draw();
   return {
     title: t('Post by {name}', { name: displayName(post.author) }),

@@ -5,7 +5,8 @@
 
 importScripts('/offline/fallback.js');
 
-const ICON = '/icon-192.png';
+/** Without a logo, the host redirects to Parley's icon. */
+const ICON = '/logo.png';
 
 /** The page translates the only text of this script. Older releases put it into the address, or nowhere. */
 const REMINDER = new URL(location.href).searchParams.get('reminder') ?? 'Open Parley, or this device will stay silent.';

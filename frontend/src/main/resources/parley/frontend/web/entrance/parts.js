@@ -1,5 +1,5 @@
 /** The frame and the fields that the views for signing in and joining share. */
-import { community, introduction } from '../community.js';
+import { community, introduction, logo, noticeLinks } from '../community.js';
 import { actionButton, h } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { query } from '../net.js';
@@ -20,9 +20,11 @@ export function entrance(title, ...content) {
     element: h(
       'div',
       { class: 'narrow' },
+      logo(),
       community.name && h('p', { class: 'community-name' }, h('bdi', {}, community.name)),
       h('h1', { tabindex: '-1' }, title),
       ...content,
+      noticeLinks(),
       h('div', { class: 'introduction' }, introduction()),
     ),
   };

@@ -62,6 +62,8 @@ export class Audience {
   picker = h('label', { class: 'post-to' }, h('span', {}, t('Post to')), this.#select);
   announceBox = choice({ type: 'checkbox', name: 'announce' }, this.#announceText, this.#announceEffect);
   line = h('small', { 'data-audience': true });
+  /** Called when the audience or the community's settings may have changed. */
+  ondraw = () => {};
 
   /**
    * @param {string | undefined} group if absent, the writer chooses, except for a reply
@@ -156,6 +158,7 @@ export class Audience {
 
   #draw() {
     this.#applyDefault();
+    this.ondraw();
     const { group = '' } = this;
     this.line.dataset.audience = group;
     this.line.replaceChildren(...this.#sentence());

@@ -216,6 +216,18 @@ export function explain(reason, metadata) {
       return t('Only staff can create groups.');
     case 'POSTS_RESERVED_FOR_STAFF':
       return t('Only staff can post to everyone. You can reply, and post in your groups.');
+    case 'MESSAGES_OFF':
+      return t('Messages are turned off in this community.');
+    case 'MESSAGES_NEED_STAFF':
+      return t('In this community, each conversation must include a member of staff.');
+    case 'THREAD_CLOSED':
+      return t('A moderator has closed this thread, so nobody can reply or edit in it.');
+    case 'OWN_THREAD_CLOSED':
+      return t('You began this thread, so another moderator must reopen it.');
+    case 'REPLIES_LIMITED':
+      return t('The author of this thread has limited who can reply.');
+    case 'QUOTES_LIMITED':
+      return t('The author of that post has limited who can quote it.');
     case 'HOST_BUSY':
     case 'RATE_LIMITED':
       return t('The server is busy. Try again in a moment.');

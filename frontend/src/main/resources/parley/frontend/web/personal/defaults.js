@@ -1,10 +1,13 @@
-/** The settings for the reader's new posts. */
-import { publicTitle, refreshCommunity } from '../community.js';
+/** The settings for the reader's new posts and conversations. */
+import { knowsPolicies, publicTitle, refreshCommunity } from '../community.js';
 import { choice, field, h } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { QUOTERS } from '../policy/dialog.js';
 import { savingAtOnce } from '../preferences/saving.js';
 import { me } from '../session.js';
+
+const DEFAULTS = { quotePolicy: 'EVERYBODY' };
 
 /** Offers each language with a two-letter code that the browser can name. @param {string} selected */
 function languageOptions(selected) {
@@ -20,15 +23,15 @@ function languageOptions(selected) {
   );
 }
 
-/** Loads the section of the settings. */
+/** Loads the sections of the settings. */
 export async function postingSettings() {
   const address = path`/v1/users/${me()}/preferences`;
-  const saved = await call('GET', address);
+  const saved = { ...DEFAULTS, ...(await call('GET', address)) };
   /** @param {import('../preferences/saving.js').Values} body */
   async function save(body) {
     const preferences = await call('PATCH', address, { body });
     await refreshCommunity();
-    return preferences;
+    return { ...DEFAULTS, ...preferences };
   }
   const unlisted = choice(
     { type: 'checkbox', name: 'unlisted' },
@@ -41,16 +44,24 @@ export async function postingSettings() {
     h('small', {}, t('This needs a locked account. You can choose another audience for each post.')),
   );
   const language = field(t('Language'), h('select', { name: 'language' }, languageOptions(saved.language ?? '')));
+  const quoters = Object.entries(QUOTERS).map(([value, label]) => h('option', { value }, label));
+  const limitTalks = choice(
+    { type: 'checkbox', name: 'limitNewTalks' },
+    t('Accept new conversations only from people I follow'),
+    h('small', {}, t('Staff and administrators can still write to you. Existing conversations continue.')),
+  );
+  const messages = knowsPolicies() && h('section', {}, h('h2', {}, t('Messages')), limitTalks);
   const section = h(
     'section',
     { 'data-posting': true },
     h('h2', {}, t('New posts')),
     language,
+    knowsPolicies() && field(t('Who can quote'), h('select', { name: 'quotePolicy' }, quoters)),
     unlisted,
     followersOnly,
   );
   // Followers only includes unlisted.
-  return savingAtOnce(section, saved, save, values =>
+  return savingAtOnce(h('div', {}, section, messages), saved, save, values =>
     unlisted.control.toggleAttribute('disabled', Boolean(values.followersOnly)),
   );
 }

@@ -4,6 +4,7 @@ import { h, icon } from '../dom.js';
 import { groupMark } from '../group/labels.js';
 import { rich, t } from '../i18n/translate.js';
 import { nameLabel, nameLink } from '../people.js';
+import { policyMark } from '../policy/rules.js';
 import { me } from '../session.js';
 import { timeOf } from '../text.js';
 
@@ -48,6 +49,7 @@ export function labels(post, edited, inThread) {
     audienceMark(post),
     Number(post.replyTo) > 0 && !inThread && answeredLink(post),
     post.unlisted && h('span', { class: 'tag', title }, t('unlisted')),
+    policyMark(post),
     edited,
   );
 }

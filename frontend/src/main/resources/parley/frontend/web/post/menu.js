@@ -8,6 +8,7 @@ import { removePost, report } from '../moderation.js';
 import { call, path, unlessGone } from '../net.js';
 import { blockPerson, mutePerson } from '../people.js';
 import { pinButton } from '../pin/button.js';
+import { offerFor, offerTitle, openIfAllowed, quoteIfAllowed } from '../policy/rules.js';
 import { me, tell } from '../session.js';
 import { actionMenu, menuItem } from '../shell/menu.js';
 import { load } from '../shell/modules.js';
@@ -71,6 +72,8 @@ async function hideAuthor(author, action) {
 
 /** A style hides "Detach" unless the post quotes the reader. @param {Post} post */
 function quoteItems(post) {
+  const isLimited = post.viewerMayQuote === false;
+  const quote = () => quoteIfAllowed(post, () => write().quote(post.index)).catch(error => say(error.message));
   const detach = () =>
     load('quote')
       .then(module => module.detach(post))
@@ -78,9 +81,21 @@ function quoteItems(post) {
   return [
     post.group || post.followersOf
       ? null
-      : menuItem('quote', 'quote', t('verb|Quote'), () => write().quote(post.index)),
+      : menuItem('quote', 'quote', isLimited ? t('Quotes limited') : t('verb|Quote'), quote, {
+          class: isLimited && 'limited',
+        }),
     Number(post.quoteOf) > 0 && post.author !== me() ? menuItem('detach', 'close', t('Detach my post'), detach) : null,
   ];
+}
+
+/** @param {Post} post @param {HTMLElement} article */
+function policyItem(post, article) {
+  const title = post.author === me() && offerTitle(offerFor(post));
+  const change = () =>
+    load('policy')
+      .then(module => module.changePolicies(post, article))
+      .catch(error => say(error.message));
+  return title ? menuItem('change-policy', 'people', title, change, { class: 'if-policies' }) : null;
 }
 
 /** @param {Post} post @param {() => void} correct */
@@ -119,12 +134,13 @@ export function postMenu(post, article, viewItems) {
   if (!me()) {
     return actionMenu(...linkItems(post));
   }
-  const correct = () => edit(article, post, menu.firstChild);
+  const correct = () => openIfAllowed(article, post, () => edit(article, post, menu.firstChild));
   const menu = actionMenu(
     ...quoteItems(post),
     ...linkItems(post),
     pinButton(post),
     ...viewItems,
+    policyItem(post, article),
     ...(post.author === me() ? authorItems(post, correct) : readerItems(post)),
   );
   return menu;

@@ -1,7 +1,7 @@
 /** Shows one post, and loads posts for lists. */
 
 import { receiptRow } from '../announcement/receipts.js';
-import { composer } from '../composer.js';
+import { composer, hasReplyDraft } from '../composer.js';
 import { documentList } from '../document/list.js';
 import { h, icon, say } from '../dom.js';
 import { followEdits, learnEdit } from '../edits.js';
@@ -13,6 +13,7 @@ import { avatar, introduce, meet, nameLabel, userLink } from '../people.js';
 import { filterWarnings, isFilteredOut } from '../personal/matches.js';
 import { pictureGrid } from '../pictures.js';
 import { learnPins } from '../pin/button.js';
+import { openIfAllowed } from '../policy/rules.js';
 import { pollOf } from '../poll/view.js';
 import { previewCard } from '../preview/card.js';
 import { drawReactions, learn, reactionsTo } from '../reactions.js';
@@ -149,7 +150,7 @@ function folded(post, warning, ...content) {
 }
 
 /**
- * Opens a form for a reply below a post, or moves to the open one. Escape leads back to the button.
+ * Lets the reader reply to a post, or says why that is not possible.
  *
  * @param {HTMLElement} article
  * @param {Post} post
@@ -163,6 +164,17 @@ function answer(article, post, button) {
   if (group.managersOnly && !isManager(group)) {
     return say(t('Only managers can post in this group.'));
   }
+  openIfAllowed(article, post, () => openReply(article, post, button), hasReplyDraft(post));
+}
+
+/**
+ * Opens a form for a reply below a post, or moves to the open one, and returns it. Escape leads back to the button.
+ *
+ * @param {HTMLElement} article
+ * @param {Post} post
+ * @param {HTMLElement} button
+ */
+function openReply(article, post, button) {
   const close = () => {
     form.remove();
     button.setAttribute('aria-expanded', 'false');
@@ -181,6 +193,7 @@ function answer(article, post, button) {
   }
   form.elements.text.focus();
   form.scrollIntoView({ block: 'nearest' });
+  return form;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The reader's settings: an index, and a short page for each topic. A page appears when all of it has loaded. */
 import { retentionNotice } from '../backup/notices.js';
-import { community, communityKnown } from '../community.js';
+import { community, communityKnown, noticeLinks } from '../community.js';
 import { actionButton, h, icon } from '../dom.js';
 import { emailSettings } from '../email/settings.js';
 import { signOut } from '../entrance/sign-out.js';
@@ -99,13 +99,15 @@ function indexView(pages) {
     h('a', { href: `/settings?show=${name}` }, icon(picture), h('span', {}, title), icon('next')),
   );
   const index = h('nav', { class: 'list settings-index', 'aria-label': t('Settings') }, links);
-  return view(t('Settings'), [index], { after: actionButton('sign-out', t('Sign out'), () => signOut(false)) });
+  return view(t('Settings'), [index, noticeLinks()], {
+    after: actionButton('sign-out', t('Sign out'), () => signOut(false)),
+  });
 }
 
 /** Creates the page that `show` names, or else the index. @param {{show?: string}} parameters */
 export async function settingsView({ show }) {
   if (!me()) {
-    return view(t('Settings'), [languageChoice(), appearanceSettings()]);
+    return view(t('Settings'), [languageChoice(), appearanceSettings(), noticeLinks()]);
   }
   await communityKnown();
   const pages = Object.entries(PAGES).filter(([, { isOffered }]) => !isOffered || isOffered());

@@ -5,6 +5,7 @@ import { Feed } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, cluster, path, query } from '../net.js';
 import { nameLabel } from '../people.js';
+import { mayQuote } from '../policy/rules.js';
 import { meetPosts, postElement } from '../post/post.js';
 import { me, tell } from '../session.js';
 import { drawQuote, readPost } from './embed.js';
@@ -52,7 +53,7 @@ async function isOwnOrigin(origin) {
   return origin === location.origin || ((await cluster()).hosts ?? []).some(hasOrigin);
 }
 
-/** Returns the public post at an address; undefined for any other address, or if the cluster cannot quote yet. @param {string} address */
+/** Returns the quotable post at an address; undefined for any other address, or if the cluster cannot quote yet. @param {string} address */
 async function quotableAt(address) {
   const [, origin, index] = address.match(POST_ADDRESS) ?? [];
   if (!index || !(await isOwnOrigin(origin))) {
@@ -63,7 +64,7 @@ async function quotableAt(address) {
       readPost(index),
       call('GET', path`/v1/posts/${index}/quotes` + query({ pageSize: 1 }), { optional: true }),
     ]);
-    return post.group || post.followersOf ? undefined : post;
+    return post.group || post.followersOf || !mayQuote(post) ? undefined : post;
   } catch (error) {
     return /** @type {{status?: number}} */ (error).status ? undefined : Promise.reject(error);
   }

@@ -3,6 +3,7 @@ import { hostLabel, isMailReset, isOperator } from '../community.js';
 import { h } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { userLink } from '../people.js';
+import { MESSAGE_RULES } from '../policy/messages.js';
 import { ageText } from '../retention/notice.js';
 import { reservationWords } from '../staff/rights.js';
 import { timeOf } from '../text.js';
@@ -23,12 +24,14 @@ import { ruleList } from './rules.js';
  * @property {Changes} [changes] older hosts send none
  * @property {number[]} [changedRules]
  * @property {number} [retentionDays]
+ * @property {string} [thread]
  * @property {number} [rule]
  * @property {string} [time]
  */
 /**
  * @typedef {import('../staff/rights.js').Reservations & {readers?: string, joiners?: string, name?: string,
- *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean}} Changes
+ *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean,
+ *     messages?: string}} Changes
  */
 /** @typedef {{by: Node, user: Node | string, count: number}} Values */
 
@@ -38,6 +41,9 @@ export const JOINERS = {
   APPROVED: t('An administrator approves new members.'),
   INVITED: t('New members need a link from an administrator.'),
 };
+
+/** @param {string} [index] */
+const threadLink = index => (/** @type {unknown} */ parts) => h('a', { href: `/posts/${index}` }, parts);
 
 /** @type {Record<string, (values: Values, entry: AuditEntry) => (Node | string)[]>} */
 const SENTENCES = {
@@ -70,6 +76,13 @@ const SENTENCES = {
       : rich('{by} turned automatic deletion off', { by }),
   SUSPEND_RETENTION: ({ by }) => rich('{by} paused automatic deletion', { by }),
   RESUME_RETENTION: ({ by }) => rich('{by} resumed automatic deletion', { by }),
+  CLOSE_THREAD: ({ by, user }, { thread }) =>
+    rich('{by} closed <link>a thread</link> by {user}', { by, user, link: threadLink(thread) }),
+  REOPEN_THREAD: ({ by, user }, { thread }) =>
+    rich('{by} reopened <link>a thread</link> by {user}', { by, user, link: threadLink(thread) }),
+  UPDATE_LOGO: ({ by }) => rich('{by} changed the logo', { by }),
+  UPDATE_PRIVACY_NOTICE: ({ by }) => rich('{by} changed the privacy notice', { by }),
+  UPDATE_LEGAL_NOTICE: ({ by }) => rich('{by} changed the legal notice', { by }),
   ANNOUNCE: ({ by }) => rich('{by} posted an announcement', { by }),
   INVITE: ({ by, count }) => rich('{count, plural, one {{by} made # link} other {{by} made # links}}', { by, count }),
   CLOSE_REPORT: ({ by, user }, { reportResult }) => {
@@ -116,6 +129,7 @@ function details(entry) {
     ...reservationWords(changes ?? {}),
     changes?.staffNeedSecondFactor === true && t('Administrators and staff need a second factor.'),
     changes?.staffNeedSecondFactor === false && t('Administrators and staff need no second factor.'),
+    changes?.messages && MESSAGE_RULES[changes.messages],
     ...changedTexts(entry),
     invitation && usesText(invitation.people),
     names.length &&

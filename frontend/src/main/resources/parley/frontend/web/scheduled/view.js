@@ -4,6 +4,7 @@ import { groupNamed, titleOf } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { mediaName } from '../pictures.js';
+import { policySummary } from '../policy/rules.js';
 import { me, tell } from '../session.js';
 import { until } from '../text.js';
 import { edit } from './dialog.js';
@@ -13,6 +14,8 @@ import { edit } from './dialog.js';
  * @property {string} [text]
  * @property {string} [warning]
  * @property {string} [quoteOf]
+ * @property {string} [replyPolicy]
+ * @property {string} [quotePolicy]
  * @property {string} [group]
  * @property {string} [followersOf]
  * @property {{description?: string, clip?: object}[]} [pictures]
@@ -35,8 +38,9 @@ const FAILURES = {
 const detail = (symbol, text) => h('p', {}, icon(symbol), ' ', h('bdi', {}, text));
 
 /** @param {Preview} post */
-const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll, quoteOf }) => [
+const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll, quoteOf, ...policies }) => [
   detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everyone')),
+  policySummary(policies) && detail('block', policySummary(policies)),
   warning && detail('warning', warning),
   h('p', { class: 'text' }, text),
   ...pictures.map(picture => detail(picture.clip ? 'play' : 'picture', picture.description || mediaName([picture]))),

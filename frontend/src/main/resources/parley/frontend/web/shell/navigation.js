@@ -1,5 +1,14 @@
 /** Draws everything around the view: the title, the navigation with its counts, the connection notice and the theme. */
-import { access, administers, community, isClosed, maySignUp, publicTitle, toDecide } from '../community.js';
+import {
+  access,
+  administers,
+  community,
+  isClosed,
+  knowsPolicies,
+  maySignUp,
+  publicTitle,
+  toDecide,
+} from '../community.js';
 import { badge, drawCount, h, icon } from '../dom.js';
 import { drawGroups } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
@@ -67,6 +76,21 @@ function drawInbox() {
   drawNumber('data-unread-talks', inbox.unreadTalks);
 }
 
+/** The places of the logo, each with Parley's own icon. */
+const ICONS = [...document.querySelectorAll('.brand img, link[rel$=icon]')].map(element => {
+  const attribute = element.matches('img') ? 'src' : 'href';
+  return { element, attribute, standard: element.getAttribute(attribute) };
+});
+
+function drawLogo() {
+  for (const { element, attribute, standard } of ICONS) {
+    const address = community.logoPath || standard;
+    if (element.getAttribute(attribute) !== address) {
+      element.setAttribute(attribute, address);
+    }
+  }
+}
+
 /** Updates all that depends on the community. The classes of the body show and hide buttons, also in kept views. */
 function drawCommunity() {
   const { classList } = document.body;
@@ -76,7 +100,9 @@ function drawCommunity() {
   classList.toggle('starting', !shown);
   classList.toggle('administers', administers());
   classList.toggle('administered', community.administrators?.length > 0);
+  classList.toggle('knows-policies', knowsPolicies());
   part('.brand bdi').textContent = community.name || 'Parley';
+  drawLogo();
   for (const line of document.querySelectorAll('[data-audience]')) {
     Reflect.get(line, 'draw')();
   }

@@ -14,7 +14,7 @@ import { isEntrance, routeOf } from './routes.js';
 const KEPT_VIEWS = 8;
 const RESTING_MS = 200;
 /** Their views show no posts or people. */
-const ENTRANCE_MODULES = ['signIn', 'signUp', 'invitation', 'waiting'];
+const ENTRANCE_MODULES = ['signIn', 'signUp', 'invitation', 'waiting', 'notices'];
 
 export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 /** @type {Map<string, View>} by address, for the back button. The last one shown is at the end */

@@ -42,6 +42,8 @@ export function routeOf(url, { place, go, onwaiting }) {
   const parameters = Object.fromEntries(url.searchParams);
   if (url.pathname === '/forgot-password') {
     return ['reset', module => module.resetView()];
+  } else if (url.pathname === '/privacy' || url.pathname === '/legal') {
+    return ['notices', module => module.noticeView({ ...parameters, kind: url.pathname.slice(1) })];
   } else if (access() === 'needsFactor' && !isEntrance(url)) {
     return ['factorRequired', module => module.requiredView()];
   } else if (access() !== 'reader' && !isEntrance(url)) {

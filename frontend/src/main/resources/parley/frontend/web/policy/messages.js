@@ -1,0 +1,34 @@
+/** The community's rule for direct messages. */
+import { community } from '../community.js';
+import { h } from '../dom.js';
+import { explain } from '../i18n/errors.js';
+import { t } from '../i18n/translate.js';
+import { readerIsOfficial } from '../staff/rights.js';
+
+/** A sentence for each value of `Community.messages`. @type {Record<string, string | undefined>} */
+export const MESSAGE_RULES = {
+  ALLOWED: t('All members can send messages to each other.'),
+  WITH_STAFF: explain('MESSAGES_NEED_STAFF', {}),
+  OFF: explain('MESSAGES_OFF', {}),
+};
+
+export const messagesAreOff = () => community.messages === 'OFF';
+
+/** Says why a conversation is read-only. */
+export const readOnlyReason = () => MESSAGE_RULES[messagesAreOff() ? 'OFF' : 'WITH_STAFF'];
+
+/**
+ * Creates a notice that appears while the rule restricts the reader. Its `draw` updates it.
+ *
+ * @param {(isOff: boolean) => void} drawControls hides or shows what the notice replaces
+ */
+export function messageRuleNotice(drawControls) {
+  const element = h('p', { class: 'notice', 'data-message-rule': true });
+  element.draw = () => {
+    element.hidden = !messagesAreOff() && (community.messages !== 'WITH_STAFF' || readerIsOfficial());
+    element.textContent = element.hidden ? '' : readOnlyReason();
+    drawControls(messagesAreOff());
+  };
+  element.draw();
+  return element;
+}
