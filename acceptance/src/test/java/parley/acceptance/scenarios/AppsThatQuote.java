@@ -4,8 +4,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** masto quotes a post at one host, and revokes the quote at another. */
-interface AppsThatQuote extends Apps {
+/**
+ * masto quotes a post at one host, and revokes the quote at another. It also limits quotes, and
+ * reads the notices.
+ */
+interface AppsThatQuote extends Apps, Operated {
   String QUOTE_IN_JAVASCRIPT =
       """
       const author = await signIn('js-quoted', here);
@@ -27,6 +30,27 @@ interface AppsThatQuote extends Apps {
       const after = await critic.v1.statuses.$select(quote.id).fetch();
       assert.deepEqual([after.quote.quotedStatus, after.content], [null, '<p>No</p>']);
       assert.deepEqual([await own.quotes.list(), (await own.fetch()).quotesCount], [[], 0]);
+
+      const approval = async ({ id }) => (await critic.v1.statuses.$select(id).fetch()).quoteApproval.currentUser;
+      const quoting = ({ id }) => critic.v1.statuses.create({ status: 'Look', quotedStatusId: id });
+      const limited = await author.v1.statuses.create({ status: 'Mine', quoteApprovalPolicy: 'nobody' });
+      assert.equal(await approval(limited), 'denied');
+      await assert.rejects(quoting(limited), /limited who can quote/);
+      await author.v1.statuses.$select(limited.id).interactionPolicy.update({ quoteApprovalPolicy: 'public' });
+      assert.equal(await approval(limited), 'automatic');
+      assert.equal((await quoting(limited)).quote.state, 'accepted');
+
+      const account = await author.v1.accounts.updateCredentials({ source: { quotePolicy: 'followers' } });
+      assert.equal(account.source.quotePolicy, 'followers');
+      const usual = await author.v1.statuses.create({ status: 'For friends to quote' });
+      assert.deepEqual([usual.quoteApproval.automatic, await approval(usual)], [['followers'], 'denied']);
+      await critic.v1.accounts.$select(account.id).follow();
+      assert.equal(await approval(usual), 'automatic');
+
+      const { instance } = createRestAPIClient({ url: elsewhere }).v1;
+      assert.equal((await instance.privacyPolicy.fetch()).content, '<p>We keep &lt;little&gt;.</p>');
+      const terms = await instance.termsOfService.fetch();
+      assert.deepEqual([terms.content, terms.effective], ['<p>Be kind.</p>', true]);
       console.log('done');
       """;
 
@@ -34,6 +58,12 @@ interface AppsThatQuote extends Apps {
   default void aWebAppQuotesAndRevokes(@TempDir Path folder) throws Exception {
     newUser("js-quoted");
     newUser("js-critic");
-    assertDone(Apps.masto(QUOTE_IN_JAVASCRIPT, folder), folder);
+    operate(
+        "PATCH", "/v1/community/notices", "{'privacy': 'We keep <little>.', 'legal': 'Be kind.'}");
+    try {
+      assertDone(Apps.masto(QUOTE_IN_JAVASCRIPT, folder), folder);
+    } finally {
+      operate("PATCH", "/v1/community/notices", "{'privacy': '', 'legal': ''}");
+    }
   }
 }

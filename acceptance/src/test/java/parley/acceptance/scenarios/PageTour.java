@@ -23,6 +23,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
     settings();
     groups();
     administration();
+    notices();
     errors();
     entrance();
     appSignIn();
@@ -96,6 +97,9 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         .act("leave")
         .checkDialog("leave-conversation");
     head.open(post).act("moderate").checkDialog("moderate");
+    head.act("close-thread").has("dialog").check("close-thread").confirm();
+    head.has(".thread-rule").check("closed-thread").act("close-thread").lacks(".thread-rule");
+    teacher.open(post).act("change-policy").checkDialog("policy");
   }
 
   private void writing() throws IOException {
@@ -217,6 +221,13 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
           .has("[data-action=confirm]")
           .checkDialog(action);
     }
+  }
+
+  private void notices() throws IOException {
+    visit(mother, "/legal");
+    head.open("/privacy?show=editor").act("insert-list").check("notice-editor").submit();
+    head.has("[data-notice] .text").check("privacy-notice");
+    head.call("PATCH", "/v1/community/notices", "{'privacy': ''}");
   }
 
   private void errors() throws IOException {
