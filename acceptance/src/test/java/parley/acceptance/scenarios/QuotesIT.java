@@ -217,8 +217,7 @@ class QuotesIT extends SingleHost {
         .has("[data-notice] .text");
     operate("PATCH", "/v1/community", "{'readers': 'MEMBERS', 'joiners': 'APPROVED'}");
 
-    Phone gita =
-        visitor("gita").load("/").until(logoHasLoaded).checkDocument("entrance-with-logo");
+    Phone gita = visitor("gita").load("/").until(logoHasLoaded).checkDocument("entrance-with-logo");
     assertThat(
             gita.strings(
                 "[...document.querySelectorAll('.brand img, [rel$=icon]')].map(it => it.src ??"

@@ -47,10 +47,7 @@ function storedData() {
   ];
   return [
     t('This community stores:'),
-    items
-      .filter(Boolean)
-      .map(item => `• ${item}`)
-      .join('\n'),
+    ...items.filter(Boolean).map(item => `• ${item}`),
     t(
       'The people who run the servers can read all that is stored there, including messages. Administrators see reported messages, and can reset your password. Anyone who has the address of a picture, video or sound file can open it.',
     ),
