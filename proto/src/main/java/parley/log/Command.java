@@ -1076,6 +1076,11 @@ public sealed interface Command {
 
   /** Replaces the {@link Asset} with this ordinal. Empty content removes it. */
   record SetAsset(int kind, ByteString content) implements Command {
+    /** Returns the length of the content, which erasure keeps. */
+    public int bytes() {
+      return content.size();
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

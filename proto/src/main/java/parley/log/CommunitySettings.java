@@ -24,7 +24,7 @@ public record CommunitySettings(
     boolean onlyStaffCreateGroups,
     boolean onlyStaffStartPosts,
     boolean staffNeedSecondFactor,
-    SetCommunity.Messages messages) {
+    Messages messages) {
 
   /** The settings until somebody changes them: everybody reads, and anybody joins. */
   public static final CommunitySettings OPEN =
@@ -52,6 +52,13 @@ public record CommunitySettings(
     INVITED
   }
 
+  /** Which conversations accept messages. The order is that of the numbers on the wire, from 0. */
+  public enum Messages {
+    ALLOWED,
+    WITH_STAFF,
+    OFF
+  }
+
   public CommunitySettings {
     rules = List.copyOf(rules);
   }
@@ -64,17 +71,7 @@ public record CommunitySettings(
       String about,
       List<String> rules,
       String contact) {
-    this(
-        closed,
-        joiners,
-        name,
-        about,
-        rules,
-        contact,
-        false,
-        false,
-        false,
-        SetCommunity.Messages.ALLOWED);
+    this(closed, joiners, name, about, rules, contact, false, false, false, Messages.ALLOWED);
   }
 
   /** Returns the same settings with other readers and joiners. */
@@ -113,7 +110,7 @@ public record CommunitySettings(
         .setOnlyStaffCreateGroups(onlyStaffCreateGroups)
         .setOnlyStaffStartPosts(onlyStaffStartPosts)
         .setStaffNeedSecondFactor(staffNeedSecondFactor)
-        .setMessages(messages)
+        .setMessagesValue(messages.ordinal())
         .setReplaces(replaces)
         .build();
   }
@@ -144,6 +141,6 @@ public record CommunitySettings(
         message.getOnlyStaffCreateGroups(),
         message.getOnlyStaffStartPosts(),
         message.getStaffNeedSecondFactor(),
-        message.getMessages());
+        Messages.values()[message.getMessagesValue()]);
   }
 }

@@ -57,7 +57,7 @@ public enum RecordKind {
   /** A post that waits for its time, by a hash of its request id. See {@link ScheduledPosts}. */
   SCHEDULED_POST(21, 50, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
   /** The PolicyChange of one of the owner's posts, by its index. */
-  POST_POLICY(25, 5_000, 16, Readers.OWNER, EntryCodec.POLICY_FORMAT);
+  POST_POLICY(25, 1_500, 4, Readers.OWNER, EntryCodec.POLICY_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

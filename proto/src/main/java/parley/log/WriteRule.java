@@ -1,6 +1,6 @@
 package parley.log;
 
-import parley.proto.store.SetCommunity.Messages;
+import parley.log.CommunitySettings.Messages;
 
 /**
  * Decides who may post to an audience. The state machine applies it to each post. Frontends apply

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.config.DiskReserve;
+import parley.common.DiskReserve;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.Platform;
 import parley.proto.v1.ErrorReason;

@@ -229,6 +229,7 @@ final class OpenApi {
       case DOUBLE -> type("number", "double");
       case BOOLEAN -> type("boolean", "");
       case STRING -> type("string", "");
+      case BYTE_STRING -> type("string", "byte");
       case MESSAGE ->
           field.getMessageType().equals(Timestamp.getDescriptor())
               ? type("string", "date-time")

@@ -245,8 +245,9 @@ class MastodonApiTest extends MastodonTest {
     "/auth/edit, /settings?show=security",
     "/settings/delete, /settings?show=data",
     "/auth/password/new, /forgot-password",
-    "/terms, /community",
-    "/privacy-policy, /community"
+    "/terms, /privacy",
+    "/terms-of-service, /legal",
+    "/privacy-policy, /privacy"
   })
   void mastodonsPagesRedirectToParleysPage(String path, String view) throws Exception {
     HttpResponse<String> answer = http.get(path);

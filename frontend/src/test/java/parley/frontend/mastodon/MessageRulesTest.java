@@ -76,8 +76,8 @@ class MessageRulesTest extends MastodonTest {
     store.setStanding(staff, Standing.SUSPENDED);
     store.commitDeed(new Command.SetStanding(staff, Standing.SUSPENDED), 1);
     assertThat(aliceWrites(talk).statusCode()).isEqualTo(200);
-    assertThat(v1Json(ann, "GET /v1/users/" + staff, "").toString())
-        .doesNotContain("staff", "ADMINISTRATOR");
+    assertThat(fields(v1Json(ann, "GET /v1/users/" + staff, ""), "standing", "staff"))
+        .isEqualTo("SUSPENDED false");
 
     store.setStanding(staff, Standing.MEMBER);
     assertThat(aliceWrites(talk).body()).contains("MESSAGES_NEED_STAFF");
@@ -122,6 +122,17 @@ class MessageRulesTest extends MastodonTest {
 
     store.setStanding("bob", Standing.SUSPENDED);
     assertThat(refusals()).isEqualTo(bySetting);
+  }
+
+  @Test
+  void anOldConversationDoesNotTellABlockFromASuspension() throws Exception {
+    direct(alice, "@bob");
+    store.commit(new Command.Block("bob", "alice", false));
+    List<String> byBlock = refusals();
+    store.commit(new Command.Block("bob", "alice", true));
+
+    store.setStanding("bob", Standing.SUSPENDED);
+    assertThat(refusals()).isEqualTo(byBlock).allMatch(text -> text.startsWith("4"));
   }
 
   private List<String> refusals() throws Exception {

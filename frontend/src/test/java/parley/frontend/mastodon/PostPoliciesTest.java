@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -275,13 +276,16 @@ class PostPoliciesTest extends MastodonTest {
 
   @Test
   void duringAnUpgradeOnlyALimitIsRefused() throws Exception {
-    store.setFormat(EntryCodec.POLICY_FORMAT - 1);
-    store.createGroup("class5b", "alice");
-    String id = fields(json(alice, CREATE, "status", "Tea", POLICY, "public"), "id");
-    json(alice, "PUT" + STATUS + id, "status", "Green tea", POLICY, "public");
-    json(alice, CREATE, "status", "@class5b Tea", POLICY, "nobody");
+    try (FakeCluster old = new FakeCluster()) {
+      old.store().setFormat(EntryCodec.POLICY_FORMAT - 1);
+      MastodonTest app = new MastodonTest(old) {};
+      old.store().createGroup("class5b", "alice");
+      String id = fields(app.json(app.alice, CREATE, "status", "Tea", POLICY, "public"), "id");
+      app.json(app.alice, "PUT" + STATUS + id, "status", "Green tea", POLICY, "public");
+      app.json(app.alice, CREATE, "status", "@class5b Tea", POLICY, "nobody");
 
-    assertThat(refusal(as(alice, CREATE, "status", "Tea", POLICY, "nobody")))
-        .startsWith("422 Not all hosts");
+      assertThat(refusal(app.as(app.alice, CREATE, "status", "Tea", POLICY, "nobody")))
+          .startsWith("422 Not all hosts");
+    }
   }
 }

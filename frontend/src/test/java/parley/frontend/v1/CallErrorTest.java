@@ -191,6 +191,9 @@ class CallErrorTest {
       CreatePost         | reply_to             | author: 'ann' request_id: 'id' reply_to: -1
       CreatePost         | warning              | author: 'ann' request_id: 'id' text: 'x{4000}' warning: 'w{97}' | the warning 'w{40}…' and the text are too long: together they have 4097 bytes, and the limit is 4096
       CreatePost         | quote_of             | author: 'ann' request_id: 'id' quote_of: -1
+      CreatePost         | reply_policy         | author: 'ann' request_id: 'id' reply_policy: FOLLOWERS
+      CreatePost         | reply_policy         | author: 'ann' request_id: 'id' reply_policy: NOBODY reply_to: 1
+      CreatePost         | quote_policy         | author: 'ann' request_id: 'id' quote_policy: 9
       CreatePost         | quote_of             | author: 'ann' request_id: 'id' quote_of: 1 announce: true | an announcement can't quote: write the post's address into its text
       CreatePost         | language             | author: 'ann' request_id: 'id' language: 'German' | the language 'German' is no code of ISO 639, such as 'de'
       CreatePost         | request_id           | author: 'ann'                         | the request_id is empty; without one the call cannot be repeated safely
@@ -243,6 +246,8 @@ class CallErrorTest {
       StreamPosts        | post.author_time     | opening { author: 'ann' writer: 7 } & post { sequence: 1 author_time { seconds: -9000000000000000000 } }
       StreamPosts        | post.reply_to        | opening { author: 'ann' writer: 7 } & post { sequence: 1 reply_to: -1 }
       StreamPosts        | post.quote_of        | opening { author: 'ann' writer: 7 } & post { sequence: 1 quote_of: -1 }
+      StreamPosts        | post.reply_policy    | opening { author: 'ann' writer: 7 } & post { sequence: 1 reply_policy: 9 }
+      StreamPosts        | post.quote_policy    | opening { author: 'ann' writer: 7 } & post { sequence: 1 quote_policy: MENTIONED }
       StreamPosts        | post.language        | opening { author: 'ann' writer: 7 } & post { sequence: 1 language: 'd' }
       StreamPosts        | post.warning         | opening { author: 'ann' writer: 7 } & post { sequence: 1 warning: 'x{4097}' }
       AddReaction        | user                 | reaction: LIKE index: 1
@@ -410,6 +415,8 @@ class CallErrorTest {
       DetachQuote        | index                | user: 'ann'
       UpdatePostPolicy   | author               | author: ''
       UpdatePostPolicy   | index                | author: 'ann'
+      UpdatePostPolicy   | reply_policy         | author: 'ann' index: 1 reply_policy: FOLLOWERS
+      UpdatePostPolicy   | quote_policy         | author: 'ann' index: 1 quote_policy: MENTIONED
       GetReplyRule       | user                 | user: ''
       GetReplyRule       | index                | user: 'ann'
       CloseThread        | index                | index: -1
@@ -450,6 +457,7 @@ class CallErrorTest {
       UpdateCommunity    | name                 | name: 'x{201}'                        | the name 'x{40}…' is too long: it has 201 characters, and the limit is 200
       UpdateCommunity    | name                 | name: 'a\\nb'
       UpdateCommunity    | about                | about: 'x{2001}'
+      UpdateCommunity    | messages             | messages: 9
       UpdateCommunity    | contact              | contact: 'x{501}'
       UpdateCommunity    | rules                | rules { (texts: 'x' ){31} }           | 31 rules are too many: the limit is 30
       UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
@@ -689,7 +697,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
+      "UpdateNotices|SetLogo|(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE =

@@ -905,7 +905,7 @@ class GateTest {
             .replace("{number}", "1")
             .replace("{group}", "club")
             .replace("{tag}", "tea")
-            .replaceAll("\\{(action|code)}", "x")
+            .replaceAll("\\{(action|code|date)}", "x")
             .replace("{tokenId}", "ab")
             .split(" ");
     boolean isForm = door.needs().equals("FORM");

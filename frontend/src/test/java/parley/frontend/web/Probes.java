@@ -342,7 +342,7 @@ record Probes(
       case "number" -> "1";
       case "group", "owner" -> group.name();
       case "member" -> names.get(0);
-      case "tag", "action", "code", "tokenId" -> word;
+      case "tag", "action", "code", "tokenId", "date" -> word;
       default -> "{" + placeholder + "}";
     };
   }

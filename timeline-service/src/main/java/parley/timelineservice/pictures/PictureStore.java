@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
+import parley.common.DiskReserve;
 import parley.common.PictureFolder;
-import parley.common.config.DiskReserve;
 
 /**
  * Stores files of pictures, as long as this host's disk has room for them. Posts need the same

@@ -32,13 +32,14 @@ final class ReplyCodec {
       CommunityReply.Builder reply) {
     assets.forEach(
         (kind, asset) -> {
-          if (!asset.content().isEmpty() && asset.content().byteAt(0) != 0) {
+          ByteString content = asset.command().content();
+          if (!content.isEmpty() && content.byteAt(0) != 0) {
             reply.putAssets(
                 kind,
                 CommunityReply.Asset.newBuilder()
                     .setIndex(asset.index())
                     .setTimeMs(asset.timeMs())
-                    .setContent(kinds.contains(kind) ? asset.content() : ByteString.EMPTY)
+                    .setContent(kinds.contains(kind) ? content : ByteString.EMPTY)
                     .build());
           }
         });

@@ -1,6 +1,5 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -66,8 +65,8 @@ public final class Community {
   /** The command that has closed a thread. */
   public record Closure(long index, String by) {}
 
-  /** The content of an asset, with the index and the cluster time of its command. */
-  public record StoredAsset(long index, long timeMs, ByteString content) {}
+  /** The command of an asset, with its index and its cluster time. */
+  public record StoredAsset(long index, long timeMs, Command.SetAsset command) {}
 
   private record Report(String name, String about) {}
 
@@ -362,7 +361,7 @@ public final class Community {
       return RECORD_BYTES + set.bytes();
     }
     if (command instanceof Command.SetAsset set) {
-      return set.content().size();
+      return set.bytes();
     }
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
@@ -412,7 +411,7 @@ public final class Community {
       closures.put(close.index(), new Closure(index, entry.sender()));
       return () -> closures.remove(close.index());
     } else if (command instanceof Command.SetAsset set) {
-      assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set.content()));
+      assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set));
       return () -> {};
     } else if (command instanceof Command.SetStaff set) {
       staff.put(set.name(), index);

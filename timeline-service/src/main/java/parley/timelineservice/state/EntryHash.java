@@ -185,7 +185,7 @@ final class EntryHash implements Command.Cases<Long> {
         (settings.onlyStaffCreateGroups() ? 1 : 0)
             + (settings.onlyStaffStartPosts() ? 2 : 0)
             + (settings.staffNeedSecondFactor() ? 4 : 0)
-            + 8L * settings.messages().getNumber());
+            + 8L * settings.messages().ordinal());
   }
 
   @Override

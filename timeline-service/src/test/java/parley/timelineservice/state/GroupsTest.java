@@ -35,7 +35,6 @@ import parley.log.More;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
-import parley.proto.store.SetCommunity;
 
 /** Ann manages a closed group with the member bob. Cy is outside, and root is an administrator. */
 class GroupsTest extends TimelineTest {
@@ -212,7 +211,7 @@ class GroupsTest extends TimelineTest {
                 false,
                 true,
                 false,
-                SetCommunity.Messages.ALLOWED),
+                CommunitySettings.Messages.ALLOWED),
             0));
 
     expectProven(

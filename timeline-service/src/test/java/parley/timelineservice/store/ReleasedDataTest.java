@@ -2,6 +2,7 @@ package parley.timelineservice.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import parley.log.Asset;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -100,6 +102,7 @@ public class ReleasedDataTest {
       // Only users who remove themselves take their reports along, and suspended users cannot.
       replica.commitProven(removals);
       replica.commit(new Deed(Deed.host(1), 0), removals);
+      replica.commit(new Deed(Deed.host(1), 0), Asset.PRIVACY_NOTICE.set(ByteString.EMPTY));
       replica.store();
       TestReplica.eventually()
           .untilAsserted(

@@ -157,6 +157,9 @@ final class MessageEndpoints {
       if (unreachable.isPresent()) {
         throw AddressedText.unreachable("@" + unreachable.get());
       }
+      if (AppErrors.reason(e) == ErrorReason.NO_RECIPIENTS_LEFT && message.getPeopleCount() > 0) {
+        throw AddressedText.unreachable("@" + message.getPeople(0));
+      }
       // Apps show no text with a 404, but the user must learn which person or picture is missing.
       boolean isMissing = AppErrors.hasCode(e, Status.Code.NOT_FOUND) && !request.isFromNobody(e);
       throw isMissing ? AppErrors.impossible(e.getStatus().getDescription()) : e;

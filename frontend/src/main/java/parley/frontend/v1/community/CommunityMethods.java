@@ -146,7 +146,7 @@ public record CommunityMethods(
             .setNeedsSecondFactor(caller.needsSecondFactor());
     if (services.knows(EntryCodec.POLICY_FORMAT)) {
       encoded
-          .setMessagesValue(settings.messages().getNumber())
+          .setMessagesValue(settings.messages().ordinal())
           .setLogoPath(AssetMethods.logoPath(view))
           .setHasPrivacyNotice(view.asset(Asset.PRIVACY_NOTICE).isPresent())
           .setHasLegalNotice(view.asset(Asset.LEGAL_NOTICE).isPresent());

@@ -6,7 +6,6 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
-import parley.proto.store.SetCommunity;
 import parley.proto.v1.Community;
 import parley.proto.v1.Community.Who;
 import parley.proto.v1.ErrorReason;
@@ -77,7 +76,7 @@ final class SettingsChange {
             ? request.getStaffNeedSecondFactor()
             : present.staffNeedSecondFactor(),
         request.hasMessages()
-            ? SetCommunity.Messages.forNumber(request.getMessagesValue())
+            ? CommunitySettings.Messages.valueOf(request.getMessages().name())
             : present.messages());
   }
 }

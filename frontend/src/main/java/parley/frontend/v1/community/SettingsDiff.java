@@ -54,12 +54,12 @@ final class SettingsDiff {
         "administrators and staff need %s second factor"
             .formatted(after.staffNeedSecondFactor() ? "a" : "no"));
     compare(
-        settings -> settings.messages().getNumber(),
+        settings -> settings.messages().ordinal(),
         changes::setMessagesValue,
         switch (after.messages()) {
           case WITH_STAFF -> "conversations must include staff";
           case OFF -> "nobody sends messages";
-          default -> "all members send messages";
+          case ALLOWED -> "all members send messages";
         });
     compare(CommunitySettings::name, changes::setName, "the name");
     compare(CommunitySettings::about, changes::setAbout, "the description");

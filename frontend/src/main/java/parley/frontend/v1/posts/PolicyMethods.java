@@ -75,6 +75,7 @@ public record PolicyMethods(Pages pages) {
     NamedUser author = call.user("author", request.getAuthor());
     long index = request.getIndex();
     InputRules.checkIndex("index", index);
+    PostMapping.readMore("", request); // Refuses bad input before any read.
     OwnRecords<PolicyChange> changes = CHANGES.open(call, author);
     LoggedPost found =
         call.ask(call.readerAs(author.name()), Lookup.post(index))

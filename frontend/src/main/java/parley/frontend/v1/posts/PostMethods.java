@@ -141,6 +141,7 @@ public record PostMethods(
 
   /** Overrides the fields and the defaults that apply only to public posts. */
   public static CreatePostRequest notPublic(CreatePostRequest request) {
+    PostMapping.readMore("", request); // Refuses a bad value before it is overridden.
     return request.toBuilder().setUnlisted(false).setQuotePolicy(Post.Policy.EVERYBODY).build();
   }
 

@@ -22,10 +22,10 @@ import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostingKind;
-import parley.proto.store.SetCommunity;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
@@ -201,7 +201,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
 
     private ApiError forbidden() {
       call.sync();
-      return call.services().settings().messages() == SetCommunity.Messages.OFF
+      return call.services().settings().messages() == CommunitySettings.Messages.OFF
           ? new ApiError(ErrorReason.MESSAGES_OFF, "Messages are turned off in this community.")
           : new ApiError(
               ErrorReason.MESSAGES_NEED_STAFF,

@@ -70,8 +70,9 @@ class CommunityMethodsTest {
         Community.newBuilder()
             .setOnlyStaffCreateGroups(false)
             .setOnlyStaffStartPosts(false)
-            .setStaffNeedSecondFactor(false),
-        text);
+            .setStaffNeedSecondFactor(false)
+            .setMessages(Community.Messages.ALLOWED),
+        "clip_limits { video_seconds: 180 sound_seconds: 600 size_bytes: 314572800 } " + text);
   }
 
   @Test

@@ -144,7 +144,10 @@ class SendMessageTest {
     long two = alice.write("Hi", "bob").getTalk();
     long three = alice.write("Hi all", "bob", "carol").getTalk();
     store.commit(new Command.Block("bob", "alice", false));
-    assertRefused(Code.NOT_FOUND, "no user named 'bob'", () -> alice.write("1", "bob", "carol"));
+    store.signUp("dora");
+    assertRefused(
+        Code.NOT_FOUND, "bob can't get your messages.", () -> alice.write("1", "bob", "dora"));
+    assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("1", "bob"));
     assertRefused(Code.NOT_FOUND, "no user named 'zoe'", () -> alice.write("1", "zoe"));
     assertRefused(Code.FAILED_PRECONDITION, "unblock", () -> bob.write("1", "alice"));
     assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("1", two));

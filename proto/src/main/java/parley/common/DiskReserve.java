@@ -1,4 +1,4 @@
-package parley.common.config;
+package parley.common;
 
 import java.io.File;
 import java.nio.file.Path;
