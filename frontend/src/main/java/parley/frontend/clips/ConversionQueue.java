@@ -48,7 +48,7 @@ public final class ConversionQueue {
   private final Executor thread;
   private final Set<Place> places = new HashSet<>();
 
-  /** In the order of their arrival. */
+  /** In the order of their arrival, or of their user's last turn if that was later. */
   private final List<Place> waiting = new ArrayList<>();
 
   private final Queue<Map.Entry<ByteString, ApiError>> failures =
@@ -237,7 +237,8 @@ public final class ConversionQueue {
   private void onEnd(Place place, Optional<ApiError> failure) {
     failure.ifPresent(why -> place.fail(place.cancelled.isDone() ? CANCELLED : why));
     place.free();
-    // The finished clip still counts, so that its user's next one yields to other users.
+    // The user's other clips move to the end. Otherwise two users would alternate before a third.
+    waiting.sort(Comparator.comparing(other -> other.user.equals(place.user)));
     start(inTurn().stream().findFirst());
   }
 }

@@ -251,9 +251,10 @@ class ClipUploadTest {
     ParleyClient bob = signUp("bob");
     List.of(21, 22, 23).forEach(this::upload);
     List.of(31, 32).forEach(bytes -> bob.uploadClip("bob", video(bytes)).picture());
+    signUp("cy").uploadClip("cy", video(41)).picture();
     converter.release();
-    assertThat(runUntil(converter::begun, begun -> begun.size() == 5))
-        .containsExactly(21L, 31L, 22L, 32L, 23L);
+    assertThat(runUntil(converter::begun, begun -> begun.size() == 6))
+        .containsExactly(21L, 31L, 41L, 22L, 32L, 23L);
   }
 
   @Test
