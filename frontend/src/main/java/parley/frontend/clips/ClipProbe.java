@@ -21,7 +21,8 @@ record ClipProbe(Properties report) {
 
   /** The value of ffprobe's {@code -show_entries}. */
   static final String ENTRIES =
-      "format=duration:stream=codec_type,codec_name,profile,level,pix_fmt,width,height,duration,"
+      "format=start_time,duration"
+          + ":stream=codec_type,codec_name,profile,level,pix_fmt,width,height,duration,"
           + "sample_aspect_ratio,avg_frame_rate,bit_rate,field_order,channels,color_range,"
           + "color_space,color_transfer,color_primaries"
           + ":stream_disposition=attached_pic:stream_side_data=rotation";
@@ -76,6 +77,11 @@ record ClipProbe(Properties report) {
         .filter(seconds -> seconds > 0)
         .max(Double::compare)
         .orElseGet(() -> Math.max(0, parse(text("format.duration"))));
+  }
+
+  /** Returns the first timestamp. WebM and Ogg may count the time before it as duration. */
+  double startSeconds() {
+    return Math.max(0, parse(text("format.start_time")));
   }
 
   private Stream<Track> tracks(String type) {

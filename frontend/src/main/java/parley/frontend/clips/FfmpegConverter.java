@@ -230,7 +230,8 @@ public final class FfmpegConverter implements ClipConverter {
       ClipProbe original = ClipProbe.read(scratch);
       boolean hasVideo = original.video().isPresent();
       double declared = warnings.contains("Estimating duration") ? 0 : original.seconds();
-      requireShort(declared, hasVideo);
+      double secondsMin = declared - original.startSeconds();
+      requireShort(secondsMin, hasVideo);
       encode(original, declared);
 
       probe(job.output(), ClipFormat.MP4, "-of flat", ClipProbe.ENTRIES);
@@ -238,7 +239,7 @@ public final class FfmpegConverter implements ClipConverter {
       double seconds = result.seconds();
       requireShort(seconds, hasVideo);
       // MP4's structure shows a truncation, and its last frame may declare any duration.
-      boolean isShorter = job.format() != ClipFormat.MP4 && seconds < declared - SLACK_SECONDS;
+      boolean isShorter = job.format() != ClipFormat.MP4 && seconds < secondsMin - SLACK_SECONDS;
       if (isShorter || seconds < 0.001 || result.video().isPresent() != hasVideo) {
         throw damaged();
       }
@@ -264,7 +265,7 @@ public final class FfmpegConverter implements ClipConverter {
       // Going beyond the limit reveals an overlong file that declares no duration, or a wrong one.
       int cutSeconds = secondsMax(hasVideo) + 1;
       options.add("-t " + cutSeconds + " -max_error_rate 0.1 " + ClipEncoding.CONTAINER);
-      double seconds = declared > 0 ? declared : cutSeconds;
+      double seconds = declared > 0 ? Math.min(declared, cutSeconds) : cutSeconds;
       long bytes = ClipEncoding.bytesMax(seconds, hasVideo);
       Optional<String> refusal = reserve.refusal(job.output(), bytes);
       if (refusal.isPresent()) {

@@ -101,6 +101,14 @@ class FfmpegConverterTest {
     assertThat(text(output())).doesNotContain("Secret");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"5 -f ogg", "5 -f webm", "3600 -f webm"})
+  void timestampsNeedNotStartAtZero(String offsetAndFormat) throws Exception {
+    Path original = generate(SOUND + "-c:a libopus -output_ts_offset " + offsetAndFormat);
+
+    assertThat(convert(original).durationMs()).isCloseTo(2_000, within(200));
+  }
+
   @Test
   void coverArtIsNotVideo() throws Exception {
     String cover = "-f lavfi -i color=s=64x64:r=1:d=1 -map 0 -map 1 -c:v mjpeg -f mp3";
