@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
@@ -39,6 +40,9 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   private static final String WHOLE = "";
 
   private static final int SKIPPED_BYTES_MAX = 64 << 20;
+
+  /** Leaves room for a thumbnail and the fields beside a file. */
+  private static final int OTHER_PARTS_BYTES = 10 << 20;
 
   /** After these errors, the rest of the form could have no effect. */
   private static final Set<Status.Code> FINAL_ERRORS =
@@ -121,9 +125,20 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   /** Implements {@link Request#upload}. The form's other fields become values of the request. */
   static CompletionStage<Map<String, Picture>> upload(
       Request request, List<String> fields, boolean readsAll, Supplier<Opening> opening) {
+    // A lower bound for the file's size lets the service refuse a huge one at once.
+    long bytesMin =
+        readsAll
+            ? 0
+            : Math.max(
+                0,
+                request.header("content-length").map(Longs::tryParse).orElse(0L)
+                    - OTHER_PARTS_BYTES);
     // Apps name the type of a file carelessly. A form that is read to its end is a profile's.
     UploadBody<AddPictureRequest, Picture> upload =
-        picture(request, start -> !readsAll && ClipFormat.of(start).isPresent(), opening);
+        picture(
+            request,
+            start -> !readsAll && ClipFormat.of(start).isPresent(),
+            () -> opening.get().toBuilder().setSizeBytes(bytesMin).build());
     upload.skippableBytes = readsAll ? SKIPPED_BYTES_MAX : 0;
     upload.reader = request.formFile(fields, upload::add)::take;
     return upload.begin();

@@ -270,6 +270,19 @@ class MediaTest extends MastodonTest {
   }
 
   @Test
+  void aHugeVideoIsRefusedAtItsStart() throws Exception {
+    byte[] start = new Form().file("file", FakeConverter.video(99)).end();
+    var answer =
+        begin(
+            "POST /api/v2/media",
+            MULTIPART,
+            BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(start), 400 << 20));
+    assertThat(refusal(Simulation.finished(answer).join()))
+        .startsWith("422")
+        .contains("more than 300 MB");
+  }
+
+  @Test
   void aProfileRefusesAVideo() throws Exception {
     Form form = new Form().file("avatar", FakeConverter.video(99));
     assertThat(refusal(send("PATCH /api/v1/accounts/update_credentials", form))).startsWith("422");
