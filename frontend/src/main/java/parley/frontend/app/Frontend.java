@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.common.DiskReserve;
 import parley.common.config.Settings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
@@ -332,7 +333,7 @@ public final class Frontend implements AutoCloseable {
         new ConversionQueue(
             loop,
             settings.clips(),
-            new Spool(platform, files.uploads(), settings.diskReserve()),
+            new Spool(platform, files.uploads(), new DiskReserve(settings.diskReserveBytes())),
             new ClipWriter(steps, files.converter(), transcoder, pictureSender));
     Conversions conversions = new Conversions(loop, host, queue, environment.otherFrontends());
     parley =

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.DiskReserve;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -185,7 +186,7 @@ public final class FrontendMain {
   private static ClipConverter converter(HostProcess process) {
     return FfmpegConverter.start(
         process.config().settings().clips(),
-        process.config().settings().diskReserve(),
+        new DiskReserve(process.config().settings().diskReserveBytes()),
         process.script("sandbox.sh"),
         System.getenv().getOrDefault("PATH", "/usr/bin"),
         new TenthProcess(process.arguments(), new ZooKeeperLock(process.config())));

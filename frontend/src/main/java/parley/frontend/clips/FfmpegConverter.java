@@ -46,7 +46,7 @@ public final class FfmpegConverter implements ClipConverter {
 
   private static final int CPU_SECONDS_MIN = 30;
 
-  /** Enough for 4K with 60 frames a second and HDR. */
+  /** Bounds how long one clip keeps all others waiting. */
   private static final int CPU_SECONDS_PER_VIDEO_SECOND = 10;
 
   /** On a busy host, a process of low priority gets only a part of a processor. */

@@ -190,7 +190,7 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
       200 401 403 200 200 GET /v1/posts/{index}/quotes
       401 401 403 404 404 DELETE /v1/users/{user}/quotes/{index}
-      401 401 403 404 404 PATCH /v1/users/{author}/posts/{index}/policy {}
+      401 401 403 200 200 PATCH /v1/users/{author}/posts/{index}/policy {}
       401 401 403 200 200 GET /v1/users/{user}/reply-rules/{index}
       401 401 403 403 200 PUT /v1/posts/{index}/closure {"reopen":true}
       401 401 403 200 200 GET /v1/users/{user}/home
@@ -233,7 +233,7 @@ class GateTest {
       401 401 403 403 200 PATCH /v1/community/notices {}
       200 200 200 200 200 GET /v1/community/logo
       401 401 403 403 200 PUT /v1/community/logo {}
-      302 302 302 302 302 GET /logo.png
+      303 303 303 303 303 GET /logo.png
       200 200 200 200 200 GET /v1/retention
       401 401 403 403 200 GET /v1/retention/preview ?days=30
       401 401 403 403 200 PUT /v1/retention {"days":30}

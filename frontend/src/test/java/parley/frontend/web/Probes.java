@@ -249,6 +249,8 @@ record Probes(
                   : photo());
       case ENUM ->
           Optional.of(field.getEnumType().getValues().get(field.getName().equals("role") ? 2 : 1))
+              // A reply has no reply policy, and the first limit is none for quotes.
+              .filter(it -> !field.getName().endsWith("_policy"))
               .filter(it -> !field.isRepeated() || field.getName().equals("contexts"));
       case MESSAGE ->
           Optional.of(field)

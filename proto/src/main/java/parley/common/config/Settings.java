@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import parley.common.DiskReserve;
 import parley.common.DomainNames;
 
 /**
@@ -315,8 +314,8 @@ public record Settings(
   }
 
   /** Returns the disk space that users' files leave free. */
-  public DiskReserve diskReserve() {
-    return new DiskReserve(1_000_000L * picturesDiskFreeMb);
+  public long diskReserveBytes() {
+    return 1_000_000L * picturesDiskFreeMb;
   }
 
   /** Tells whether clients may use TLS. */

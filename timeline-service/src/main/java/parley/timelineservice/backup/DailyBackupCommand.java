@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import parley.common.DiskReserve;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.coordinator.supervision.HostArguments;
@@ -42,7 +43,8 @@ final class DailyBackupCommand implements Callable<Integer> {
           "backup.folder is the data folder %s; name another folder".formatted(host.data()));
     }
     PrintWriter out = spec.commandLine().getOut();
-    long reserve = config.settings().diskReserve().bytes(folder.getParent().toFile());
+    long reserve =
+        new DiskReserve(config.settings().diskReserveBytes()).bytes(folder.getParent().toFile());
     try (LogDownload service = BackupCommand.connect(host, config)) {
       StatusReply status = service.status();
       BackupCommand.refuseOld(status);
