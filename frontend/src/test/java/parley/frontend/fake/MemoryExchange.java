@@ -83,7 +83,10 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
         new DefaultFullHttpRequest(
             HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target, Unpooled.buffer());
     request.bodyPublisher().ifPresent(publisher -> publisher.subscribe(new Copy(sent.content())));
-    sent.headers().set("host", host).set("content-length", sent.content().readableBytes());
+    long announced = request.bodyPublisher().map(it -> it.contentLength()).orElse(0L);
+    sent.headers()
+        .set("host", host)
+        .set("content-length", Math.max(announced, sent.content().readableBytes()));
     request.headers().map().forEach(sent.headers()::set);
     channel.pipeline().addLast(this);
     if (request.bodyPublisher().filter(it -> it.contentLength() < 0).isPresent()) {

@@ -51,7 +51,9 @@ class MessageRulesTest extends MastodonTest {
   @Test
   void eachMessageIsJudgedByThePresentPeople() throws Exception {
     setRule("WITH_STAFF");
+    limitBob(true);
     assertThat(refusal(direct(alice, "@bob"))).contains("must include a member of staff");
+    limitBob(false);
     assertThat(direct(tina, "@bob").statusCode()).isEqualTo(200);
     assertThat(direct(bob, "@ann").statusCode()).isEqualTo(200);
     String talk = fields(direct(alice, "@bob @tina"), "id");

@@ -123,6 +123,7 @@ class PostPoliciesTest extends MastodonTest {
     String first = post(alice, "@class5b Tea");
     String answer = reply(bob, first);
     assertThat(close(bob, answer, false).body()).contains("NOT_GROUP_MANAGER");
+    close(alice, first, false);
     assertThat(close(ann, answer, false).statusCode()).isEqualTo(200);
 
     limit(first, "EVERYBODY");
@@ -140,7 +141,7 @@ class PostPoliciesTest extends MastodonTest {
     close(ann, answer, true);
     reply(bob, answer);
     assertThat(v1Json(ann, "GET /v1/community/deeds", "").toString())
-        .containsOnlyOnce("closed a thread by alice (group class5b)")
+        .contains("closed a thread by alice (group class5b)")
         .contains("REOPEN_THREAD");
   }
 
@@ -160,6 +161,17 @@ class PostPoliciesTest extends MastodonTest {
         fields(json(alice, CREATE, "status", "Psst", "visibility", "private"), "id");
     assertThat(close(ann, forFollowers, false).statusCode()).isEqualTo(200);
     assertThat(refusal(tryReply(alice, forFollowers))).startsWith(CLOSED);
+  }
+
+  @Test
+  void aStreamOfPostsReportsARuleLikeAMissingPost() throws Exception {
+    String first = post(alice, "Tea");
+    close(ann, first, false);
+    var stream = cluster.parleyClient(3, "Bearer " + bob).posting("bob", 7);
+    stream.say("post { sequence: 1 text: 'x' reply_to: %s }".formatted(first));
+
+    assertThat(stream.end().toString()).contains("NOT_FOUND", "closed this thread");
+    assertThat(store.posts("bob")).isEmpty();
   }
 
   @Test
@@ -213,6 +225,7 @@ class PostPoliciesTest extends MastodonTest {
 
     String change = "PUT" + STATUS + id + "/interaction_policy";
     assertThat(as(bob, change, POLICY, "public").statusCode()).isEqualTo(404);
+    assertThat(as(bob, change, POLICY, "followers").statusCode()).isEqualTo(404);
     assertThat(as(alice, change, POLICY, "friends").statusCode()).isEqualTo(422);
     assertThat(fields(json(alice, change, POLICY, "nobody"), "quote_approval.automatic"))
         .isEqualTo("[]");

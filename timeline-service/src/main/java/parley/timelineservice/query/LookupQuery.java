@@ -227,6 +227,12 @@ final class LookupQuery {
     List<Talk> talks = query.talks();
     reply
         .addAllTalks(talks)
+        .setTalkForbidden(
+            request.getTalks().getOthersCount() > 0
+                && !reads
+                    .graph()
+                    .community()
+                    .allowsTalk(request.getCaller(), request.getTalks().getOthersList()))
         .setUnreadTalks(query.unread())
         .setTalksIncomplete(query.isIncomplete());
     if (request.getWithCommands()) {

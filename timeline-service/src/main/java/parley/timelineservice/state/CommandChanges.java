@@ -631,10 +631,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.CloseThread close) {
-    return community
-        .closure(close.index())
-        .map(closure -> ended(closure.index()))
-        .orElse(List.of(inForce()));
+    return join(
+        close.closed() ? List.of(inForce()) : List.of(),
+        ended(community.closure(close.index()).map(Community.Closure::index).orElse(0L)));
   }
 
   @Override

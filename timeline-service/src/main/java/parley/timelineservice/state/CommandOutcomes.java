@@ -576,6 +576,11 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.SetStaff set) {
+    if (format >= EntryCodec.POLICY_FORMAT
+        && !set.staff()
+        && community.staffSince(set.name()) != 0) {
+      return Outcome.DONE; // also during a suspension
+    }
     if (community.isStaff(set.name()) == set.staff()) {
       return ofUser(set.name(), false, Outcome.ALREADY_FOLLOWING);
     }
@@ -795,12 +800,17 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.CloseThread close) {
-    Optional<Community.Closure> present = community.closure(close.index());
-    if (present.isPresent() == close.closed()) {
+    String by = community.closure(close.index()).map(Community.Closure::by).orElse("");
+    if (close.closed()) {
+      // Another moderator's closure replaces the author's own, which the author could undo.
+      return by.isEmpty() || by.equals(close.author()) && !by.equals(entry.sender())
+          ? Outcome.DONE
+          : Outcome.ALREADY_FOLLOWING;
+    }
+    if (by.isEmpty()) {
       return Outcome.ALREADY_FOLLOWING;
     }
-    return WriteRule.mayModerateThread(
-            entry.sender(), close.author(), present.map(Community.Closure::by).orElse(""))
+    return WriteRule.mayModerateThread(entry.sender(), close.author(), by)
         ? Outcome.DONE
         : Outcome.INVALID_USER;
   }

@@ -408,8 +408,9 @@ public final class Community {
       invitations.use(joining, index);
       return () -> {};
     } else if (command instanceof Command.CloseThread close) {
-      closures.put(close.index(), new Closure(index, entry.sender()));
-      return () -> closures.remove(close.index());
+      Closure closure = new Closure(index, entry.sender());
+      closures.put(close.index(), closure);
+      return () -> closures.remove(close.index(), closure);
     } else if (command instanceof Command.SetAsset set) {
       assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set));
       return () -> {};

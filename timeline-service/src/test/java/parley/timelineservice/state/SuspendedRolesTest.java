@@ -55,12 +55,14 @@ class SuspendedRolesTest {
             0));
     Standing standing = Standing.MEMBER;
     boolean isStaff = false;
+    boolean wasAdministrator = false;
     for (int step = 0; step < 500; step++) {
       boolean wasCounted = counts(state);
       boolean hasLeft = false;
       if (random.nextInt(3) == 0) {
         isStaff = random.nextBoolean();
         send(new Command.SetStaff("tina", isStaff));
+        wasCounted &= isStaff || wasAdministrator;
       } else {
         standing =
             List.of(Standing.MEMBER, Standing.SUSPENDED, Standing.ADMINISTRATOR)
@@ -69,6 +71,8 @@ class SuspendedRolesTest {
         send(new Command.SetStanding("tina", standing, hasLeft));
       }
       isStaff &= standing.isMember();
+      wasAdministrator =
+          standing.isMember() ? standing == Standing.ADMINISTRATOR : wasAdministrator;
       Community community = state.graph().community();
       assertThat(community.standing("tina")).isEqualTo(standing);
       assertThat(community.isStaff("tina")).isEqualTo(isStaff);

@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import parley.frontend.error.AppErrors;
-import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -88,21 +87,13 @@ final class QuoteEndpoints {
    * policies.
    */
   static Post applyPolicy(AppRequest request, Post old) {
-    return policy(request, POLICY)
-        .filter(
-            policy ->
-                policy != old.getQuotePolicy()
-                    && !Entities.visibility(old).equals(Entities.PRIVATE))
-        .map(
-            policy ->
-                request.call(
-                    ParleyGrpc.getUpdatePostPolicyMethod(),
-                    UpdatePostPolicyRequest.newBuilder()
-                        .setAuthor(request.self())
-                        .setIndex(old.getIndex())
-                        .setQuotePolicy(policy)
-                        .build()))
-        .orElse(old);
+    UpdatePostPolicyRequest.Builder change =
+        UpdatePostPolicyRequest.newBuilder().setAuthor(request.self()).setIndex(old.getIndex());
+    policy(request, POLICY)
+        .filter(policy -> policy != old.getQuotePolicy())
+        .ifPresent(change::setQuotePolicy);
+    // Without a change, the call still checks the token and the author.
+    return request.call(ParleyGrpc.getUpdatePostPolicyMethod(), change.build());
   }
 
   /** Reads a policy; empty if the field is missing or empty. */

@@ -195,7 +195,11 @@ final class StatusEndpoints {
     StatusAudience.checkUnchanged(request, old);
     String text = GroupAddress.within(request, old).text();
     UpdatePostRequest edit = Draft.edit(request, text, old).setIndex(index).build();
-    QuoteEndpoints.applyPolicy(request, old);
+    // The policy comes first, so that it protects the new text, and streams report it with the
+    // edit.
+    if (request.has(QuoteEndpoints.POLICY)) {
+      QuoteEndpoints.applyPolicy(request, old);
+    }
     request.call(ParleyGrpc.getUpdatePostMethod(), edit);
     // Only a post that is read has its numbers, and the user's own reactions.
     return answer(request, request.post(index));

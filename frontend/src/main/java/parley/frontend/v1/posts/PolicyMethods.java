@@ -45,10 +45,9 @@ public record PolicyMethods(Pages pages) {
   public static final List<Rpc<PolicyMethods>> CALLS =
       List.of(
           Rpc.of(
-                  ParleyGrpc.getUpdatePostPolicyMethod(),
-                  "PATCH /v1/users/{author}/posts/{index}/policy",
-                  PolicyMethods::update)
-              .since(EntryCodec.POLICY_FORMAT),
+              ParleyGrpc.getUpdatePostPolicyMethod(),
+              "PATCH /v1/users/{author}/posts/{index}/policy",
+              PolicyMethods::update),
           Rpc.of(
               ParleyGrpc.getGetReplyRuleMethod(),
               "GET /v1/users/{user}/reply-rules/{index}",

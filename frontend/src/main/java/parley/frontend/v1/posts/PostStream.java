@@ -26,6 +26,7 @@ import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.StreamPostsRequest;
@@ -186,9 +187,22 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   public void onDenied(Command command, Denial why) {
     services.budget().release((Command.Post) command);
     if (state() == State.OPEN) {
-      refuse(PostingRights.refusal("post.", why));
+      refuse(refusal(why));
       loop.atEndOfTurn(acknowledge);
     }
+  }
+
+  /**
+   * Reports a rule like a missing post. A copy may have passed another host before the rule
+   * changed, and only NOT_FOUND keeps released libraries from giving its sequence to their next
+   * post.
+   */
+  private static ApiError refusal(Denial why) {
+    ApiError error = PostingRights.refusal("post.", why);
+    return why instanceof Denial.Rule rule
+        ? new ApiError(ErrorReason.POST_NOT_FOUND, error.status().getDescription())
+            .at(rule == Denial.Rule.QUOTES_LIMITED ? "post.quote_of" : "post.reply_to")
+        : error;
   }
 
   @Override

@@ -135,6 +135,10 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     /** Sends the message in the talk that was found, or begins one. */
     private TalkMessage submit(Lookup.Found found, String text, More more) {
       Optional<parley.proto.store.Talk> talk = found.reply().getTalksList().stream().findFirst();
+      // The community's rule comes first, so that a forbidden message cannot probe for secrets.
+      if (found.reply().getTalkForbidden() || talk.isPresent() && talk.get().getReadOnly()) {
+        return originalOr(forbidden());
+      }
       if (talk.isEmpty() && call.services().full().getAsBoolean()) {
         return originalOr(NO_ROOM);
       }
@@ -151,8 +155,8 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
                 "{name} can't get your messages.",
                 unreachable.get()));
       }
-      // The log names the community's rule before a block, so a suspension must not come first.
-      if (id != 0 && !talk.get().getReadOnly() && recipients().areAllInactive(others)) {
+
+      if (id != 0 && recipients().areAllInactive(others)) {
         return originalOr(UNHEARD);
       }
       CommandResult sent =

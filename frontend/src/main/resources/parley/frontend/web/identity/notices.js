@@ -54,6 +54,7 @@ function storedData() {
     t(
       'In Settings, you can download your data and delete your account. Deleted texts and files are erased, but backups and open reports keep their copies. Your username stays, and so do the records that you posted, reacted and voted.',
     ),
+    t('So do the records of whom you followed and wrote to, which poll options you chose, and your groups.'),
   ].join('\n\n');
 }
 
