@@ -178,6 +178,7 @@ dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients
 # Everybody may read what is unpacked, whatever the umask of the build was.
 packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)
 packages:
+	@scripts/debian/add_moved_pages.sh $(HOME_BUILT)/design
 	tar -czf $(PACKAGE).tar.gz --owner=0 --group=0 --mode=u=rwX,go=rX \
 	  --transform 's|^parley|parley-$(VERSION)|' \
 	  --exclude install_tools.sh --exclude scripts/debian --exclude 'cluster*.p12' -C $(dir $(HOME_BUILT)) \

@@ -21,7 +21,8 @@ cp -r "$home/lib" "$home/scripts" "$share"
 rm -rf "$share"/scripts/{container,debian,install_tools.sh,run_local.sh,start_host?.sh}
 # parley setup and operators edit these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
 cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$here/sudoers" "$share/defaults"
-cp -r "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
+cp -rH "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
+"$here/add_moved_pages.sh" "$root/usr/share/doc/parley/design"
 cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"

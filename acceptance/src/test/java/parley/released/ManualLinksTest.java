@@ -14,13 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import parley.testing.Release;
 
 class ManualLinksTest {
   private static final Path README = Release.REPOSITORY.resolve("README.md");
   private static final Path MANUAL = Release.REPOSITORY.resolve("design");
-  private static final String POINTER = "This page is now [";
   private static final Pattern LOCAL_LINK = Pattern.compile("\\]\\((?!\\w+:)([^)]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
 
@@ -42,31 +40,10 @@ class ManualLinksTest {
     for (Path page : pages()) {
       boolean isIndexed = !page.getParent().equals(MANUAL) && !page.endsWith("README.md");
       Path index = isIndexed ? page.resolveSibling("README.md") : README;
-      if (!Files.readString(page).startsWith(POINTER)) {
-        assertThat(find(LOCAL_LINK, index).map(link -> index.resolveSibling(link.split("#")[0])))
-            .as("the links of %s", index)
-            .contains(page);
-      }
+      assertThat(find(LOCAL_LINK, index).map(link -> index.resolveSibling(link.split("#")[0])))
+          .as("the links of %s", index)
+          .contains(page);
     }
-  }
-
-  /** Installed files and messages of released programs name these paths. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "operations",
-        "monitoring",
-        "upgrading",
-        "email",
-        "availability",
-        "backups",
-        "search",
-        "one-machine",
-        "https",
-        "administration"
-      })
-  void movedPageHasLeftAPointer(String page) {
-    assertThat(MANUAL.resolve(page + ".md")).content().startsWith(POINTER);
   }
 
   @Test
