@@ -24,7 +24,7 @@ import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.common.config.HostFolder;
 
-/** Tests the recovery from a lost majority, as design/operators/backups.md describes it. */
+/** Tests the recovery from a lost majority, as design/operators/recovery.md describes it. */
 interface Recoveries extends Scenario {
   Duration OPERATION_TIMEOUT = Duration.ofSeconds(120);
 

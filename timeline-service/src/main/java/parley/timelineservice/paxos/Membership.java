@@ -322,7 +322,7 @@ final class Membership {
   private String newcomersObstacle(List<String> missing) {
     String remedy =
         ". If its data disk is not mounted, stop the host and mount it. To restore a backup or"
-            + " start over, see Missing data in backups.md";
+            + " start over, see Missing data in recovery.md";
     if (config.otherVoters().isEmpty()) {
       return "its data is missing" + remedy;
     }

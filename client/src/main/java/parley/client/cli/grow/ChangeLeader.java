@@ -144,7 +144,7 @@ final class ChangeLeader {
     remaining.retainAll(plan.voters());
     if (2 * remaining.size() <= plan.voters().size()) {
       throw new UserError(
-          "without host %d, the voters %s have no majority; restore a backup instead (see backups.md)"
+          "without host %d, the voters %s have no majority; restore a backup instead (see recovery.md)"
               .formatted(change.id(), plan.voters()));
     }
     for (int voter : remaining) {
