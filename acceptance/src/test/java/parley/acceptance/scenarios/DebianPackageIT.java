@@ -54,7 +54,7 @@ class DebianPackageIT {
       set -e
       mkdir -p '%2$s/%3$s/lib'
       cd '%2$s/%3$s'
-      git -C '%1$s' archive %4$s scripts zk-conf design/operations.md README.md | tar -x
+      git -C '%1$s' archive %4$s scripts zk-conf design README.md | tar -x
       scripts/debian/build.sh . %3$s ../%3$s.deb
       """;
 
