@@ -151,7 +151,7 @@ class ProfilesIT extends SingleHost {
     ann.checkBothWidths("profile");
     assertThat(bottomOf(ann, "[data-post]")).isLessThan(680);
 
-    ann.tap("[href$=pictures]").shows("[data-post]", "Our logo").has("[data-post]", 1);
+    ann.tap("[href$=media]").shows("[data-post]", "Our logo").has("[data-post]", 1);
     ann.tap(".profile [data-menu]").checkDocument("profile-menu");
     ann.tap("[data-mute]").shows("#said", "You won’t see posts by");
     ann.open("/settings?show=muted").has("[data-user=ben]").checkDocument("settings-muted");
