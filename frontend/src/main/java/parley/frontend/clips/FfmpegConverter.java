@@ -272,7 +272,7 @@ public final class FfmpegConverter implements ClipConverter {
         throw new ApiError(
             ErrorReason.DISK_FULL, "the file can't be converted: this host has " + refusal.get());
       }
-      long cpuSeconds = (long) seconds * (hasVideo ? CPU_SECONDS_PER_VIDEO_SECOND : 1);
+      long cpuSeconds = ((long) seconds) * (hasVideo ? CPU_SECONDS_PER_VIDEO_SECOND : 1);
       String errors =
           execute(
               "ffmpeg -v error -nostdin -y -filter_complex_threads 1",
