@@ -210,6 +210,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         "/setup?step=groups",
         "/setup?step=invite",
         "/community?show=settings");
+    head.until("document.querySelector('.views').offsetHeight < 55");
     head.tap("[name=joiners][value=EVERYBODY]").submit().checkDialog("admission");
     visit(head, "/community?show=links");
     head.act("withdraw").checkDialog("withdraw");

@@ -72,6 +72,15 @@ function drawAccountNotice() {
   }
 }
 
+/** Scrolls a phone's line of tabs to the current one. */
+function revealTab() {
+  const tab = main.querySelector('.views > [aria-current]');
+  if (tab?.parentElement) {
+    const { left, width } = tab.getBoundingClientRect();
+    tab.parentElement.scrollLeft += left + (width - innerWidth) / 2;
+  }
+}
+
 /** Shows the welcome above a new member's first view. @param {View} view */
 function drawWelcome(view) {
   const isFirst = isNewcomer() && madeFor === 'reader' && !isEntrance(location) && !document.hidden;
@@ -171,6 +180,7 @@ export async function show(url, { back = false, place } = {}) {
   main.replaceChildren(view.element);
   scrollTo({ top: y, behavior: 'instant' });
   view.element.querySelector('h1')?.focus({ preventScroll: true });
+  revealTab();
   drawWelcome(view);
   drawAccountNotice();
   view.shown?.();
