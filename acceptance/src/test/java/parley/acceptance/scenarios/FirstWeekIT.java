@@ -495,7 +495,7 @@ class FirstWeekIT implements Operated {
     head.says(
         "[data-report]", "{user} reported {about}", Map.of("user", motherLabel(), "about", about));
     head.shows(".cited-rules", words.rule()).check("decisions").tap("[data-manage]");
-    head.says(".destructive [data-action=remove-account]", "Delete account")
+    head.says(".destructive:first-child [data-action=remove-account]", "Delete account")
         .says("[data-action=promote]", "Make administrator");
     assertThat(
             head.strings(

@@ -138,7 +138,10 @@ function reportRow(report) {
       showDeleted();
     }
   };
-  const manage = manageButton(about, changed, { label: rich('Manage {name}', { name: called(about) }) });
+  const manage = manageButton(about, changed, {
+    label: rich('Manage {name}', { name: called(about) }),
+    isReported: true,
+  });
   const title = rich('{user} reported {about}', { user: userLink(user), about: userLink(about) });
   const buttons = h(
     'div',

@@ -256,8 +256,8 @@ function actionsFor(user) {
 /** These stand apart, in order of severity. */
 const DESTRUCTIVE = ['demote', 'clear-profile', 'end-membership', 'suspend', 'remove-account'];
 
-/** @param {string} name */
-async function manage(name) {
+/** @param {string} name @param {boolean} isReported */
+async function manage(name, isReported) {
   const user = await call('GET', path`/v1/users/${name}`);
   const actions = actionsFor(user);
   meet([user]);
@@ -274,9 +274,10 @@ async function manage(name) {
     h(
       'form',
       { method: 'dialog', class: 'menu' },
-      ordinary,
+      !isReported && ordinary,
       destructive.length > 0 &&
         h('fieldset', { class: 'menu destructive' }, h('legend', {}, t('Restrict or delete')), destructive),
+      isReported && ordinary,
       h('button', { value: '', class: 'link' }, t('Cancel')),
     ),
   );
@@ -292,9 +293,10 @@ async function manage(name) {
  *
  * @param {string} name
  * @param {(user: Member) => void} changed gets the person after a change
+ * @param {boolean} [isReported] puts the sanctions first
  */
-export async function managePerson(name, changed) {
-  const user = await manage(name).catch(error => say(error.message));
+export async function managePerson(name, changed, isReported = false) {
+  const user = await manage(name, isReported).catch(error => say(error.message));
   if (user) {
     tell('outdated');
     changed(user);
@@ -306,13 +308,13 @@ export async function managePerson(name, changed) {
  *
  * @param {string} name
  * @param {(user: Member) => void} changed
- * @param {{label?: (Node | string)[], look?: string}} [options] a label must name the person
+ * @param {{label?: (Node | string)[], look?: string, isReported?: boolean}} [options] a label must name the person
  */
-export function manageButton(name, changed, { label, look = '' } = {}) {
+export function manageButton(name, changed, { label, look = '', isReported } = {}) {
   const attributes = {
     class: `for-administrators ${look}`,
     'data-manage': name,
-    onclick: () => managePerson(name, changed),
+    onclick: () => managePerson(name, changed, isReported),
   };
   // Voice control needs the visible text within the accessible name, in every language.
   const content = label ?? [t('Manage'), h('span', { class: 'unseen' }, ' ', nameLabel(name))];
