@@ -122,6 +122,10 @@ class WritingIT extends SingleHost {
     ann.call("POST", "/v1/groups", "{'user': 'ann1', 'group': 'band1', 'displayName': 'Хор'}");
     ann.load("/groups/band1").has(".group").write("Концерт");
 
+    choose(Files.writeString(folder.resolve("photo1.heic"), "This is no picture."));
+    ann.shows(".attachments .problem", "as a JPEG").lacks(".attachments textarea");
+    ann.lacks(".attachments .reminder:not(:empty)").act("remove-picture");
+
     choose(Files.writeString(folder.resolve("text1.mp4"), "This is no video. ".repeat(200_000)));
     ann.shows(".attachments .problem", "can’t read this kind of file").has(".primary:disabled");
     ann.act("remove-picture").reader().run(HOLD_POLLS);

@@ -230,6 +230,7 @@ export class Attachments {
       item.note.textContent = item.read.isStill ? t('It won’t move: people see this picture of it.') : '';
       say(t('Picture uploaded'), true);
     } catch (error) {
+      item.element.querySelector('textarea').hidden = !item.read;
       this.#fail(item, error, item.read && (() => this.#upload(item, file)));
     }
     item.progress.hidden = true;
@@ -242,7 +243,7 @@ export class Attachments {
     this.#items.splice(this.#items.indexOf(item), 1);
     item.element.remove();
     this.#changed();
-    next?.querySelector('textarea').focus();
+    next?.querySelector('textarea:not([hidden]), button').focus();
   }
 
   #show(item, preview) {
@@ -291,7 +292,7 @@ export class Attachments {
   }
 
   #draw() {
-    const silent = this.#items.filter(item => !item.isClip && !item.description.trim()).length;
+    const silent = this.#items.filter(item => !item.isClip && !item.problem && !item.description.trim()).length;
     this.#reminder.textContent = silent
       ? t('{count, plural, one {# picture without a description} other {# pictures without a description}}', {
           count: silent,

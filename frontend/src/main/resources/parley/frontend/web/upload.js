@@ -105,6 +105,11 @@ export async function readPicture(file, crop = undefined) {
   try {
     await image.decode();
   } catch {
+    if (/^image\/hei[cf]/.test(file.type) || /\.hei[cf]$/i.test(file.name)) {
+      throw new Error(
+        t('This browser can’t read HEIC photos. Export the photo as a JPEG in your photo app, and add that file.'),
+      );
+    }
     throw new Error(
       file.name
         ? t('This browser can’t read {file} as a picture.', { file: file.name })
