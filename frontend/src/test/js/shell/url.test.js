@@ -6,7 +6,7 @@ import { Browser } from '../browser.js';
 const EXAMPLES = new URL('../../../../../proto/src/test/resources/parley/log/links.txt', import.meta.url);
 
 const tab = new Browser().open();
-const { linksIn } = await tab.load('links.js');
+const { linked, linksIn } = await tab.load('links.js');
 const { webLink } = await tab.load('shell/url.js');
 
 /** @param {string} written */
@@ -35,4 +35,17 @@ test('the whole true host is visible', () => {
   assert.equal(visible('https://evil.example\\@bank.example'), 'evil.example\\@bank.example');
   assert.equal(visible('https://b\u0430nk.example'), 'xn--bnk-6cd.example');
   assert.equal(visible('http://2130706433/'), '127.0.0.1/');
+});
+
+test('only a whole email address becomes a link', () => {
+  for (const [text, expected] of [
+    ["Ask a.b+c@mail.example.org, or (o'neil@example.org).", "mailto:a.b+c@mail.example.org mailto:o'neil@example.org"],
+    ['ann@example.org?bcc=eve@example.org', 'mailto:ann@example.org'],
+    ['https://example.org/ann@example.org', 'https://example.org/ann@example.org'],
+    ['@bob@elsewhere.example jürgen@example.org ann@mail.schüler.example 3@4.50', ''],
+  ]) {
+    const parts = linked(text, []);
+    assert.equal(parts.flatMap(part => part.getAttribute?.('href') ?? []).join(' '), expected);
+    assert.equal(parts.map(part => part.textContent ?? part).join(''), text);
+  }
 });

@@ -96,12 +96,13 @@ class ReadingIT extends SingleHost {
     Object plan =
         finn.call("POST", "/v1/groups/crew/posts", inGroup.formatted("Plan", 0)).get("index");
     finn.call("POST", "/v1/groups/crew/posts", inGroup.formatted("Details", plan));
-    String noise = say("emil", "Buy oars");
+    String noise = say("emil", "Buy oars from shop@example.org");
     String links = say("dora", "See " + LONG_URL + " and www.example.org.");
     String thanks = reply("emil", "Thanks", links);
 
     finn.load("/groups/crew").has(".continued + .below-parent");
     finn.open("/").has(article(links) + " [href='https://www.example.org']");
+    finn.has(article(noise) + " [href='mailto:shop@example.org']");
     List<String> likeColumns =
         finn.strings(
             """

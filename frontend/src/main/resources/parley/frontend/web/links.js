@@ -26,6 +26,13 @@ const NAME = String.raw`${NAME_START}(?<name>[\w.\-]+)(?![.\-]|:\/\/|${MORE_WORD
 const TAG_START = String.raw`(?<!(?![\uFE00-\uFE0F\u20E3])[\p{L}\p{M}\p{N}_&\/#\uFF03])[#\uFF03]`;
 const TAG = String.raw`${TAG_START}(?=[\p{N}_]*\p{L})[${TAG_LETTER}${TAG_JOINER}]*[${TAG_LETTER}](?![${TAG_LETTER}]|:\/\/)`;
 
+/** Matches only whole ASCII addresses. `@bob@example.org` is an account on another server. */
+const EMAIL = new RegExp(
+  String.raw`(?<![@\uFF20.+%=&\/\-]|\w['’]|${MORE_WORD})` +
+    String.raw`(\w[\w.+'\-]{0,63}@(?:[A-Za-z\d\-]{1,63}\.){1,8}[A-Za-z]{2,63})(?!@|[.\-]?(?:${MORE_WORD}))`,
+  'u',
+);
+
 const PUNCTUATION = /(?![/#%&*@\\])[\p{Po}\p{Pi}\p{Pf}]/u;
 const EMPHASIS = /(?<![\w@\uFF20])_/;
 const USUAL_NAME = /^\w+(?:[.-]\w+)*$/;
@@ -137,12 +144,18 @@ export function linked(text, mentions) {
   for (const link of linksIn(text, userOf)) {
     const element = elementOf(link);
     if (element) {
-      nodes.push(text.slice(end, link.start), element);
+      nodes.push(...withEmailLinks(text.slice(end, link.start)), element);
       end = link.start + link.text.length;
     }
   }
-  return [...nodes, text.slice(end)];
+  return [...nodes, ...withEmailLinks(text.slice(end))];
 }
+
+/** Makes links of the email addresses in a text. Hosts do not treat them as links. @param {string} text */
+const withEmailLinks = text =>
+  (text.includes('@') ? text.split(EMAIL) : [text]).map((part, at) =>
+    at % 2 ? h('a', { href: `mailto:${part}`, dir: 'ltr', translate: 'no' }, part) : part,
+  );
 
 function elementOf({ text, user }) {
   if (user || /^[#\uFF03]/.test(text)) {
