@@ -47,6 +47,8 @@ class ArrivalIT extends SingleHost {
         "POST", "/v1/users/ben/posts", "{'requestId': '1', 'text': 'Calm water today #rowing'}");
     post("carla", "'text': 'Who repairs the #rowboat? #rowing #cake'");
     operate("PUT", "/v1/users/ben/standing", "{'standing': 'ADMINISTRATOR'}");
+    operate("POST", "/v1/users", "{'name': 'coach', 'password': '%s'}".formatted(PASSWORD));
+    ben.call("PUT", "/v1/users/coach/staff", "{'staff': true}");
     ben.call(
         "POST",
         "/v1/users/ben/posts",
@@ -77,7 +79,7 @@ class ArrivalIT extends SingleHost {
   private static void follow(Phone nora) throws Exception {
     nora.open("/welcome").has(".recent-posts [data-post]", 2);
     assertThat(nora.strings(TEXTS, ".suggested .person .handle"))
-        .containsExactly("@ben", "@carla", "@crew");
+        .containsExactly("@coach", "@ben", "@carla", "@crew");
     List<String> before = nora.strings(ROW_POSITIONS);
     nora.tap("[data-follow=carla]").has("[data-following=true]");
     nora.act("join").says("[data-group=crew]", "member").checkDocument("first-run-followed");
@@ -85,7 +87,7 @@ class ArrivalIT extends SingleHost {
 
     nora.load("/").shows("[data-post]", "Who repairs").lacks(".recent-posts");
     assertThat(nora.requests()).noneMatch(request -> request.matches(".* /v1/posts(\\?.*)?"));
-    nora.open("/welcome").has("[data-follow]", 1).lacks("[data-group]");
+    nora.open("/welcome").has("[data-follow]", 2).lacks("[data-group]");
   }
 
   private static void searchForTags(Phone nora) throws Exception {

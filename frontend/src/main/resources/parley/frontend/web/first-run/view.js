@@ -5,7 +5,7 @@ import { groupRow, redrawGroupRows } from '../group/directory.js';
 import { hasRole } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { call, query } from '../net.js';
-import { avatar, introduce, learnFollows, personRow } from '../people.js';
+import { avatar, introduce, isAdministrator, learnFollows, personRow } from '../people.js';
 import { me, token } from '../session.js';
 import { recentPosts } from './recent.js';
 
@@ -20,13 +20,24 @@ const listed = address =>
     error.outdated || error.status === 400 || error.reason === 'UPGRADE_PENDING' ? {} : Promise.reject(error),
   );
 
+/** @param {Record<string, any>} user */
+const rankOf = user => (user.staff ? 0 : isAdministrator(user.name) ? 1 : 2);
+
+/** Returns staff first, even if they have not posted. */
 async function suggestedPeople() {
-  /** @type {{users?: Record<string, any>[]}} */
-  const { users = [] } = await listed(`/v1/users${query({ order: 'SUGGESTED', pageSize: 20, viewer: me() })}`);
+  /** @type {{users?: Record<string, any>[]}[]} */
+  const pages = await Promise.all(
+    [{ order: 'SUGGESTED' }, { staff: true }].map(filter =>
+      listed(`/v1/users${query({ ...filter, pageSize: 20, viewer: me() })}`),
+    ),
+  );
+  const users = [...new Map(pages.flatMap(page => page.users ?? []).map(user => [user.name, user])).values()];
   learnFollows(users);
   // Hosts know whom to leave out only if the reader has a token.
   return users
     .filter(user => user.name !== me() && !user.followedByViewer && !user.requestedByViewer && !user.mutedByViewer)
+    .filter(user => !user.blockedByViewer)
+    .sort((a, b) => rankOf(a) - rankOf(b))
     .slice(0, PEOPLE_MAX);
 }
 
