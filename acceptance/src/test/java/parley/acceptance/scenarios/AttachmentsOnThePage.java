@@ -45,11 +45,15 @@ interface AttachmentsOnThePage extends Operated {
       pollster.usePhone();
       writePoll(pollster);
       elector.goTo("/@pollster");
+      assertThat(elector.await("form.poll").getText()).doesNotContain("%");
+      elector.choose("[data-action=show-results]");
+      elector.awaitShown("0 votes");
       elector.choose("[data-action=vote]");
       elector.awaitShown("Choose an option first.");
       elector.fill(".poll [type=radio]", Keys.ARROW_DOWN.toString());
       pollster.fill(".poll [type=radio]", " \n");
       pollster.awaitFocus(".poll-summary p");
+      pollster.awaitShown("100%");
       elector.awaitShown("1 person has voted. The poll ends in 3 days.");
       elector.awaitFocus(".poll [value='1']:checked");
       elector.assertAccessible();

@@ -32,6 +32,8 @@ export class Ballot {
   selected = [];
   /** Whether the post was deleted, or the reader has lost access to it. */
   isGone = false;
+  /** Whether the reader has asked for the results before voting. */
+  wantsResults = false;
 
   /**
    * @param {string} index
@@ -48,6 +50,10 @@ export class Ballot {
 
   get acceptsVote() {
     return !(this.hasVoted || this.poll.ended || this.isGone);
+  }
+
+  get showsResults() {
+    return !this.poll.totalsHidden && (this.wantsResults || !this.acceptsVote);
   }
 
   /** Loads the results if they can still change. After a failure, the last results remain. */

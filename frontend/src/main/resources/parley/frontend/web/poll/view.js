@@ -78,13 +78,14 @@ function optionRow(ballot, position, lang) {
     h('span', { class: 'poll-result' }, votes, ' ', percent),
   );
   function draw() {
-    const { options, voterCount, totalsHidden, ownChoices = [] } = ballot.poll;
+    const { options, voterCount, ownChoices = [] } = ballot.poll;
+    const isHidden = !ballot.showsResults;
     const { voteCount = 0 } = options[position];
-    const share = voterCount ? voteCount / voterCount : 0;
+    const share = voterCount && !isHidden ? voteCount / voterCount : 0;
     input.hidden = input.disabled = !(ballot.acceptsVote && token());
     own.hidden = !ownChoices.includes(position);
-    setText(votes, totalsHidden ? '' : t('{count, plural, one {# vote} other {# votes}}', { count: voteCount }));
-    setText(percent, totalsHidden ? '' : formatNumber(share, { style: 'percent' }));
+    setText(votes, isHidden ? '' : t('{count, plural, one {# vote} other {# votes}}', { count: voteCount }));
+    setText(percent, isHidden ? '' : formatNumber(share, { style: 'percent' }));
     element.style.setProperty('--share', share);
   }
   return { element, input, draw };
@@ -97,6 +98,11 @@ function optionRow(ballot, position, lang) {
 function votingForm(ballot, language) {
   const rows = ballot.poll.options.map((_, position) => optionRow(ballot, position, language));
   const button = h('button', { 'data-action': 'vote' });
+  const reveal = h(
+    'button',
+    { type: 'button', class: 'link', 'data-action': 'show-results', onclick: showResults },
+    t('Show results'),
+  );
   const hint = h('span');
   const voters = h('span');
   const end = h('span', { title: exactly(ballot.poll.endTime) });
@@ -115,6 +121,7 @@ function votingForm(ballot, language) {
     setText(hint, hintText(ballot));
     setText(voters, votersText(ballot.poll));
     setText(end, endText(ballot));
+    reveal.hidden = ballot.showsResults || Boolean(ballot.poll.totalsHidden);
     withheld.hidden = !ballot.poll.totalsHidden;
     if (hadFocus && button.hidden && document.activeElement !== summary) {
       summary.focus({ preventScroll: true });
@@ -135,6 +142,12 @@ function votingForm(ballot, language) {
     }
   }
 
+  function showResults() {
+    ballot.wantsResults = true;
+    summary.focus({ preventScroll: true });
+    draw();
+  }
+
   function onchange() {
     ballot.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
   }
@@ -143,7 +156,7 @@ function votingForm(ballot, language) {
     'form',
     { class: 'poll', onsubmit, onchange },
     h('fieldset', { 'aria-label': t('Poll') }, ...rows.map(row => row.element)),
-    h('div', { class: 'poll-summary' }, summary, button),
+    h('div', { class: 'poll-summary' }, summary, button, reveal),
   );
   refreshers.set(form, () => ballot.refresh().then(draw));
   draw();
