@@ -77,6 +77,9 @@ interface Messages extends Scenario {
       signOutWithUnsentMessages(desk);
       enter(desk, "noa", false);
       desk.awaitMessages(QUESTION, "Yes");
+      desk.run("addEventListener('copy', event => window.copied = event.target.value)");
+      desk.choose("[data-action=copy-text]");
+      assertThat(desk.run("return window.copied")).isEqualTo(QUESTION);
       desk.choose("[data-action=leave]");
       desk.choose("dialog [data-action=confirm]");
       desk.awaitShown("No messages yet.");

@@ -5,6 +5,7 @@ import { report } from './moderation.js';
 import { call, isCut, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { avatar, displayName, nameLabel, nameLink } from './people.js';
+import { copyText } from './post/menu.js';
 import { contentOf } from './post/post.js';
 import { me, tell } from './session.js';
 import { actionMenu, menuItem } from './shell/menu.js';
@@ -78,13 +79,17 @@ export function messageElement(message) {
   const [action, label, onclick] = isOwn
     ? ['remove', t('Delete message'), () => remove(message)]
     : ['report', t('Report message'), () => report(author, message, 'message')];
+  const copy = () => say(copyText(message.text) ? t('Copied.') : t('This browser can’t copy the text.'));
   return h(
     'article',
     { class: isOwn ? 'message own' : 'message', 'data-message': index, tabindex: '-1' },
     !isOwn && avatar(author),
     h('header', {}, isOwn ? h('span', { class: 'unseen' }, t('You')) : nameLink(author), time),
     bubbleOf(message, referenceOf(message)),
-    actionMenu(menuItem(action, action, label, onclick, { class: isOwn ? 'danger' : 'if-administered' })),
+    actionMenu(
+      message.text ? menuItem('copy-text', 'document', t('Copy'), copy) : null,
+      menuItem(action, action, label, onclick, { class: isOwn ? 'danger' : 'if-administered' }),
+    ),
   );
 }
 

@@ -32,18 +32,23 @@ async function remove(post) {
   }
 }
 
-/** Copies a selection, because pages without HTTPS have no `navigator.clipboard`. @param {string} url */
-function copyLink(url) {
+/** Copies a selection, because pages without HTTPS have no `navigator.clipboard`. @param {string} text */
+export function copyText(text) {
   const focused = /** @type {HTMLElement | null} */ (document.activeElement);
-  const field = h('textarea', { class: 'unseen', readonly: true }, url);
+  const field = h('textarea', { class: 'unseen', readonly: true }, text);
   field.style.position = 'fixed';
   document.body.append(field);
   field.focus({ preventScroll: true });
-  field.setSelectionRange(0, url.length);
+  field.setSelectionRange(0, text.length);
   const isCopied = document.execCommand('copy');
   field.remove();
   focused?.focus({ preventScroll: true });
-  say(isCopied ? t('Link copied') : t('This browser can’t copy the link: {link}', { link: url }));
+  return isCopied;
+}
+
+/** @param {string} url */
+function copyLink(url) {
+  say(copyText(url) ? t('Link copied') : t('This browser can’t copy the link: {link}', { link: url }));
 }
 
 /** @param {Post} post */
