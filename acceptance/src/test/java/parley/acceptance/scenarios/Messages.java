@@ -42,7 +42,10 @@ interface Messages extends Scenario {
       lea.awaitFocus("[name=to]");
       lea.press("max, noa, " + Keys.ENTER + QUESTION + SEND);
       lea.awaitFocus(".talk textarea");
-      lea.awaitShown("Only max and noa can read this.");
+      lea.awaitMessages(QUESTION);
+      assertThat(lea.await("[data-readers]").isDisplayed()).isFalse();
+      awaitInMenu(lea, "Only max and noa can read this.");
+      lea.press("r");
       desk.await(UNREAD);
       phone.await(UNREAD);
 
@@ -84,13 +87,19 @@ interface Messages extends Scenario {
       desk.choose("dialog [data-action=confirm]");
       desk.awaitShown("No messages yet.");
       lea.awaitShown("noa left the conversation");
-      lea.awaitShown("Only max can read this.");
+      awaitInMenu(lea, "Only max can read this.");
       lea.awaitMessages(QUESTION, "Yes");
 
       phone.runAsync("await (await import('/net.js')).call('DELETE', '/v1/users/max');");
       lea.awaitMessages(QUESTION);
       lea.awaitShown("Nobody else is here any more.");
     }
+  }
+
+  private static void awaitInMenu(Reader reader, String text) {
+    reader.choose(".talk > header [data-menu]");
+    reader.awaitShown(text);
+    reader.press(Keys.ESCAPE.toString());
   }
 
   private static void signOutWithUnsentMessages(Reader reader) {

@@ -113,6 +113,7 @@ class WritingIT extends SingleHost {
     useDocuments(message);
     send(message, "send");
     ann.shows(".message", "Written in message").has(".message .pictures img", 1);
+    ann.shows(".talk .talk-row[aria-current]", "You:").checkDocument("two-panes");
   }
 
   @Test

@@ -11,7 +11,7 @@ import { recall } from './storage.js';
 const NAMED_MAX = 4;
 
 /** Returns the words that say who can read a message. */
-function readersWords({ people, hiddenPeople = 0 }) {
+export function readersWords({ people, hiddenPeople = 0 }) {
   const number = people.length + hiddenPeople;
   const who = !number
     ? [t('Only the people you name can read this.')]
@@ -43,7 +43,7 @@ export const dropDraft = talk => rememberOwn(draftKey(talk), null);
  */
 export function messageForm({ talk, destination, done = () => {} }) {
   const key = draftKey(talk);
-  const readers = h('span');
+  const readers = h('span', { 'data-readers': true });
   const enterSends = !matchMedia('(pointer: coarse)').matches; // a phone's keyboard has no Shift+Enter
   const hint = enterSends && h('span', { 'data-enter-hint': true }, t('Enter sends. Shift+Enter starts a new line.'));
   const attachments = attachmentsOf({ open: key });

@@ -3,7 +3,7 @@ import { community, refreshCommunity } from './community.js';
 import { ask, h, icon, say } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { facesOf, othersOf, unsentMessageList } from './message.js';
-import { dropDraft, messageForm } from './message-form.js';
+import { dropDraft, messageForm, readersWords } from './message-form.js';
 import { isAtEnd, MessageLog, toEnd } from './message-log.js';
 import { reportSomeoneButton } from './moderation.js';
 import { call, inTurn, path, query, unlessGone } from './net.js';
@@ -96,6 +96,7 @@ export async function talkView(index, go) {
   const faces = h('span', { class: 'large-only' });
   const heading = h('h1', { tabindex: '-1' });
   const remarks = h('div');
+  const readers = h('p');
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const form = messageForm({
     talk: id,
@@ -122,6 +123,7 @@ export async function talkView(index, go) {
       actionMenu(
         menuItem('hide', 'remove', t('Hide conversation'), () => hide(id, go).catch(error => say(error.message))),
         menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' }),
+        readers,
       ),
     ),
     h('div', { class: 'messages' }, log.element, remarks, unsent),
@@ -146,6 +148,7 @@ export async function talkView(index, go) {
     talk = page.talk;
     form.hidden = !talk.people.length || (Boolean(talk.readOnly) && !form.hasDraft());
     form.drawReaders(talk);
+    readers.replaceChildren(...(talk.people.length ? readersWords(talk) : []));
     drawDeleted(page);
   }
 
@@ -274,6 +277,7 @@ export async function talkView(index, go) {
   }
   return {
     title: t('Conversation'), // browsers keep titles in their history, so it names nobody
+    id,
     element,
     keys: { r: write, '.': reveal },
     shown: () => {

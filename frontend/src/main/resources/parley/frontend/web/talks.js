@@ -15,6 +15,8 @@ import { talkView } from './talk.js';
 import { timeOf } from './text.js';
 
 const PAGE = 50;
+/** The width from which messages.css has room for two panes. */
+const WIDE = '(min-width: 79rem)';
 
 const talksAddress = () => path`/v1/users/${me()}/talks`;
 
@@ -23,7 +25,28 @@ export function messagesView({ part, to = '', go }) {
   if (!token()) {
     return passwordView();
   }
-  return !part ? listView(go) : part === 'new' ? newView(namesIn(to), go) : talkView(part, go);
+  return !part ? listView(go) : part === 'new' ? newView(namesIn(to), go) : talkWithList(part, go);
+}
+
+/**
+ * Creates the view of a talk. Only a wide window loads the list beside it.
+ *
+ * @param {string} index
+ * @param {Function} go
+ */
+async function talkWithList(index, go) {
+  const talk = await talkView(index, go);
+  if (!matchMedia(WIDE).matches) {
+    return talk;
+  }
+  const list = listView(go, talk.id);
+  talk.element.append(list.element);
+  return {
+    ...talk,
+    ready: list.ready,
+    shown: () => [talk, list].forEach(view => view.shown()),
+    end: () => [talk, list].forEach(view => view.end()),
+  };
 }
 
 /** Returns the others whom a text such as "@bob, carol" names, each once. */
@@ -101,7 +124,8 @@ async function loadTalks(number) {
   return { talks: [...talks.values()], hasMore: Boolean(pageToken) };
 }
 
-function listView(go) {
+/** @param {Function} go @param {string} [current] the talk beside which the list stands */
+function listView(go, current) {
   const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, t('Loading…')));
   const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, t('Show more'));
   const unsent = unsentMessageList(() => true);
@@ -119,11 +143,12 @@ function listView(go) {
   });
 
   function draw(talks) {
-    const focused = document.activeElement.closest('[data-talk]');
+    const focused = document.activeElement.closest('.talk-row');
     rows = new Map(
       talks.map(talk => [JSON.stringify(talk), talk]).map(([key, talk]) => [key, rows.get(key) ?? talkRow(talk)]),
     );
     const shown = [...rows.values()];
+    shown.find(row => row.dataset.talk === current)?.setAttribute('aria-current', 'true');
     [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
     shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
     if (!shown.length) {
@@ -149,21 +174,18 @@ function listView(go) {
     t('New message'),
   );
   const rule = messageRuleNotice(isOff => (begin.hidden = isOff));
-  const element = h(
-    'div',
-    { class: 'talks' },
-    h(
-      'header',
-      {},
-      h('h1', { tabindex: '-1' }, t('Messages')),
-      begin,
-    ),
-    rule,
-    unsent,
-    list,
-    more,
-    loadRuleNotice(),
-  );
+  const element = current
+    ? h('nav', { class: 'talks', 'aria-label': t('All messages') }, h('header', {}, begin), list, more)
+    : h(
+        'div',
+        { class: 'talks' },
+        h('header', {}, h('h1', { tabindex: '-1' }, t('Messages')), begin),
+        rule,
+        unsent,
+        list,
+        more,
+        loadRuleNotice(),
+      );
   let isStale = false;
   const changed = () => (element.isConnected ? refresh() : (isStale = true));
   const ready = refresh();

@@ -37,7 +37,7 @@ const KEYS = [
 
 /** Moves to the next or previous post. Starts with the first one on the screen. @param {1 | -1} by */
 function step(by) {
-  const articles = [...main.querySelectorAll('article')];
+  const articles = [...main.querySelectorAll('article')].filter(article => !article.closest('nav'));
   const at = articles.findLastIndex(article => article.contains(document.activeElement));
   const next = at < 0 ? articles.find(article => article.getBoundingClientRect().top >= 0) : articles[at + by];
   next?.focus({ preventScroll: true });
