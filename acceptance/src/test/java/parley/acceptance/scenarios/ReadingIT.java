@@ -100,6 +100,7 @@ class ReadingIT extends SingleHost {
     String links = say("dora", "See " + LONG_URL + " and www.example.org.");
     String thanks = reply("emil", "Thanks", links);
 
+    finn.load("/public").has(article(links) + " + .below-parent[data-author=emil]");
     finn.load("/groups/crew").has(".continued + .below-parent");
     finn.open("/").has(article(links) + " [href='https://www.example.org']");
     finn.has(article(noise) + " [href='mailto:shop@example.org']");

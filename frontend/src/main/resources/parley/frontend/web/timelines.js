@@ -36,7 +36,7 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
   };
   const options = { label, load, nothing, render: post => postElement(post, { context }) };
   const isHidden = post => isFilteredOut(post, context);
-  const feed = context === 'HOME' ? new ConversationFeed({ ...options, source, isHidden }) : new Feed(options);
+  const feed = context !== 'ACCOUNT' ? new ConversationFeed({ ...options, source, isHidden }) : new Feed(options);
   const posted = ({ detail }) =>
     (detail.group ? detail.group === group : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
