@@ -166,3 +166,10 @@ for (const [version, header] of [['0.4-SNAPSHOT', 'groups'], ['0.1.0-SNAPSHOT']]
     assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], header]);
   });
 }
+
+test('twelve groups of a member differ in colour', async () => {
+  const page = await open(['group/memberships.js']);
+  const groups = [...'amybnzcodpeq'].map(name => ({ ...CHOIR, name }));
+  await learn(page, { groups });
+  assert.equal(new Set(groups.map(({ name }) => page.groupTone(name))).size, 12);
+});

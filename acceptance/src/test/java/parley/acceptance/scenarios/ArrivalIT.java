@@ -19,15 +19,16 @@ class ArrivalIT extends SingleHost {
 
   @Test
   void aNewMemberFindsHerWay() throws Exception {
-    fillCommunity();
+    Phone ben = fillCommunity();
     Phone nora = join();
     seeAnEmptyHome(nora);
     follow(nora);
     searchForTags(nora);
     navigate(nora);
+    readAGroupInHome(ben, nora);
   }
 
-  private void fillCommunity() throws Exception {
+  private Phone fillCommunity() throws Exception {
     Phone ben = member("ben");
     ben.call(
         "POST", "/v1/groups", "{'user': 'ben', 'group': 'crew', 'displayName': 'Saturday crew'}");
@@ -53,6 +54,7 @@ class ArrivalIT extends SingleHost {
         "POST",
         "/v1/users/ben/posts",
         "{'requestId': '2', 'text': 'The boathouse opens at six', 'announce': true}");
+    return ben;
   }
 
   private Phone join() throws Exception {
@@ -99,6 +101,16 @@ class ArrivalIT extends SingleHost {
         .containsExactlyInAnyOrder("#rowing", "#rowboat");
     nora.checkBothWidths("tag-search").tap(".tag-links [href='/tags/rowboat']");
     nora.shows("h1", "#rowboat").has("[data-post]", 1).act("bookmark");
+  }
+
+  private static void readAGroupInHome(Phone ben, Phone nora) throws Exception {
+    ben.call(
+        "POST",
+        "/v1/groups/crew/posts",
+        "{'post': {'author': 'ben', 'requestId': 'crew', 'text': 'We start at nine'}}");
+    nora.load("/people").has("[data-unread-groups]");
+    nora.open("/").shows(".group-mark + .content", "We start at nine");
+    nora.checkBothWidths("group-post").lacks("[data-unread-groups]");
   }
 
   private static void navigate(Phone nora) throws Exception {

@@ -161,6 +161,7 @@ interface GroupsOnThePage extends Operated {
   private static void moderateAndRemove(Reader tutor, Reader father) throws IOException {
     father.choose("main .views a");
     father.awaitShown("I bring cake");
+    father.await("[data-unread-in=class5b]:empty"); // Home has not shown the last post
     tutor.choose("[data-author=father] [data-action=moderate]");
     tutor.choose(Communities.CONFIRM);
     tutor.awaitShown("Post deleted");

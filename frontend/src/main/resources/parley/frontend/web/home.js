@@ -4,10 +4,10 @@ import { Announcements } from './announcement/section.js';
 import { composer } from './composer.js';
 import { h, say } from './dom.js';
 import { placeOf } from './feed.js';
-import { groupNamed } from './group/memberships.js';
+import { groupNamed, saveChoices } from './group/memberships.js';
 import { rich, t } from './i18n/translate.js';
 import { listen, wanted } from './inbox.js';
-import { call, path, query } from './net.js';
+import { call, isCut, path, query } from './net.js';
 import { recognize } from './outbox.js';
 import { isFilteredOut } from './personal/matches.js';
 import { postElement, postsFrom, refreshNumbers } from './post/post.js';
@@ -36,6 +36,23 @@ function missedPosts(count, areMore, time) {
   return time
     ? t('{count, plural, one {# post since {time}} other {# posts since {time}}}', { count, time })
     : t('{count, plural, one {# post since your last visit} other {# posts since your last visit}}', { count });
+}
+
+/** Marks each group as read up to its newest post on the screen, as the group's own view does. @param {Element} list */
+function markGroupsRead(list) {
+  const newest = new Map();
+  for (const mark of list.querySelectorAll('[data-post] > [data-group-mark]')) {
+    const { name, unreadCount, readIndex = 0 } = groupNamed(mark.dataset.groupMark);
+    const { post, author } = mark.parentElement.dataset;
+    // The reader's own post may stand above others that still wait.
+    if (unreadCount && author !== me() && Number(post) > Number(newest.get(name) ?? readIndex)) {
+      const { top, bottom } = mark.parentElement.getBoundingClientRect();
+      if (bottom > 0 && top < innerHeight) {
+        newest.set(name, post);
+      }
+    }
+  }
+  newest.forEach((readIndex, name) => saveChoices(name, { readIndex }).catch(() => {})); // the next call tries again
 }
 
 /** The home view. `onwaiting` gets the number of posts that wait to be shown. */
@@ -162,6 +179,9 @@ export function homeView({ place, onwaiting }) {
   /** Tells the cluster how far the reader has come, for other devices. */
   const marking = setInterval(() => {
     const seen = feed.element.isConnected && !document.hidden && feed.readIndex;
+    if (seen && !isCut()) {
+      markGroupsRead(feed.element);
+    }
     if (seen > readIndex) {
       readIndex = seen;
       call('PUT', `${address}/read`, { body: { index: String(seen) } }).catch(() => {}); // the next attempt includes it

@@ -39,8 +39,8 @@ function unsentPost(entry) {
         entry.state === 'refused' ? t('not posted') : isCut() ? t('waiting for connection') : t('sending'),
       ),
     ),
-    contentOf(entry),
     audienceMark(entry),
+    contentOf(entry),
     entry.state === 'refused' &&
       h(
         'p',

@@ -2,7 +2,7 @@
 
 import { h } from '../dom.js';
 import { t } from '../i18n/translate.js';
-import { byline, labels, postAddress } from '../post/labels.js';
+import { audienceMark, byline, labels, postAddress } from '../post/labels.js';
 import { currentContent } from '../post/post.js';
 import { hear } from '../session.js';
 import { receiptRow } from './receipts.js';
@@ -63,6 +63,7 @@ export class Announcements {
       'article',
       { class: 'announcement', 'data-announcement': post.index, 'data-opens': postAddress(post), tabindex: '-1' },
       byline(post),
+      audienceMark(post),
       currentContent(post, edited),
       labels(post, edited),
       receiptRow(post),

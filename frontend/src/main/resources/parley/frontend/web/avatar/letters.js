@@ -5,10 +5,19 @@ import { locale } from '../i18n/translate.js';
 const LETTER = /(?!\p{DI})[\p{L}\p{Nd}]\p{M}{0,2}/u;
 const CLASS_NUMBER = /^\p{Nd}{1,2}\p{L}?$/u;
 
-/** Returns the CSS class of a name's colour. LetterAvatar.java computes the same for apps. @param {string} name */
-export function toneOf(name) {
+const TONES = 12;
+
+/**
+ * Returns the CSS class of a name's colour. LetterAvatar.java computes the same first choice for apps.
+ *
+ * @param {string} name
+ * @param {string[]} [taken] classes to avoid while others are free
+ */
+export function toneOf(name, taken = []) {
   const hash = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 9973, 7);
-  return `tone-${hash % 12}`;
+  // Steps of five reach all tones, and skip the similar neighbours.
+  const tones = Array.from({ length: TONES }, (_, step) => `tone-${(hash + 5 * step) % TONES}`);
+  return tones.find(tone => !taken.includes(tone)) ?? tones[0];
 }
 
 /**

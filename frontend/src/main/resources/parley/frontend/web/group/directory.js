@@ -1,5 +1,5 @@
 /** The view in which people find, join and create groups. */
-import { groupLetters, toneOf } from '../avatar/letters.js';
+import { groupLetters } from '../avatar/letters.js';
 import { communityKnown } from '../community.js';
 import { actionButton, choice, field, form, h, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed } from '../feed.js';
@@ -11,6 +11,7 @@ import { searchForm } from '../timelines.js';
 import { groupAddress, unreadBadge } from './labels.js';
 import {
   groupNamed,
+  groupTone,
   isManager,
   isMember,
   join,
@@ -33,7 +34,11 @@ export function signInNotice() {
 
 /** @param {Group} group */
 export const groupIcon = group =>
-  h('span', { class: `group-icon ${toneOf(group.name)}`, 'aria-hidden': 'true', translate: 'no' }, groupLetters(group));
+  h(
+    'span',
+    { class: `group-icon ${groupTone(group.name)}`, 'aria-hidden': 'true', translate: 'no' },
+    groupLetters(group),
+  );
 
 /** @param {Group} group */
 export const groupFacts = group =>

@@ -1,9 +1,8 @@
 /** Shows groups outside their own views: in the navigation, on posts, and below the composer. */
-import { toneOf } from '../avatar/letters.js';
 import { drawCount, h } from '../dom.js';
 import { isolated, rich } from '../i18n/translate.js';
 import { path } from '../net.js';
-import { groupNamed, isManager, isMember, mayPost, myGroups, titleOf } from './memberships.js';
+import { groupNamed, groupTone, isManager, isMember, mayPost, myGroups, titleOf } from './memberships.js';
 
 /** @typedef {import('./memberships.js').Group} Group */
 
@@ -28,13 +27,13 @@ export function groupAudience(name) {
 }
 
 /** @param {Group} group */
-const swatch = ({ name }) => h('i', { class: `swatch ${toneOf(name)}` });
+const swatch = ({ name }) => h('i', { class: `swatch ${groupTone(name)}` });
 
 /** @param {HTMLElement} mark */
 function drawMark(mark) {
   const group = groupNamed(mark.dataset.groupMark ?? '');
   const words = h('span', {}, rich('Only in {group}', { group: titleOf(group) }));
-  if (mark.title !== fullName(group)) {
+  if (mark.title !== fullName(group) || !mark.querySelector(`.${groupTone(group.name)}`)) {
     mark.title = fullName(group);
     mark.replaceChildren(swatch(group), words);
   }
@@ -71,7 +70,7 @@ function drawLinks(list) {
     location.pathname === groupAddress(group.name) ? 0 : group.unreadCount ? 1 : 2;
   const preferred = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, LINKS_MAX);
   const shown = all.filter(group => preferred.includes(group));
-  const names = shown.map(fullName).join();
+  const names = shown.map(group => fullName(group) + groupTone(group.name)).join();
   // A new count must not take the focus from a link.
   if (list.dataset.myGroups !== names) {
     list.dataset.myGroups = names;

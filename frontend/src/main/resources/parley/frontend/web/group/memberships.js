@@ -2,6 +2,7 @@
  * Knows the reader's groups. The event `groups` announces each update. The event `membership` names a group in which
  * the reader's role, or right to post, has changed.
  */
+import { toneOf } from '../avatar/letters.js';
 import { call, inTurn, path, query, Refused, setHasGroups } from '../net.js';
 import { hear, me, tell, token } from '../session.js';
 
@@ -32,6 +33,8 @@ const SPREAD_MS = 3_000;
 
 /** @type {Map<string, Group>} by name, including those that the reader has asked to join */
 let groups = new Map();
+/** @type {Map<string, string>} the colour of each of these groups */
+const tones = new Map();
 let isLoaded = false;
 /** Grows when an answer that is on its way becomes outdated. */
 let version = 0;
@@ -64,6 +67,9 @@ export const myGroups = () =>
  */
 export const groupNamed = name => groups.get(name) ?? { name };
 
+/** Returns the CSS class of a group's colour. Up to twelve of the reader's groups differ. @param {string} name */
+export const groupTone = name => tones.get(name) ?? toneOf(name);
+
 /** @param {Group} [group] */
 const isInHome = group => isMember(group) && !group?.hideFromHome;
 
@@ -71,6 +77,10 @@ const isInHome = group => isMember(group) && !group?.hideFromHome;
 function replace(list) {
   const before = groups;
   groups = new Map(list.filter(hasRole).map(group => [group.name, group]));
+  tones.clear();
+  for (const name of [...groups.keys()].sort()) {
+    tones.set(name, toneOf(name, [...tones.values()]));
+  }
   setHasGroups(groups.size > 0);
   tell('groups');
   const names = isLoaded ? [...new Set([...before.keys(), ...groups.keys()])] : [];

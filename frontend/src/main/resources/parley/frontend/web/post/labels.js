@@ -1,4 +1,4 @@
-/** The single line above the text of a post, and the labels below it. */
+/** The lines above the text of a post, and the labels below it. */
 import { publicTitle } from '../community.js';
 import { h, icon } from '../dom.js';
 import { groupMark } from '../group/labels.js';
@@ -46,7 +46,6 @@ export function labels(post, edited, inThread) {
     'div',
     { class: 'labels' },
     post.announcement && h('span', { class: 'announced' }, icon('announce'), t('Announcement')),
-    audienceMark(post),
     Number(post.replyTo) > 0 && !inThread && answeredLink(post),
     post.unlisted && h('span', { class: 'tag', title }, t('unlisted')),
     policyMark(post),

@@ -20,7 +20,7 @@ import { drawReactions, learn, reactionsTo } from '../reactions.js';
 import { me, tell } from '../session.js';
 import { load } from '../shell/modules.js';
 import { exactly, moment } from '../text.js';
-import { byline, labels, postAddress } from './labels.js';
+import { audienceMark, byline, labels, postAddress } from './labels.js';
 import { postMenu } from './menu.js';
 
 /** @typedef {Record<string, any>} Content the text, files and poll of a post, a message or a draft */
@@ -230,6 +230,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME', m
     (why ?? boostedBy) && h('div', { class: 'why' }, why ?? boostedBy),
     h('a', { class: 'face', href: `/@${post.author}`, tabindex: '-1', 'aria-hidden': 'true' }, avatar(post.author)),
     byline(post),
+    audienceMark(post),
     currentContent(post, edited, decorate, context),
     labels(post, edited, inThread),
     receiptRow(post),
