@@ -96,6 +96,11 @@ class ArrivalIT extends SingleHost {
     nora.tap(".bar [href='/search']").has(".tag-links a").checkBothWidths("tags-in-use");
     assertThat(nora.strings(TEXTS, ".tag-links a")).containsExactly("#rowing", "#rowboat", "#cake");
 
+    nora.fill("[name=q]", "satur").has(".search-suggestions [href='/groups/crew']");
+    nora.fill("[name=q]", "ca").has(".search-suggestions [href='/@carla']");
+    nora.checkBothWidths("suggestions");
+    nora.fill("[name=q]", "#rowb").has(".search-suggestions [href='/tags/rowboat']");
+
     nora.fill("[name=q]", "#row").submit().has("[data-results=posts] [data-post]", 2);
     assertThat(nora.strings(TEXTS, ".tag-links a"))
         .containsExactlyInAnyOrder("#rowing", "#rowboat");

@@ -8,6 +8,7 @@ import { call, query } from '../net.js';
 import { displayName, peopleFeed, personRow } from '../people.js';
 import { searchFeed, searchForm } from '../timelines.js';
 import { parseQuery } from './query.js';
+import { suggestionsFor } from './suggestions.js';
 import { matchingTags, tagsInUse } from './tags.js';
 import { searchTips } from './tips.js';
 
@@ -98,7 +99,13 @@ export function searchView({ q = '', from = '', show = '' }) {
     from ? t('Search posts by {name}', { name: displayName(from) }) : t('Search people, groups and posts'),
     from && h('input', { type: 'hidden', name: 'from', value: from }),
   );
-  const element = h('div', {}, h('h1', { tabindex: '-1' }, t('Search')), form);
+  const element = h(
+    'div',
+    {},
+    h('h1', { tabindex: '-1' }, t('Search')),
+    form,
+    !from && suggestionsFor(form.querySelector('input')),
+  );
   if (!q.trim()) {
     const tags = from ? undefined : preview('tags', t('Hashtags in use'), tagsInUse());
     element.append(searchTips(Boolean(from)), tags?.element ?? '');
