@@ -55,7 +55,7 @@ interface Filtering extends Operated {
       picky.click("[data-action=mute-thread]");
       picky.awaitShown("You won’t get notifications from this thread.");
       picky.reload();
-      picky.click(".large [data-menu]");
+      picky.click(".large .action-menu > button");
       picky.awaitShown("Unmute thread");
 
       picky.goTo("/settings?show=filters");

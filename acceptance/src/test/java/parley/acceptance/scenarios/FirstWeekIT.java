@@ -484,7 +484,7 @@ class FirstWeekIT implements Operated {
     String about = impostor() + " @" + father.username();
     mother
         .open("/public")
-        .tap(postBy(father) + " [data-menu]")
+        .tap(postBy(father) + " .action-menu > button")
         .check("post-menu")
         .tap(postBy(father) + " [data-action=report]")
         .shows("dialog fieldset", words.rule());

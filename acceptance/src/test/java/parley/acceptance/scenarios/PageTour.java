@@ -65,14 +65,14 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         .says(".poll", "Your vote was counted.");
     mother
         .act("like")
-        .act("boost")
+        .act("toggle-boost")
         .act("bookmark")
         .act("reply")
         .fill("[data-answer] [name=text]", word)
         .check("reply")
         .act("answer");
     mother.has("[data-post]", 2).check("thread");
-    mother.tap(".replies [data-menu]").check("post-menu");
+    mother.tap(".replies .action-menu > button").check("post-menu");
     mother.reader().saveDownloadsIn(folder);
     visit(
         mother,

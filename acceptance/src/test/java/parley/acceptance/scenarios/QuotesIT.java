@@ -55,7 +55,11 @@ class QuotesIT extends SingleHost {
     Phone ann = member("ann");
     ann.call("PUT", "/v1/users/ann/followees/bob", "{}");
 
-    ann.open("/@bob/" + tea).act("quote").shows(DRAFT, "Green tea");
+    ann.open("/@bob/" + tea).act("toggle-boost").has("[data-action=boost][aria-pressed=true]");
+    ann.act("boost").says(".boost-menu", "Undo boost").checkBothWidths("boost-menu");
+    ann.reader().press("b");
+    ann.has("[data-action=boost][aria-pressed=false]");
+    ann.tap(".boost-menu [data-action=quote]").shows(DRAFT, "Green tea");
     ann.fill("dialog [name=text]", "This changed my mornings.")
         .lacks(".quote-note")
         .checkBothWidths("quote-draft");

@@ -124,7 +124,7 @@ class ReadingIT extends SingleHost {
         .isEqualTo(LONG_URL);
 
     finn.reader().run("addEventListener('copy', event => window.copied = event.target.value)");
-    finn.tap(article(links) + " [data-menu]").checkBothWidths("post-menu");
+    finn.tap(article(links) + " .action-menu > button").checkBothWidths("post-menu");
     finn.reader().click(article(links) + " [data-action=copy-link]"); // copying needs a real click
     finn.says("#said", "Link copied");
     finn.until("copied === location.origin + arguments[0]", "/@dora/" + links);

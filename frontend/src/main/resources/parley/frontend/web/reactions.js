@@ -4,6 +4,7 @@ import { t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { wish, wished } from './outbox.js';
 import { bus, me, tell } from './session.js';
+import { menuItem } from './shell/menu.js';
 import { shortly } from './text.js';
 
 const KNOWN_MAX = 5_000;
@@ -83,6 +84,10 @@ function draw(row) {
       t('{count, plural, one {Boost, # boost} other {Boost, # boosts}}', { count: boosts }),
     );
   }
+  const item = row.querySelector('[data-action=toggle-boost]');
+  if (item) {
+    item.lastChild.textContent = isOn('boost', index) ? t('Undo boost') : REACTIONS.boost.label;
+  }
   drawNumber(row, 'like', likes, t('{count, plural, one {Like, # like} other {Like, # likes}}', { count: likes }));
   for (const reaction of Object.keys(REACTIONS)) {
     row.querySelector(`[data-action=${reaction}]`)?.setAttribute('aria-pressed', isOn(reaction, index));
@@ -112,8 +117,21 @@ async function askAgain(index) {
   }
 }
 
+/** Creates the button that offers to boost or quote a post. @param {string} index @param {HTMLElement} quoteItem */
+function boostMenu(index, quoteItem) {
+  const { label, key } = REACTIONS.boost;
+  const toggle = () => wish('boost', index, !isOn('boost', index));
+  const boostItem = menuItem('toggle-boost', 'boost', label, toggle, { 'aria-keyshortcuts': key });
+  return h(
+    'div',
+    { class: 'boost-menu' },
+    button('boost', label, null, null, { 'data-menu': true, 'aria-expanded': 'false' }),
+    h('div', { class: 'menu-items' }, boostItem, quoteItem),
+  );
+}
+
 /** Creates the row of buttons for a post. `reply` opens the form for a reply. */
-export function reactionsTo(post, reply) {
+export function reactionsTo(post, reply, quoteItem) {
   if (!known.has(post.index)) {
     learn([post]); // the post came live, without numbers
     if (post.boost) {
@@ -133,7 +151,9 @@ export function reactionsTo(post, reply) {
     button('reply', t('verb|Reply'), 'r', reply, { 'aria-expanded': 'false' }),
     Object.entries(REACTIONS)
       .filter(([reaction]) => !((post.group || post.followersOf) && reaction === 'boost'))
-      .map(([reaction, { label, key }]) => button(reaction, label, key, toggle)),
+      .map(([reaction, { label, key }]) =>
+        reaction === 'boost' && me() ? boostMenu(post.index, quoteItem) : button(reaction, label, key, toggle),
+      ),
   );
   draw(row);
   return row;

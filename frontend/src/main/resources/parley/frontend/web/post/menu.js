@@ -75,22 +75,24 @@ async function hideAuthor(author, action) {
   }
 }
 
-/** A style hides "Detach" unless the post quotes the reader. @param {Post} post */
-function quoteItems(post) {
+/** Creates the item for the menu of the Boost button. @param {Post} post */
+export function quoteItem(post) {
   const isLimited = post.viewerMayQuote === false;
   const quote = () => quoteIfAllowed(post, () => write().quote(post.index)).catch(error => say(error.message));
+  return menuItem('quote', 'quote', isLimited ? t('Quotes limited') : t('verb|Quote'), quote, {
+    class: isLimited && 'limited',
+  });
+}
+
+/** A style hides "Detach" unless the post quotes the reader. @param {Post} post */
+function detachItem(post) {
   const detach = () =>
     load('quote')
       .then(module => module.detach(post))
       .catch(error => say(error.message));
-  return [
-    post.group || post.followersOf
-      ? null
-      : menuItem('quote', 'quote', isLimited ? t('Quotes limited') : t('verb|Quote'), quote, {
-          class: isLimited && 'limited',
-        }),
-    Number(post.quoteOf) > 0 && post.author !== me() ? menuItem('detach', 'close', t('Detach my post'), detach) : null,
-  ];
+  return Number(post.quoteOf) > 0 && post.author !== me()
+    ? menuItem('detach', 'close', t('Detach my post'), detach)
+    : null;
 }
 
 /** @param {Post} post @param {HTMLElement} article */
@@ -141,7 +143,7 @@ export function postMenu(post, article, viewItems) {
   }
   const correct = () => openIfAllowed(article, post, () => edit(article, post, menu.firstChild));
   const menu = actionMenu(
-    ...quoteItems(post),
+    detachItem(post),
     ...linkItems(post),
     pinButton(post),
     ...viewItems,

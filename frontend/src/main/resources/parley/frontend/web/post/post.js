@@ -21,7 +21,7 @@ import { me, tell } from '../session.js';
 import { load } from '../shell/modules.js';
 import { exactly, moment } from '../text.js';
 import { audienceMark, byline, labels, postAddress } from './labels.js';
-import { postMenu } from './menu.js';
+import { postMenu, quoteItem } from './menu.js';
 
 /** @typedef {Record<string, any>} Content the text, files and poll of a post, a message or a draft */
 /** @typedef {Content & {index: string, author: string}} Post a Post of parley.proto */
@@ -236,7 +236,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME', m
     receiptRow(post),
   );
   const reply = (/** @type {{currentTarget: HTMLElement}} */ event) => answer(article, post, event.currentTarget);
-  const row = reactionsTo(post, reply);
+  const row = reactionsTo(post, reply, quoteItem(post));
   row.append(postMenu(post, article, menuItems));
   article.append(row);
   return article;

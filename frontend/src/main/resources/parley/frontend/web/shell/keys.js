@@ -62,7 +62,7 @@ function press(action) {
 /** @type {Record<string, () => unknown>} */
 const ACTIONS = {
   r: () => press('reply'),
-  b: () => press('boost'),
+  b: () => press(me() ? 'toggle-boost' : 'boost'),
   l: () => press('like'),
   s: () => press('bookmark'),
   e: () => press('edit'),

@@ -246,7 +246,11 @@ addEventListener('click', event => {
   if (link?.origin === location.origin && !link.target) {
     event.preventDefault();
     go(link.href);
-  } else if (!link && !target.closest('button, form, .action-menu, .clip') && getSelection()?.isCollapsed) {
+  } else if (
+    !link &&
+    !target.closest('button, form, .action-menu, .menu-items, .clip') &&
+    getSelection()?.isCollapsed
+  ) {
     openArticle(target.closest('article')); // no text is selected
   }
 });
