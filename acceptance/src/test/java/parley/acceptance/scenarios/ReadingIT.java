@@ -30,6 +30,20 @@ class ReadingIT extends SingleHost {
     }
   }
 
+  /** The second round plays a browser that cannot cancel a navigation. */
+  private static void closeADialogWithBack(Phone phone) {
+    Object address = phone.reader().run("return location.href");
+    phone.write("A draft");
+    String uncancelable =
+        "Object.defineProperty(NavigateEvent.prototype, 'cancelable', { value: false });";
+    for (String setup : List.of("", uncancelable)) {
+      phone.reader().run(setup + "history.back()");
+      phone.until("!document.querySelector('dialog') && location.href === arguments[0]", address);
+      phone.act("write").until("document.querySelector('dialog [name=text]')?.value === 'A draft'");
+    }
+    phone.act("close").lacks("dialog");
+  }
+
   private static List<String> positions(Phone phone) {
     return phone.strings(
         """
@@ -137,6 +151,7 @@ class ReadingIT extends SingleHost {
     finn.fill("[data-answer] [name=text]", "Read it")
         .act("answer")
         .has(".replies [data-author=finn]");
+    closeADialogWithBack(finn);
     finn.act("back").has(article(noise));
 
     finn.tap(article(noise) + " [data-action=mute-author]").lacks("main [data-author=emil]");

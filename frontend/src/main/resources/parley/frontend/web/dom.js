@@ -51,6 +51,13 @@ export function say(message, unseen = false) {
   silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * status.textContent.length);
 }
 
+/** Closes a dialog as Escape does, so one with unsaved content can refuse. @param {HTMLDialogElement} dialog */
+export function dismiss(dialog) {
+  if (dialog.dispatchEvent(new Event('cancel', { cancelable: true }))) {
+    dialog.close();
+  }
+}
+
 /** Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page. */
 export function openDialog(label, ...content) {
   const dialog = h('dialog', { 'aria-label': label }, ...content);
@@ -63,8 +70,8 @@ export function openDialog(label, ...content) {
     }),
   );
   dialog.addEventListener('click', event => {
-    if (event.target === dialog && dialog.dispatchEvent(new Event('cancel', { cancelable: true }))) {
-      dialog.close(); // as Escape does
+    if (event.target === dialog) {
+      dismiss(dialog);
     }
   });
   return { dialog, closed };

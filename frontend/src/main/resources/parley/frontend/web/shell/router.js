@@ -1,6 +1,6 @@
 /** Shows the view for the page's address, follows links, and restores the reader's position after the back button. */
 import { access, community, communityKnown } from '../community.js';
-import { h, say, soon } from '../dom.js';
+import { dismiss, h, say, soon } from '../dom.js';
 import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { listen } from '../inbox.js';
@@ -261,7 +261,30 @@ addEventListener('submit', event => {
     go(`${form.action}?${new URLSearchParams(/** @type {string[][]} */ ([...new FormData(form)]))}`);
   }
 });
-addEventListener('popstate', event => show(new URL(location.href), { back: true, place: event.state?.place }));
+
+const topDialog = () => [...document.querySelectorAll('dialog')].findLast(dialog => dialog.open);
+
+// Back closes a dialog. Dialogs have no history entries, because removing one would race with the next navigation.
+// Cancelling is better than restoring the entry: Chrome's button skips entries that a page adds without a click.
+Reflect.get(window, 'navigation')?.addEventListener(
+  'navigate',
+  (/** @type {Event & {navigationType: string}} */ event) => {
+    const dialog = event.navigationType === 'traverse' && event.cancelable && topDialog();
+    if (dialog) {
+      event.preventDefault();
+      dismiss(dialog);
+    }
+  },
+);
+addEventListener('popstate', event => {
+  const dialog = topDialog();
+  if (dialog && shown) {
+    history.pushState({ hasPrevious: true }, '', shown.address);
+    dismiss(dialog);
+  } else {
+    show(new URL(location.href), { back: true, place: event.state?.place });
+  }
+});
 // Store the position while the reader rests. When the page is left, some browsers store nothing more.
 let resting = 0;
 addEventListener(
