@@ -26,6 +26,7 @@ class ArrivalIT extends SingleHost {
     searchForTags(nora);
     navigate(nora);
     readAGroupInHome(ben, nora);
+    keepTheNameWithoutAHost(nora);
   }
 
   private Phone fillCommunity() throws Exception {
@@ -71,6 +72,13 @@ class ArrivalIT extends SingleHost {
         .has("[data-action=add-picture]")
         .has(".recent-posts [data-post]", 2)
         .checkBothWidths("first-run");
+  }
+
+  private void keepTheNameWithoutAHost(Phone nora) throws Exception {
+    operate("PATCH", "/v1/community", "{'name': 'Rowing club'}");
+    nora.load("/people").shows(".brand", "Rowing club");
+    nora.reader().prepare("window.fetch = () => Promise.reject(new TypeError('No network'));");
+    nora.load("/").says("#connection", "No connection, retrying…").shows(".brand", "Rowing club");
   }
 
   private static void seeAnEmptyHome(Phone nora) throws Exception {

@@ -531,6 +531,8 @@ class FirstWeekIT implements Operated {
     String isSilent = "!document.getElementById('connection').textContent";
     father.open("/").has("main article").until(isSilent);
     father.reader().setOffline(true);
+    father.says("#connection", "No connection, retrying…").open("/posts/1");
+    father.says("#said", "This device is offline.").until("location.pathname === '/'");
     father
         .write(words.rule())
         .act("post")

@@ -24,3 +24,6 @@ show(new URL(location.href), { place: history.state?.place }).finally(() => setT
 const learn = () => cluster().catch(() => {}); // the page keeps the addresses that it knows
 learn();
 setInterval(learn, LEARNING_MS);
+// The outcome of a call shows or removes the connection notice.
+addEventListener('offline', learn);
+addEventListener('online', learn);

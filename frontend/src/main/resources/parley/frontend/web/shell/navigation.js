@@ -15,7 +15,7 @@ import { t } from '../i18n/translate.js';
 import { inbox } from '../inbox.js';
 import { connection } from '../net.js';
 import { hear, me } from '../session.js';
-import { recall } from '../storage.js';
+import { recall, remember } from '../storage.js';
 import './menu.js';
 
 /** @type {import('./routes.js').View | undefined} */
@@ -45,9 +45,12 @@ export function drawWaiting(count) {
   drawNavigation();
 }
 
+/** Returns the name from the last visit until a host answers. @returns {string} */
+const communityName = () => (community.readers ? community.name : recall('communityName')) || 'Parley';
+
 function drawNavigation() {
   const here = location.pathname.replace(/^(\/messages)\/.*/, '$1');
-  document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
+  document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${communityName()}`;
   const links = [...document.querySelectorAll('#navigation a, .bar a.small-only')];
   // Bookmarks have the path of the reader's profile, and differ only in the query.
   const address = links.some(link => link.getAttribute('href') === here + location.search)
@@ -101,7 +104,7 @@ function drawCommunity() {
   classList.toggle('administers', administers());
   classList.toggle('administered', community.administrators?.length > 0);
   classList.toggle('knows-policies', knowsPolicies());
-  part('.brand bdi').textContent = community.name || 'Parley';
+  part('.brand bdi').textContent = communityName();
   drawLogo();
   for (const line of document.querySelectorAll('[data-audience]')) {
     Reflect.get(line, 'draw')();
@@ -160,7 +163,10 @@ hear({
   connection: drawConnection,
   inbox: drawInbox,
   groups: drawCommunity,
-  community: drawCommunity,
+  community: () => {
+    remember('communityName', community.name || null);
+    drawCommunity();
+  },
   session: () => {
     waiting = 0;
     queueMicrotask(drawSession); // after people.js has forgotten what the previous reader knew

@@ -4,6 +4,7 @@ import { dismiss, h, say, soon } from '../dom.js';
 import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { listen } from '../inbox.js';
+import { isCut } from '../net.js';
 import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
 import { LoadError, load, loadAll, painted, restart } from './modules.js';
 import { drawAround, drawWaiting, useAvatars } from './navigation.js';
@@ -13,6 +14,8 @@ import { isEntrance, routeOf } from './routes.js';
 
 const KEPT_VIEWS = 8;
 const RESTING_MS = 200;
+/** These views are useful without a host. */
+const OFFLINE_PATHS = ['/', '/login', '/settings'];
 /** Their views show no posts or people. */
 const ENTRANCE_MODULES = ['signIn', 'signUp', 'invitation', 'waiting', 'notices'];
 
@@ -223,10 +226,16 @@ export function go(address, { replace = false } = {}) {
     scrollTo({ top: 0 });
     return;
   }
+  // A device without a network can still reach a host on itself, so a call must have failed, too.
+  const isUnreachable = !navigator.onLine && isCut() && !replace && !OFFLINE_PATHS.includes(url.pathname);
+  if (isUnreachable && !views.has(addressOf(url))) {
+    say(t('This device is offline.'));
+    return;
+  }
   leaveMark();
   // `hasPrevious` tells a view's back arrow that the browser's history stays within the page.
   history[replace ? 'replaceState' : 'pushState']({ hasPrevious: !replace || history.state?.hasPrevious }, '', url);
-  show(url);
+  show(url, { back: isUnreachable });
 }
 
 /** Opens the post or person of an article. @param {Element | null} article */
