@@ -99,7 +99,8 @@ interface EmailAddresses extends School {
     String resource = "/v1/users/" + teacher.username() + "/email";
     mailServer().refuse(address(teacher), "550 5.1.1 Unknown");
     operate("POST", "/v1/password-resets", "{'account': '%s'}".formatted(teacher.username()));
-    PATIENCE.await("the address is paused", () -> operate("GET", resource, "").contains("paused"));
+    PATIENCE.await(
+        "the address is paused", () -> operate("GET", resource, "").contains("\"paused\":true"));
     teacher.load(SETTINGS).has("[data-email] .notice").checkDocument("email-paused");
 
     teacher.act("remove-email").confirm().says("[data-email]", "Add address");

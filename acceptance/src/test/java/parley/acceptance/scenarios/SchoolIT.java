@@ -8,7 +8,8 @@ class SchoolIT extends SingleHost implements EmailAddresses, MailInvitations, Re
   @BeforeEach
   void closeTheCommunity() throws Exception {
     PATIENCE.await(
-        "email is on", () -> send(request(1, "/v1/community")).body().contains("sendsEmail"));
+        "email is on",
+        () -> send(request(1, "/v1/community")).body().contains("\"sendsEmail\":true"));
     operate(
         "PATCH",
         "/v1/community",

@@ -170,7 +170,8 @@ class WritingIT extends SingleHost {
 
     ann.open("/").write("Фото").postTo("");
     attach("dialog ", "attach", "teal1.png", "");
-    ann.act("post").lacks("dialog").open("/@ann1?show=media").act("picture");
+    // The dialog closes before the post is committed, and a profile does not update itself.
+    ann.act("post").shows("[data-post]", "Фото").open("/@ann1?show=media").act("picture");
     ann.checkDocument("picture-viewer");
     save(".viewer", folder.resolve("picture"), "png|jpe?g");
   }
