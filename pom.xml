@@ -24,7 +24,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- What packages and programs report. Maven's version stays, because programs depend on the library by it. -->
-    <parley.release>1.1</parley.release>
+    <parley.release>1.2</parley.release>
     <parley.failOnWarning>true</parley.failOnWarning>
     <!-- Each module puts its jar and what it needs at run time here; scripts/ starts from it. -->
     <parley.home>${maven.multiModuleProjectDirectory}/target/parley</parley.home>
