@@ -18,8 +18,8 @@ import parley.common.config.Host;
 import parley.common.config.Settings;
 
 /**
- * What one host remembers of all hosts' {@linkplain Settings#perHost own settings}, so that they do
- * not vanish unnoticed with a machine. The timeline service writes it to the host's folder.
+ * One host's copy of all hosts' {@linkplain Settings#perHost own settings}, so that they do not
+ * vanish unnoticed with a machine. The timeline service writes it to the host's folder.
  *
  * <p>The hosts agree on whether backups are expected by a number that only grows:
  *

@@ -3,8 +3,8 @@ package parley.log;
 import com.google.protobuf.ByteString;
 
 /**
- * What a community publishes about itself beside its settings. Assets belong to no user, and are
- * erased when they are replaced. The log stores the ordinals.
+ * A logo or a notice that a community publishes. Assets belong to no user, and are erased when they
+ * are replaced. The log stores the ordinals.
  */
 public enum Asset {
   /** A PNG file. */

@@ -153,7 +153,7 @@ final class PictureUpload extends ResumableCall {
     private ClientCallStreamObserver<AddPictureRequest> call;
     private long sent;
 
-    /** What has been read, but not sent. */
+    /** Bytes that were read, but not sent. */
     private ByteString block = ByteString.EMPTY;
 
     private boolean isReading;

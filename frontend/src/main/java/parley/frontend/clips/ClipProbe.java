@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What ffprobe has reported about a file. The report is as untrusted as the file, so only numbers
- * and known words may get from here into a command.
+ * The report of ffprobe on a file. It is as untrusted as the file, so only numbers and known words
+ * may get from here into a command.
  */
 record ClipProbe(Properties report) {
   static final int STREAMS_MAX = 32;

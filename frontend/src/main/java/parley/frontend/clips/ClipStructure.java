@@ -24,7 +24,7 @@ final class ClipStructure {
   private double seconds;
 
   /**
-   * What the headers say.
+   * The values in the headers.
    *
    * @param seconds 0 if unknown
    */

@@ -25,7 +25,7 @@ public final class ReplicaReader {
   private final AppliedTimeline timeline;
   private final Map<QueryLane, QuestionQueue> queues;
 
-  /** What all questions of one query share. */
+  /** The context that all questions of one query share. */
   record Asker(
       ReplicaReader owner,
       Reader reader,

@@ -22,7 +22,7 @@ public final class WebSources {
   private static final Optional<Path> FOLDER =
       Optional.ofNullable(System.getProperty("parley.web.folder")).map(Path::of);
 
-  /** What has been derived from the folder since the last {@link #reload}, by its source. */
+  /** Values derived from the folder since the last {@link #reload}, by their source. */
   private static final Map<Supplier<?>, Supplier<?>> DERIVED = new ConcurrentHashMap<>();
 
   private WebSources() {}

@@ -56,7 +56,7 @@ public record HostLists(RpcThreads threads, Access access) {
     }
   }
 
-  /** What a host tells for {@link HostSettings}. */
+  /** A host's contribution to {@link HostSettings}. */
   public record Report(int host, Map<String, String> settings, long backupEra) {
 
     /** Reads a status. Release 1.1 and older ones tell only whether they make backups. */

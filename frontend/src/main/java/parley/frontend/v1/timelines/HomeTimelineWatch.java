@@ -63,7 +63,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   /** The kinds of posts that the client wants. */
   private Selection selection;
 
-  /** What the client has asked for; null before its request. */
+  /** Null until the client has sent its request. */
   private WatchHomeTimelineRequest wanted;
 
   private UnreadCount.Owner inboxOwner;
