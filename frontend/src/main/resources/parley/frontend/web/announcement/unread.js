@@ -5,6 +5,7 @@
 import { access, community, communityKnown } from '../community.js';
 import { drawCount, say } from '../dom.js';
 import { learnEdit } from '../edits.js';
+import { groupNamed, saveChoices } from '../group/memberships.js';
 import { rich } from '../i18n/translate.js';
 import { call, inTurn, path, query } from '../net.js';
 import { introduce, nameLabel } from '../people.js';
@@ -15,6 +16,7 @@ import { onElsewhere, recall, remember } from '../storage.js';
  * @typedef {object} Post
  * @property {string} index
  * @property {string} author
+ * @property {string} [group]
  * @property {string} [editTime]
  * @property {boolean} [announcement]
  * @property {boolean} [corrected]
@@ -106,6 +108,14 @@ export const refreshAnnouncements = inTurn(async () => {
 export const headline = (post, user) =>
   post.corrected ? rich('{user} updated an announcement', { user }) : rich('Announcement by {user}', { user });
 
+/** Marks a group as read if this is its only unread post. Its one read position would skip others. @param {Post} post */
+function markGroupRead({ group = '', index }) {
+  const { unreadCount, readIndex = 0 } = groupNamed(group);
+  if (unreadCount === 1 && Number(index) > Number(readIndex)) {
+    saveChoices(group, { readIndex: index }).catch(() => {}); // the group's view tries again
+  }
+}
+
 /** Confirms the version that the page shows. If the call fails, the announcement stays unread. @param {Post} post */
 export async function markRead(post) {
   const asked = session;
@@ -118,6 +128,7 @@ export async function markRead(post) {
   if (asked === session) {
     remember(`announced.${me()}`, [...remembered(), version].slice(-REMEMBERED_MAX));
     publish();
+    markGroupRead(post);
   }
 }
 
