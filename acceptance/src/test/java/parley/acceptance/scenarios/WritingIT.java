@@ -170,8 +170,10 @@ class WritingIT extends SingleHost {
 
     ann.open("/").write("Фото").postTo("");
     attach("dialog ", "attach", "teal1.png", "");
+    ann.has("dialog .attachments li"); // the canvas encodes the file asynchronously
     // The dialog closes before the post is committed, and a profile does not update itself.
-    ann.act("post").shows("[data-post]", "Фото").open("/@ann1?show=media").act("picture");
+    ann.act("post").has("[data-post] [data-action=picture]");
+    ann.open("/@ann1?show=media").act("picture");
     ann.checkDocument("picture-viewer");
     save(".viewer", folder.resolve("picture"), "png|jpe?g");
   }
