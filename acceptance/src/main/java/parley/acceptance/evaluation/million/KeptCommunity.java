@@ -62,6 +62,8 @@ record KeptCommunity(Path folder, Path build) {
 
   /** Takes the name of the class, because this JVM lacks the libraries to load it. */
   private void run(String main, List<String> arguments) throws IOException, InterruptedException {
+    // Like the scripts, accept an installation or a built clone.
+    Path home = Files.isDirectory(build.resolve("lib")) ? build : build.resolve("target/parley");
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -69,7 +71,7 @@ record KeptCommunity(Path folder, Path build) {
                 "-XX:+UseParallelGC",
                 "-XX:MaxRAMPercentage=40",
                 "-cp",
-                build.resolve("lib/*") + File.pathSeparator + System.getProperty("java.class.path"),
+                home.resolve("lib/*") + File.pathSeparator + System.getProperty("java.class.path"),
                 Manifest.class.getPackageName() + "." + main,
                 folder.toString()));
     command.addAll(arguments);
