@@ -41,10 +41,8 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           case LEARNER -> cause(event) instanceof IOException;
           // A client has asked a peer that ended meanwhile.
           case CLIENT -> cause(event) instanceof IOException;
-          // A peer was stopped in the moment in which it began to lead, and to accept followers.
-          case CRITICAL ->
-              cause(event) instanceof SocketException closed
-                  && "Socket is closed".equals(closed.getMessage());
+                    case CRITICAL -> isStoppedLeader(event) || isLostLeader(event);
+
           // HostAddresses reports strangers.
           case LEADER -> cause(event) instanceof SaslException;
           // A call got no answer, although it was repeated. The recipes begin again when the
@@ -57,7 +55,19 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
     return attempt ? FilterReply.DENY : FilterReply.NEUTRAL;
   }
 
-  private static Throwable cause(ILoggingEvent event) {
+    // A peer was stopped in the moment in which it began to lead, and to accept followers.
+  private static boolean isStoppedLeader(ILoggingEvent event) {
+    return cause(event) instanceof SocketException closed
+        && "Socket is closed".equals(closed.getMessage());
+  }
+
+  // The connection to the leader broke while a peer forwarded a request. The peer elects again.
+  private static boolean isLostLeader(ILoggingEvent event) {
+    return cause(event) instanceof SocketException
+        && event.getThreadName().matches("(Follower|Observer)RequestProcessor:.*");
+  }
+
+private static Throwable cause(ILoggingEvent event) {
     return event.getThrowableProxy() instanceof ThrowableProxy proxy ? proxy.getThrowable() : null;
   }
 
