@@ -41,7 +41,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           case LEARNER -> cause(event) instanceof IOException;
           // A client has asked a peer that ended meanwhile.
           case CLIENT -> cause(event) instanceof IOException;
-                    case CRITICAL -> isStoppedLeader(event) || isLostLeader(event);
+          case CRITICAL -> isStoppedLeader(event) || isLostLeader(event);
 
           // HostAddresses reports strangers.
           case LEADER -> cause(event) instanceof SaslException;
@@ -55,7 +55,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
     return attempt ? FilterReply.DENY : FilterReply.NEUTRAL;
   }
 
-    // A peer was stopped in the moment in which it began to lead, and to accept followers.
+  // A peer was stopped in the moment in which it began to lead, and to accept followers.
   private static boolean isStoppedLeader(ILoggingEvent event) {
     return cause(event) instanceof SocketException closed
         && "Socket is closed".equals(closed.getMessage());
@@ -67,7 +67,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
         && event.getThreadName().matches("(Follower|Observer)RequestProcessor:.*");
   }
 
-private static Throwable cause(ILoggingEvent event) {
+  private static Throwable cause(ILoggingEvent event) {
     return event.getThrowableProxy() instanceof ThrowableProxy proxy ? proxy.getThrowable() : null;
   }
 

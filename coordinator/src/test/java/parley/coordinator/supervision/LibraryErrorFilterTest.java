@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A stop or a lost connection leaves no stack trace in the log, and other errors stay. */
 class LibraryErrorFilterTest {
   private static FilterReply decide(Throwable cause) {
-        return decide(CuratorFrameworkImpl.class, "main", cause);
+    return decide(CuratorFrameworkImpl.class, "main", cause);
   }
 
   private static FilterReply decide(Class<?> logger, String thread, Throwable cause) {
@@ -32,6 +32,7 @@ class LibraryErrorFilterTest {
     assertThat(decide(new CuratorClosedException())).isEqualTo(FilterReply.DENY);
     assertThat(decide(new IllegalStateException("broken"))).isEqualTo(FilterReply.NEUTRAL);
   }
+
   @Test
   void hidesARequestThatCouldNotBeForwardedToTheLeader() {
     Class<?> logger = ZooKeeperCriticalThread.class;
@@ -51,5 +52,4 @@ class LibraryErrorFilterTest {
     assertThat(decide(logger, "LearnerCnxAcceptor", new SocketException("Too many open files")))
         .isEqualTo(FilterReply.NEUTRAL);
   }
-
 }
