@@ -42,7 +42,6 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           // A client has asked a peer that ended meanwhile.
           case CLIENT -> cause(event) instanceof IOException;
           case CRITICAL -> isStoppedLeader(event) || isLostLeader(event);
-
           // HostAddresses reports strangers.
           case LEADER -> cause(event) instanceof SaslException;
           // A call got no answer, although it was repeated. The recipes begin again when the
