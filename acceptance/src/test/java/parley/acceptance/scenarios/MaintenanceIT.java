@@ -166,8 +166,13 @@ class MaintenanceIT {
     assertThat(machines.lead(1, "replace 2 " + machines.address(SPARE), 2))
         .contains("backup.folder=backups");
     awaitCheck("daily backups have ended");
-    assertThat(machines.run(1, "curl -s %s:8055/metrics".formatted(machines.address(1))))
-        .contains("parley_backups_ended 1.0");
+    // One host's warning is enough for the check, but each host polls the new machine by itself.
+    for (int host : List.of(1, 3)) {
+      String metrics = "curl -s %s:8055/metrics".formatted(machines.address(host));
+      PATIENCE.await(
+          "host %d knows that the backups have ended".formatted(host),
+          () -> machines.run(host, metrics).contains("parley_backups_ended 1.0"));
+    }
     machines.run(3, "scripts/parley backup --confirm-off $HOST");
     awaitCheck("PARLEY OK");
     users.requireStored(() -> machines.posts(SPARE));
