@@ -61,6 +61,7 @@ class UpgradeIT {
   private static final String WITHOUT_GROUPS = "0.3";
   private static final String WITHOUT_STAFF = "0.4";
   private static final String WITHOUT_QUOTES = "1.0";
+  private static final String WITHOUT_CLIPS = "1.1";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -191,6 +192,12 @@ class UpgradeIT {
   @Tag("operations")
   void formatsForQuotesAndSecondFactorsWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_QUOTES));
+  }
+
+  @Test
+  @Tag("operations")
+  void formatsForClipsAndReplyPoliciesWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_CLIPS));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
