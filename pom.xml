@@ -17,6 +17,7 @@
     <module>timeline-service</module>
     <module>frontend</module>
     <module>client</module>
+    <module>scripts/distribution</module>
     <module>acceptance</module>
   </modules>
 
@@ -25,8 +26,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- What packages and programs report. Maven's version stays, because programs depend on the library by it. -->
     <parley.release>1.2</parley.release>
+    <!-- Only for make lint, so that a new JDK's warnings never stop a user's build. -->
     <parley.failOnWarning>true</parley.failOnWarning>
-    <!-- Each module puts its jar and what it needs at run time here; scripts/ starts from it. -->
+    <!-- scripts/distribution puts all jars here; scripts/ starts from it. -->
     <parley.home>${maven.multiModuleProjectDirectory}/target/parley</parley.home>
 
     <!-- Tests are many short programs: compiling them well takes longer than running them.
@@ -37,8 +39,8 @@
       -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1
     </test.jvm>
     <test.processes>2</test.processes>
-    <!-- The tests of make test. The other targets set their own name: design/contributors/testing.md. -->
-    <test.tags>none()</test.tags>
+    <!-- All deterministic tests. The make targets select their own: design/contributors/testing.md. -->
+    <test.tags>none() | sampled | exhaustive</test.tags>
     <test.suite>test</test.suite>
     <test.reports>${project.build.directory}/reports/${test.suite}</test.reports>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
@@ -472,12 +474,9 @@
           <configuration>
             <!-- Compiles the sources whose classes are missing or older. proto/pom.xml deletes all other stale ones first. -->
             <useIncrementalCompilation>false</useIncrementalCompilation>
-            <showWarnings>true</showWarnings>
-            <failOnWarning>${parley.failOnWarning}</failOnWarning>
+            <showWarnings>false</showWarnings>
+            <proc>none</proc>
             <compilerArgs>
-              <!-- processing: annotation processors claim nothing here; this-escape, serial: say nothing about
-                   this code; classfile: annotations of libraries. -->
-              <arg>-Xlint:all,-processing,-serial,-classfile</arg>
               <!-- A process that starts would make code for each string that is put together. -->
               <arg>-XDstringConcat=inline</arg>
               <!-- A file with an error gets no class at all, so it cannot pass for compiled. -->
@@ -549,23 +548,6 @@
                 <outputDirectory>${parley.home}/lib</outputDirectory>
               </configuration>
             </execution>
-            <execution>
-              <id>distribution-self</id>
-              <phase>package</phase>
-              <goals>
-                <goal>copy</goal>
-              </goals>
-              <configuration>
-                <artifactItems>
-                  <artifactItem>
-                    <groupId>${project.groupId}</groupId>
-                    <artifactId>${project.artifactId}</artifactId>
-                    <version>${project.version}</version>
-                  </artifactItem>
-                </artifactItems>
-                <outputDirectory>${parley.home}/lib</outputDirectory>
-              </configuration>
-            </execution>
           </executions>
         </plugin>
         <!-- For make dist. Later versions need a newer Maven. -->
@@ -613,14 +595,6 @@
               </googleJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <phase>validate</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -648,15 +622,11 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- For make lint: looks for mistakes that javac does not see. Its classes only record which files have passed. -->
+    <!-- For make lint: fails on the warnings of javac and Error Prone. Its classes only record which files have passed. -->
     <profile>
       <id>error-prone</id>
       <build>
@@ -677,7 +647,11 @@
                     <root>${project.build.testSourceDirectory}</root>
                   </compileSourceRoots>
                   <outputDirectory>${project.build.directory}/lint</outputDirectory>
+                  <showWarnings>true</showWarnings>
+                  <failOnWarning>${parley.failOnWarning}</failOnWarning>
                   <compilerArgs combine.children="append">
+                    <!-- serial: nothing here is serialized; classfile: annotations of libraries. -->
+                    <arg>-Xlint:all,-serial,-classfile</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne
@@ -744,7 +718,6 @@
         <maven.resources.skip>true</maven.resources.skip>
         <mdep.skip>true</mdep.skip>
         <protobuf.skip>true</protobuf.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <plugins>

@@ -66,6 +66,20 @@
       <artifactId>parley-timeline-service</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Hosts run from target/parley, so it is built first. Its libraries stay off this class path. -->
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The library is tested with real frontends, on the fakes of their tests. -->
     <dependency>
       <groupId>parley</groupId>
@@ -178,6 +192,23 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>distribution-self</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${parley.home}/lib</outputDirectory>
+            </configuration>
+          </execution>
           <!-- The HTTP libraries of Android apps. Two versions cannot share a class path. -->
           <execution>
             <id>okhttp</id>

@@ -142,14 +142,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <!-- In the distribution, ZooKeeper's client uses the Netty of the services. -->
-          <excludeGroupIds>io.netty</excludeGroupIds>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

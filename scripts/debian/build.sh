@@ -18,7 +18,7 @@ umask 022
 share=$root/usr/share/parley
 mkdir -p "$share/defaults" "$root"/{DEBIAN,etc/parley,etc/sudoers.d,usr/bin,usr/share/doc/parley,lib/systemd/system}
 cp -r "$home/lib" "$home/scripts" "$share"
-rm -rf "$share"/scripts/{container,debian,install_tools.sh,run_local.sh,start_host?.sh}
+rm -rf "$share"/scripts/{container,debian,distribution,install_tools.sh,run_local.sh,start_host?.sh}
 # parley setup and operators edit these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
 cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$here/sudoers" "$share/defaults"
 cp -rH "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"

@@ -500,8 +500,9 @@ final class LiveTimelines {
             });
   }
 
-  /** Sends an event to those of some streams to which the app has subscribed. */
   /**
+   * Sends an event to those of some streams to which the app has subscribed.
+   *
    * @param data a JSON value, as a tree or rendered
    */
   private void tellEach(String event, Object data, List<String> some) {
