@@ -16,11 +16,11 @@ export PATH := $(PATH):/usr/sbin:/sbin
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 # Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap saves collections.
 # With less inlining, the optimizing compiler needs half the work.
-export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:+UseTransparentHugePages -Xlog:pagesize=off \
+export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms1g -XX:NewRatio=1 -XX:+UseTransparentHugePages -Xlog:pagesize=off \
   -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -31,21 +31,24 @@ PRODUCT := -Dmaven.test.skip -pl '!acceptance'
 
 # Hashes the names, sizes and times of the files in some folders, which may be missing.
 digest = $$({ echo "$$JAVA_HOME"; find $(1) -type f -printf '%p %s %T@\n' 2>/dev/null | sort; } | md5sum)
-INPUT = $(call digest,pom.xml .mvn */pom.xml */src)
+POMS := pom.xml */pom.xml scripts/distribution/pom.xml
+INPUT = $(call digest,$(POMS) .mvn */src)
 OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance */target/*classes */target/*.jar)
 
 # Fills target/parley. The argument has further options for Maven, which runs only if a file has changed since this target or a whole build ran.
 define package
 	@scripts/install_tools.sh
 	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
-	@# Maven adds the new version of a library, and leaves the old one on the class path.
-	@for pom in pom.xml */pom.xml; do [ ! $$pom -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib; done
-	@set -o pipefail; input="$(MVN) $(INPUT)"; \
-	  grep -qsxF "$$input $(OUTPUT)" target/build.stamp target/$@.stamp || { \
-	    $(MVN) package -T 2 -DskipTests -Dspotless.check.skip $(1) | $(PROGRESS) && echo "$$input $(OUTPUT)" >target/$@.stamp; }
-	@rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
-	@cp -r scripts zk-conf design README.md $(HOME_BUILT)
-	@rm -rf $(HOME_BUILT)/zk-conf/state $(HOME_BUILT)/zk-conf/local/state
+	@mkdir -p target
+	@# The lock makes a build in another terminal wait. Maven adds the new version of a library, and leaves the old one on the class path.
+	@set -eo pipefail; exec 9>target/build.lock; flock 9; \
+	  for pom in $(POMS); do [ ! $$pom -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib; done; \
+	  input="$(MVN) $(INPUT)"; \
+	  if ! grep -qsxF "$$input $(OUTPUT)" target/build.stamp target/$@.stamp; then \
+	    $(MVN) package -T 2 -DskipTests $(1) 9>&- | $(PROGRESS); echo "$$input $(OUTPUT)" >target/$@.stamp; fi; \
+	  rm -rf $(HOME_BUILT)/{scripts,zk-conf,design}; \
+	  cp -r scripts zk-conf design README.md $(HOME_BUILT); \
+	  rm -rf $(HOME_BUILT)/{scripts/distribution,zk-conf/state,zk-conf/local/state}
 endef
 
 build: ## Build a runnable Parley in target/parley, the tests and the laboratory (the default)
@@ -60,58 +63,64 @@ endif
 run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users; LIVE=yes serves the web UI from its sources
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
-# Changes nothing that the build has made, so several can run at once. Concurrent downloads must not share partial files.
-COMPILED = -Pcompiled -Daether.connector.resumeDownloads=false
+# Changes nothing that the build has made, so several can run at once.
+COMPILED = -Pcompiled
 # The optimizing compiler pays off only while Maven compiles much.
 SHORT_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1' $(MVN)
-# Reduces Maven's output to a line for each test class, warnings and errors.
-RESULTS = sed -u -e '/^\[INFO\] Tests run: .* -- in /s/^\[INFO\] //' -e '/\[INFO\]/d'
+BY_CLASS = acceptance/show_progress.sh class
+BY_MODULE = acceptance/show_progress.sh module
 
-# Runs a command that tests, and totals the reports of the suite with this target's name.
+# Runs a command that tests, and summarizes the reports of the suite with this target's name.
 define suite
 	@rm -rf */target/reports/$@
-	@set -o pipefail; $(1); status=$$?; acceptance/count_tests.sh $@ && exit $$status
+	@set -o pipefail; $(1); status=$$?; acceptance/summarize_tests.sh $@ && exit $$status
 endef
-tagged = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ $(1) | $(RESULTS)
+TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ | $(BY_CLASS)
 
-lint: build ## Check formatting, run Error Prone, and lint and type-check the web UI
+lint: build ## Check formatting, compile with Error Prone and fatal warnings, and lint and type-check the web UI
 	@scripts/install_tools.sh test
 	$(MVN) -q spotless:check
 	frontend/check_page.sh --lint
 	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | $(PROGRESS)
 
-test: ## Run the deterministic tests and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
+test: ## Run the unit tests, a sample of each matrix, and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
 ifdef ONLY
-	+$(call suite,acceptance/run_test.sh "$$ONLY" env $(SHORT_MVN) | $(RESULTS))
+	+$(call suite,acceptance/run_test.sh "$$ONLY" env $(SHORT_MVN) | $(BY_CLASS))
 else
 	@scripts/install_tools.sh test
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others)
 endif
 
+exhaustive: ## Run the rest of the deterministic tests: whole matrices, long searches, large inputs and the architecture rules
+	@scripts/install_tools.sh test
+	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others SUITE=$@)
+
 verify:
 	@scripts/install_tools.sh test
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 2 test-frontend test-others SUITE=$@)
 
-# Maven would test one module after another. The frontend's tests take longer than all others together, so they run beside those,
-# with twice as many JVMs.
+# Maven would test one module after another. The frontend's tests take as long as all others together, so they run beside those.
 SUITE := test
+SELECT_test := -Dtest.tags='none() | sampled' -Dtest.sample
+SELECT_exhaustive := -Dtest.tags='exhaustive | sampled'
 define test-part
-	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) $(1) | $(RESULTS)
+	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) -Dtest.processes=0.5C $(SELECT_$(SUITE)) $(1) | $(BY_MODULE)
 endef
 test-frontend: build
-	$(call test-part,-Dtest.processes=1C -pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
+	$(call test-part,-pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
 test-others: build
-	$(call test-part,-Dtest.processes=0.5C -Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+	$(call test-part,-Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+# These tests run beside the build, for which all others wait.
 test-page:
-	@frontend/check_page.sh --test
+	@nice -n 19 frontend/check_page.sh --$(SUITE)
 
 system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
-	$(call suite,$(call tagged,))
+	$(call suite,$(TAGGED))
 
 operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
-	$(call suite,$(call tagged,))
+	$(call suite,$(TAGGED))
 
 KEYCLOAK := 26.5.6
 target/keycloak:
@@ -140,7 +149,7 @@ simulate: build ## Search random schedules for MINUTES=1 on all cores, then run 
 	  $(if $(MINUTES),-Dminutes=$(MINUTES)) $(if $(SEED),-Dseed=$(SEED)) $(if $(HOSTS),-Dhosts=$(HOSTS)) $(if $(OBSERVERS),-Dobservers=$(OBSERVERS)) \
 	  parley.timelineservice.simulation.Simulate
 ifndef SEED
-	$(call suite,$(call tagged,-pl timeline-service -am))
+	$(call suite,$(TAGGED))
 	@$(MAKE) --no-print-directory -o build crash KILLS=$(or $(KILLS),50)
 endif
 

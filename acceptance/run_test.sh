@@ -56,4 +56,4 @@ if [[ $modules == *acceptance* ]]; then
   make --no-print-directory build
   exec "${maven[@]}" verify -Pcompiled "${options[@]}"
 fi
-exec "${maven[@]}" test -Denforcer.skip -Dspotless.check.skip "${options[@]}"
+exec "${maven[@]}" test -Denforcer.skip "${options[@]}"

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Lints and type-checks the page's JavaScript in feature folders, and runs the page's unit tests.
-# --lint and --test select one half, and --test NAME.js the tests of one file. With --write, Biome first formats these files and applies its safe fixes.
+# --lint, --test and --exhaustive select the part of that make target, and --test NAME.js the tests of one file.
+# With --write, Biome first formats these files and applies its safe fixes.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 only=
-if [[ ${1:-} == --lint || ${1:-} == --test ]]; then
+if [[ ${1:-} == --lint || ${1:-} == --test || ${1:-} == --exhaustive ]]; then
   only=$1
   shift
 fi
@@ -22,26 +23,36 @@ if ! command -v npm >/dev/null || ! node -e 'process.exit(URL.canParse ? 0 : 1)'
 fi
 
 if ! cmp -s package-lock.json node_modules/.installed; then
-  npm ci --include=dev || skip "The checks of the page need the packages that npm could not install."
+  npm ci --include=dev --no-audit --no-fund --prefer-offline >/dev/null || skip "The checks of the page need the packages that npm could not install."
   cp package-lock.json node_modules/.installed
 fi
 
-if [[ $only != --test ]]; then
+if [[ -z $only || $only == --lint ]]; then
   node_modules/.bin/biome check --error-on-warnings "$@"
   node src/test/js/check-types.js
 fi
 if [[ $only != --lint ]]; then
-  pattern='*'
+  suite=test
+  selection=()
+  # The check of browser compatibility parses all sources with their types.
+  slow='*/baseline/*'
   if [[ $only == --test && -n ${1:-} ]]; then
     name=${1%.js}
-    pattern=*/${name%.test}.test.js
+    selection=(-path "*/${name%.test}.test.js")
+  elif [[ $only == --test ]]; then
+    selection=(! -path "$slow")
+  elif [[ $only == --exhaustive ]]; then
+    selection=(-path "$slow")
+    suite=exhaustive
   fi
-  mapfile -t files < <(find "$PWD/src/test/js" -name '*.test.js' -path "$pattern" | sort)
+  mapfile -t files < <(find "$PWD/src/test/js" -name '*.test.js' "${selection[@]}" | sort)
   if ((${#files[@]} == 0)); then
     echo "No test of the web UI is named $1. Give a file in frontend/src/test/js, such as outbox.test.js." >&2
     exit 1
   fi
-  mkdir -p target/reports/test
+  mkdir -p "target/reports/$suite"
+  echo "web UI: testing"
   node --experimental-vm-modules --no-warnings --test --test-reporter=spec "${files[@]}" |
-    tee target/reports/test/page-tests.txt | sed -u '/^ *✔/d'
+    tee "target/reports/$suite/page-tests.txt" | sed -u -e '/^ *✔/d' -e '/^ℹ /d'
+  echo "web UI: finished in $SECONDS s"
 fi

@@ -39,7 +39,7 @@ need_on_debian() {
 if [[ $target == test || $target == system || $target == operations ]]; then
   need node nodejs
   need npm npm
-  need /usr/bin/ffmpeg ffmpeg
+  [[ $target == test ]] || need /usr/bin/ffmpeg ffmpeg
 fi
 if [[ $target == system || $target == operations || $target == faults ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
   need ip iproute2

@@ -6,7 +6,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import vm from 'node:vm';
 import FakeTimers from '@sinonjs/fake-timers';
-import { parseHTML } from 'linkedom';
+// The bundled build loads in half the time, and each test file has a process of its own.
+import { parseHTML } from 'linkedom/worker';
 
 const PAGE = new URL('../../main/resources/parley/frontend/web/', import.meta.url);
 

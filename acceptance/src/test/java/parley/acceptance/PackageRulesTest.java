@@ -9,12 +9,14 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import parley.testing.Determinism;
 
 /** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
+@ArchTag("exhaustive")
 class PackageRulesTest {
   /** These play foreign services and devices, which see hosts only from outside, too. */
   private static final String FOREIGN_SERVICES =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.testing.Release;
+import parley.testing.Sampled;
 
 /** Programs that use the library of any release still compile and link, as japicmp judges it. */
 class ReleasedLibraryTest {
@@ -25,6 +26,7 @@ class ReleasedLibraryTest {
 
   @ParameterizedTest
   @MethodSource(Release.ALL)
+  @Sampled
   void libraryIsCompatible(Release release) throws Exception {
     assertThat(breaks(release.copy("library.jar", folder), today()))
         .as("incompatible changes of the library since %s", release)

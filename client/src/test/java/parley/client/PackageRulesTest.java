@@ -7,6 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import parley.testing.Determinism;
 
 /** The library depends neither on the command line nor on its optional jars. */
 @AnalyzeClasses(packages = "parley.client", importOptions = DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class PackageRulesTest {
 
   @ArchTest

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import parley.testing.Determinism;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.coordinator", importOptions = DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class ArchitectureTest {
   private static final String CURATOR = "org.apache.curator..";
   private static final String ZOOKEEPER = "org.apache.zookeeper..";

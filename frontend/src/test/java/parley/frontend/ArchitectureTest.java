@@ -11,6 +11,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.grpc.Status;
@@ -33,6 +34,7 @@ import parley.testing.Determinism;
 
 /** The packages of the frontend depend only on those that they may know. */
 @AnalyzeClasses(packages = "parley.frontend", importOptions = DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class ArchitectureTest {
 
   @ArchTest

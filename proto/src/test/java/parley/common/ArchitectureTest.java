@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import parley.testing.Determinism;
 
 /** Keeps the shared packages free of libraries that only some modules need. */
 @AnalyzeClasses(packages = "parley.common", importOptions = DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class ArchitectureTest {
 
   @ArchTest

@@ -27,8 +27,9 @@ import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * The architecture rule for tests: each belongs to exactly one make target, and no test of {@code
- * make test} reaches a {@link Hazard}, directly or through the test code of any module.
+ * The architecture rule for tests: each has at most one tag, and no test of {@code make test} or
+ * {@code make exhaustive} reaches a {@link Hazard}, directly or through the test code of any
+ * module.
  *
  * <p>Each module's architecture test applies it:
  *
@@ -46,7 +47,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Outer$Inner.method}. The rule does not look into product code. Not thread-safe.
  */
 public final class Determinism {
-  private static final Set<String> TARGETS = Set.of("system", "operations", "simulate");
+  private static final Set<String> EXEMPT = Set.of("system", "operations", "simulate");
+  private static final Set<String> CHECKED = Set.of("sampled", "exhaustive");
 
   private final CallGraph graph = new CallGraph();
   private final List<String> forbidden = new ArrayList<>();
@@ -119,10 +121,15 @@ public final class Determinism {
     for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
       tags.addAll(tagsOf(outer));
     }
-    if (tags.size() > 1 || !TARGETS.containsAll(tags)) {
-      return Optional.of("has the tags " + tags + "; use system, operations, simulate or none");
+    if (tags.size() > 1 || !(EXEMPT.containsAll(tags) || CHECKED.containsAll(tags))) {
+      return Optional.of(
+          "has the tags "
+              + tags
+              + "; use @Sampled, exhaustive, system, operations, simulate or none");
     }
-    return tags.isEmpty() ? chainToHazard(graph.entryPoints(type, test)) : Optional.empty();
+    return CHECKED.containsAll(tags)
+        ? chainToHazard(graph.entryPoints(type, test))
+        : Optional.empty();
   }
 
   private static List<String> tagsOf(AnnotatedElement element) {

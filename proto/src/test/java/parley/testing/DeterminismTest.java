@@ -192,6 +192,27 @@ class DeterminismTest {
     assertThat(check(new Determinism(), Clean.class, Tagged.class)).isEmpty();
   }
 
+  abstract static class Slow {
+    @Test
+    @Tag("exhaustive")
+    void search() {
+      RealClock.read();
+    }
+
+    @ParameterizedTest
+    @Sampled
+    void matrix() {
+      RealClock.read();
+    }
+  }
+
+  @Test
+  void slowTestsMustBeDeterministicToo() {
+    assertThat(check(new Determinism(), Slow.class))
+        .map(line -> line.split(" in ")[0])
+        .containsExactly("Slow.matrix: CLOCK", "Slow.search: CLOCK");
+  }
+
   abstract static class Mistagged {
     @Test
     @Tag("system")

@@ -11,6 +11,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.ClassesShouldConjunction;
@@ -34,6 +35,7 @@ import parley.testing.Determinism;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.timelineservice", importOptions = DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class ArchitectureTest {
 
   private static final String[] PURE = {

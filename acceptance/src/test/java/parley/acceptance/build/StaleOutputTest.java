@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.testing.Sampled;
 
 /** A build recreates all that a change can affect, and little else. */
 class StaleOutputTest {
@@ -123,6 +124,7 @@ class StaleOutputTest {
     "class Base, final class Base",
     "record Pair, ) syntax error"
   })
+  @Sampled
   void changedDeclarationsSpreadThroughDeclarationsButNotThroughBodies(String old, String changed)
       throws IOException {
     write(BASE, SOURCES.get(BASE).replace(old, changed));

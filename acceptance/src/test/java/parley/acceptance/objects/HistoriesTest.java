@@ -27,6 +27,7 @@ import parley.frontend.fake.FakePushService;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.web.MastodonRoutes;
 import parley.log.EntryCodec;
+import parley.testing.Sampled;
 
 /** Plays each model against three frontends with faults, and requires linearizable histories. */
 class HistoriesTest {
@@ -71,6 +72,7 @@ class HistoriesTest {
 
   @ParameterizedTest
   @MethodSource("models")
+  @Sampled
   void everyFieldIsLinearizable(String model) {
     Workload played =
         play(
@@ -102,6 +104,7 @@ class HistoriesTest {
     "defaults, language, 21",
     "defaults, sign-in, 21"
   })
+  @Tag("exhaustive")
   void knownAnomalyIsFound(String model, String field, int format) {
     Pattern expected = Pattern.compile("^" + model + " " + field);
 

@@ -16,6 +16,7 @@ import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
+import parley.testing.Sampled;
 
 /** Whatever a file holds, it is understood, or one line says what is wrong with it. */
 class NearlyRightFilesTest {
@@ -26,6 +27,7 @@ class NearlyRightFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"zoo.cfg", "parley.conf"})
+  @Sampled
   void settingsAreReadOrRefusedInOneLine(String victim) throws IOException {
     Path shipped = Path.of("../zk-conf");
     for (String file : new String[] {"zoo.cfg", "parley.conf"}) {

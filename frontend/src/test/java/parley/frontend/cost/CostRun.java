@@ -63,8 +63,8 @@ final class CostRun {
     Simulation.advance(Duration.ofSeconds(2));
   }
 
-  /** Returns the work of each row. Fails if a response is not the expected one. */
-  static List<Work> measureAll(int size) throws IOException {
+  /** Returns the work of each of the first rows. Fails if a response is not the expected one. */
+  static List<Work> measureFirst(int rows, int size) throws IOException {
     try (FakePushService push = FakePushService.inMemory();
         FakeCluster cluster =
             new FakeMailServer()
@@ -78,7 +78,7 @@ final class CostRun {
                         Set.of(push.origin())))) {
       CostRun run = new CostRun(cluster, push.phone(), size);
       List<Work> work = new ArrayList<>();
-      for (Row row : Row.readAll()) {
+      for (Row row : Row.readAll().subList(0, rows)) {
         work.add(run.measure(row));
       }
       return work;

@@ -1,12 +1,15 @@
 package parley.frontend.cost;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,7 +28,8 @@ class RequestCostTest {
 
   static final int LARGE = 2_400;
 
-  private static List<Cost> costs;
+  private static final int SAMPLE_ROWS = 20;
+  private static final Supplier<List<Cost>> COSTS = Suppliers.memoize(RequestCostTest::measure);
 
   private record Cost(Row row, Work small, Work large) {
     Optional<Exemption> exemption() {
@@ -59,41 +63,56 @@ class RequestCostTest {
     }
   }
 
-  @BeforeAll
-  static void measure() throws Exception {
-    List<Row> rows = Row.readAll();
-    List<Work> small = MeteredLoader.call(() -> CostRun.measureAll(SMALL));
-    List<Work> large = MeteredLoader.call(() -> CostRun.measureAll(LARGE));
-    costs =
-        IntStream.range(0, rows.size())
-            .mapToObj(i -> new Cost(rows.get(i), small.get(i), large.get(i)))
-            .toList();
+  private static List<Cost> measure() {
+    List<Row> rows = assertDoesNotThrow(Row::readAll);
+    List<Work> small = measureFirst(rows.size(), SMALL);
+    List<Work> large = measureFirst(rows.size(), LARGE);
+    return IntStream.range(0, rows.size())
+        .mapToObj(i -> new Cost(rows.get(i), small.get(i), large.get(i)))
+        .toList();
+  }
+
+  private static List<Work> measureFirst(int rows, int size) {
+    return assertDoesNotThrow(() -> MeteredLoader.call(() -> CostRun.measureFirst(rows, size)));
   }
 
   @Test
-  void everyCallAndMastodonRouteHasARow() {
+  void theFirstRequestsKeepTheirBudgetOfReplicaCalls() throws Exception {
+    assertThat(measureFirst(SAMPLE_ROWS, SMALL))
+        .zipSatisfy(
+            Row.readAll().subList(0, SAMPLE_ROWS),
+            (work, row) ->
+                assertThat(work.total(Unit.REPLICA_CALLS))
+                    .as("%s", row)
+                    .isLessThanOrEqualTo(row.callsMax()));
+  }
+
+  @Test
+  void everyCallAndMastodonRouteHasARow() throws Exception {
     List<String> endpoints = new ArrayList<>(MastodonRoutes.all());
     ParleyGrpc.getServiceDescriptor()
         .getMethods()
         .forEach(method -> endpoints.add(method.getBareMethodName()));
     List<String> missing = new ArrayList<>(endpoints);
-    for (Cost cost : costs) {
-      endpoints.stream().filter(cost.row()::reaches).findFirst().ifPresent(missing::remove);
+    for (Row row : Row.readAll()) {
+      endpoints.stream().filter(row::reaches).findFirst().ifPresent(missing::remove);
     }
 
     assertThat(missing).as("calls and routes without a row in requests.txt").isEmpty();
   }
 
   @Test
+  @Tag("exhaustive")
   void noRequestCostsMoreInALargerCommunity() {
-    assertThat(costs.stream().filter(cost -> cost.exemption().isEmpty() && cost.grows()))
+    assertThat(COSTS.get().stream().filter(cost -> cost.exemption().isEmpty() && cost.grows()))
         .as("rows that need an index or an exemption (design/contributors/extending.md)")
         .isEmpty();
   }
 
   @Test
+  @Tag("exhaustive")
   void noRequestExceedsItsBudgetOfReplicaCalls() {
-    assertThat(costs)
+    assertThat(COSTS.get())
         .filteredOn(cost -> cost.small().total(Unit.REPLICA_CALLS) > cost.row().callsMax())
         .map(cost -> cost.row() + " " + cost.small().counts().get(Unit.REPLICA_CALLS))
         .as("rows that need fewer questions, or the option 'calls'")
@@ -102,8 +121,9 @@ class RequestCostTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("exhaustive")
   void anExemptionIsStillNeededAndBounded(Exemption exemption) {
-    assertThat(costs.stream().filter(cost -> cost.exemption().equals(Optional.of(exemption))))
+    assertThat(COSTS.get().stream().filter(cost -> cost.exemption().equals(Optional.of(exemption))))
         .isNotEmpty()
         .allMatch(Cost::grows, "still grows")
         .allMatch(cost -> cost.isWithin(exemption.bound), "is within " + exemption.bound);

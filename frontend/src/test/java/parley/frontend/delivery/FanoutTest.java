@@ -31,6 +31,7 @@ import parley.frontend.delivery.TimelineEvent.Messaged;
 import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.RecordKind;
 import parley.log.Scope;
+import parley.testing.Sampled;
 
 /** Sessions of all speeds receive their posts once and in order, from the ring and the log. */
 class FanoutTest {
@@ -130,6 +131,7 @@ class FanoutTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  @Sampled
   void everySessionReceivesWhatItsSelectionHasOnceAndInOrder(long seed) {
     Random random = new Random(seed);
     OlderPosts olderPosts = new OlderPosts();
@@ -241,6 +243,7 @@ class FanoutTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  @Sampled
   void sessionsGetEachMessageOfTheirTalksOnceAndNoneAfterTheirUserHasLeft(long seed) {
     Random random = new Random(seed);
     timeline.start(0, 0);

@@ -99,13 +99,14 @@ public final class FakeCluster implements AutoCloseable {
     changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
+    Settings defaults = Settings.defaults();
     Object[] values = new Object[components.length];
     try {
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
         values[i] =
             changed.getOrDefault(
-                components[i].getName(), components[i].getAccessor().invoke(Settings.defaults()));
+                components[i].getName(), components[i].getAccessor().invoke(defaults));
       }
       return Settings.class.getDeclaredConstructor(types).newInstance(values);
     } catch (ReflectiveOperationException e) {

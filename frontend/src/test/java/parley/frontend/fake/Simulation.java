@@ -64,7 +64,7 @@ public final class Simulation implements AutoCloseable {
   /** Runs everything that happens within this time. */
   public static void advance(Duration time) {
     settle();
-    for (long tick = 0; tick < time.dividedBy(TICK); tick++) {
+    for (long ticks = time.dividedBy(TICK); ticks > 0; ticks--) {
       platform().skip(TICK);
       settle();
     }

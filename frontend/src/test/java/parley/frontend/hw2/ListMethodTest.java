@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.proto.hw2.ListReply;
@@ -27,6 +28,7 @@ class ListMethodTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void whomOneFollowsIsToldAndOfAllOthersAsManyAsFit() {
     String[] names = names(0, USERS);
     cluster.store().createUsers(names);
@@ -63,6 +65,7 @@ class ListMethodTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void whoFollowsMoreThanFitIsToldAsManyAsDo() {
     String[] names = names(0, USERS);
     cluster.store().createUsers(names);

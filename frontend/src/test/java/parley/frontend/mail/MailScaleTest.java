@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import parley.proto.records.MailProgress;
 import parley.proto.v1.ParleyGrpc;
 
 /** Mails do not wait for a visit to each subscriber. Zoe is the last of them in any order. */
+@Tag("exhaustive")
 class MailScaleTest {
   private static final String ZOE = "zoe@example.org";
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Photos;
 import parley.log.Command;
@@ -95,6 +96,7 @@ class AssetsTest extends MastodonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void evenNoiseFitsAndARemovedLogoGivesWayToParleysIcon() throws Exception {
     BufferedImage noise = new BufferedImage(512, 512, BufferedImage.TYPE_INT_RGB);
     noise.setRGB(0, 0, 512, 512, new Random(1).ints(512 * 512).toArray(), 0, 512);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class CachedPagesTest extends MastodonTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("exhaustive")
   void cachedPagesEqualUncachedOnesUnderRandomChanges(long seed) throws Exception {
     Random random = new Random(seed);
     for (int step = 0; step < STEPS; step++) {

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
@@ -92,6 +93,7 @@ class ContextTest extends MastodonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aThreadThatCannotFitComesInShortContextsThatLeadToEachOther() throws Exception {
     List<Long> replies = replies(4_100, "bob", "Me", post);
 

@@ -27,6 +27,7 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.Simulation;
+import parley.testing.Sampled;
 
 /** Apps upload pictures and clips, and show them in posts and as avatars. */
 class MediaTest extends MastodonTest {
@@ -311,6 +312,7 @@ class MediaTest extends MastodonTest {
 
   @ParameterizedTest
   @ValueSource(ints = {9, 2_000})
+  @Sampled
   void oneFormSetsAvatarHeaderAndFields(int pixels) throws Exception {
     Form form =
         new Form()
@@ -333,6 +335,7 @@ class MediaTest extends MastodonTest {
 
   @ParameterizedTest
   @ValueSource(ints = {100, 30 << 20})
+  @Sampled
   void aRefusedAvatarDoesNotLoseTheLockThatFollowsIt(int bytes) throws Exception {
     Form form =
         new Form()

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,10 +28,12 @@ import parley.log.Standing;
 import parley.proto.records.StoredRefreshToken;
 import parley.proto.v1.Invitation;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 class LeaverChecksTest extends SignOnFixture {
   @ParameterizedTest
   @CsvSource({"disabled, 1", "disabled, 2", "regrouped, 1", "regrouped, 2"})
+  @Sampled
   void leaverLosesApiStreamsAndPushWithinTheInterval(String how, int primary) throws Exception {
     start("oidc.members=groups=staff");
     String page = join("ann", "staff");
@@ -111,6 +114,7 @@ class LeaverChecksTest extends SignOnFixture {
   }
 
   @Test
+  @Tag("exhaustive")
   void tooManyAccountsTakeTurnsAndTheStatusSaysSo() {
     start();
     long nextPhase = store.timeMs() / MINUTE.toMillis() + 1;

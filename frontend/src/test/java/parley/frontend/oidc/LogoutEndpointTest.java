@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,7 @@ class LogoutEndpointTest extends SignOnFixture {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyNewLogoutCountsEvenIfTheProvidersClockRunsBackwards() throws Exception {
     for (int behindS = 1; behindS <= 64; behindS++) {
       app = store.signIn("ann");

@@ -36,12 +36,14 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.MemoryCacheImageInputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.frontend.fake.Simulation;
+import parley.testing.Sampled;
 
 /** Pictures of strangers are drawn anew, or refused with a reason, whatever is in their files. */
 class PictureTranscoderTest {
@@ -215,6 +217,7 @@ class PictureTranscoderTest {
     "12000, 1080, 6827, 614, 3558",
     "900, 4000, 900, 4000, 320"
   })
+  @Sampled(3)
   void aLongChatStaysReadable(
       int width, int height, int keptWidth, int keptHeight, int smallWidth) {
     Seen seen = Seen.of(png(width, height));
@@ -225,6 +228,7 @@ class PictureTranscoderTest {
 
   /** The decoder gives it in several parts. */
   @Test
+  @Tag("exhaustive")
   void aPictureThatExceedsTheMemoryIsDrawnAsAWhole() {
     BufferedImage image = new BufferedImage(3_000, 4_000, BufferedImage.TYPE_INT_ARGB);
     Graphics2D graphics = image.createGraphics();
@@ -315,6 +319,7 @@ class PictureTranscoderTest {
 
   /** Phones take such photos. */
   @Test
+  @Tag("exhaustive")
   void aProgressivePhotoOfTwelveMillionPixelsIsAccepted() {
     BufferedImage photo = image(4_032, 3_024, BufferedImage.TYPE_INT_RGB, Color.ORANGE);
     assertNear(Seen.of(encode(photo, "jpeg", true)).at(1, 1), Color.ORANGE);
@@ -342,6 +347,7 @@ class PictureTranscoderTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTransparentPictureFullOfNoiseIsMadeSmaller() {
     BufferedImage noise = new BufferedImage(1_600, 1_500, BufferedImage.TYPE_INT_ARGB);
     int[] pixels = new Random(1).ints(1_600 * 1_500).toArray();

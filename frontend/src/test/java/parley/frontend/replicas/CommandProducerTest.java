@@ -28,6 +28,7 @@ import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.store.Entries;
 import parley.proto.store.Entry;
+import parley.testing.Sampled;
 
 /** Commands are neither lost nor doubled nor reordered, and streams get their share (R11, R12). */
 class CommandProducerTest {
@@ -45,6 +46,7 @@ class CommandProducerTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Sampled
   void whateverBecomesOfStreamsAndPrimariesEachCommandTakesEffectOnceInItsLanesOrder(long seed) {
     Random random = new Random(seed);
     FaultyPrimary primary = new FaultyPrimary(random);

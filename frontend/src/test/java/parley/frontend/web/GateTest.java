@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /**
  * Knocks at each door of a frontend as each kind of caller: every route of the HTTP port, and every
@@ -595,6 +597,7 @@ class GateTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void eachRouteAnswersAsItsRowSays(Caller caller) throws Exception {
     long annsPost = populate(store);
     if (caller != Caller.STRANGER_WHILE_OPEN) {
@@ -656,6 +659,7 @@ class GateTest {
    */
   @ParameterizedTest
   @EnumSource(names = {"STRANGER", "WAITING"})
+  @Tag("exhaustive")
   void noAnswerToAnOutsiderDependsOnMembers(Caller caller) throws Exception {
     try (FakeCluster empty = new FakeCluster()) {
       String token = outsider(store, caller);

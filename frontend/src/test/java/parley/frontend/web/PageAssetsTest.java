@@ -22,7 +22,7 @@ class PageAssetsTest {
   void joinsTheStylesInTheOrderOfTheirImports() {
     assertThat(ASSETS.find(PageAssets.STYLES).orElseThrow())
         .asString(StandardCharsets.UTF_8)
-        .containsSubsequence(":root {", ".post {", ".poll-option {")
+        .containsPattern("(?s):root \\{.*\\.post \\{.*\\.poll-option \\{")
         .doesNotContain("@import");
   }
 

@@ -14,8 +14,11 @@ import com.google.protobuf.util.Timestamps;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** The frontend's JSON equals that of protobuf's own printer. */
 class ProtoJsonTest {
@@ -24,10 +27,12 @@ class ProtoJsonTest {
 
   private final Random random = new Random(1);
 
-  @Test
-  void eachMessageOfTheInterfaceIsPrintedAsProtobufDoes() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10})
+  @Sampled
+  void eachMessageOfTheInterfaceIsPrintedAsProtobufDoes(int draws) throws Exception {
     for (Descriptor type : User.getDescriptor().getFile().getMessageTypes()) {
-      for (int i = 0; i < 10; i++) {
+      for (int i = 0; i < draws; i++) {
         Message drawn = draw(type);
         assertSame(drawn);
         if (type.equals(ListPostsResponse.getDescriptor())) {

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ import parley.proto.store.PolicyChange;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.WatchHomeTimelineRequest;
+import parley.testing.Sampled;
 
 /**
  * Nobody outside a talk, a group or a followers-only thread learns what is written there, or that
@@ -546,6 +548,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("exhaustive")
   void noAnswerToAStrangerDependsOnASecret(Secret secret) {
     start(secret);
     long secrets = commitSecrets();
@@ -637,6 +640,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void aQuoteTellsNothingOfAPostThatItsReaderHasLost(Fate fate) {
     start(Secret.MESSAGES);
     long quoted = with.commitQuotedSecret();
@@ -661,6 +665,7 @@ class SecrecyTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void noReadShowsOthersWhoseMessagesAMemberAccepts() {
     start(Secret.MESSAGES);
     both(
@@ -686,6 +691,7 @@ class SecrecyTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theIndexOfAVoteTellsAStrangerNothing() {
     start(Secret.VOTERS);
     long vote = commitSecrets() + 1;
@@ -705,6 +711,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource(names = {"GROUP_POSTS", "FOLLOWERS_POSTS"})
+  @Tag("exhaustive")
   void noOtherIndexOfAThreadTellsAStrangerAnything(Secret secret) {
     start(secret);
     long first = commitSecrets();
@@ -722,6 +729,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled(2)
   void noPushToAStrangerDependsOnASecret(Secret secret) {
     try (FakePushService one = FakePushService.inMemory();
         FakePushService other = FakePushService.inMemory()) {
@@ -734,6 +742,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("exhaustive")
   void noLiveAnswerToAStrangerDependsOnASecret(Secret secret) {
     start(secret);
     List<Asked> streams = new ArrayList<>();

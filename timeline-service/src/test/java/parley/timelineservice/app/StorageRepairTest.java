@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.config.HostFolder;
 import parley.common.config.RepairNotes;
 import parley.testing.Release;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Write;
@@ -119,6 +120,7 @@ class StorageRepairTest {
 
   @ParameterizedTest
   @MethodSource("derived")
+  @Sampled({1, 13})
   void rowChangedWhileRunningHaltsTheHostAndIsRebuilt(String change) throws Exception {
     // Without the flushing thread, which would rewrite some rows at any moment.
     try (ReplicaDatabase database =
@@ -150,6 +152,7 @@ class StorageRepairTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"DELETE FROM followees", "DELETE FROM edits", "DELETE FROM slots"})
+  @Sampled
   void rowThatAnOlderReleaseLostIsRebuiltBeforeServing(String change) throws Exception {
     change("DELETE FROM checksums", change);
     assertRebuilt();
@@ -172,6 +175,7 @@ class StorageRepairTest {
 
   @ParameterizedTest
   @MethodSource("essential")
+  @Sampled
   void hostInDoubtNeverVotesAndRejoinsOnlyWhileTheOthersDo(String change) throws Exception {
     change(change);
 
@@ -202,6 +206,7 @@ class StorageRepairTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UPDATE replica SET promised_number = 0", "DELETE FROM founders"})
+  @Sampled
   void singleHostDerivesItsHardState(String change) throws Exception {
     useSingleHost("before");
     whole = contentsAfterStart();

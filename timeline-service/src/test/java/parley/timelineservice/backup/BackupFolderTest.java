@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import parley.log.Picture;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.Clip;
 import parley.proto.store.LogSlots;
+import parley.testing.Sampled;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.TestLog;
 
@@ -124,6 +126,7 @@ class BackupFolderTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 3", "7, 7", "10, 7"})
+  @Sampled
   void oneBackupAWeekIsReplayedAndOneAlwaysRemainsWithoutOutlivingItsDays(int kept, int interval)
       throws IOException {
     days = kept;
@@ -136,6 +139,7 @@ class BackupFolderTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void replayedBackupRemainsWhateverTheClockSays() throws IOException {
     Random random = new Random(1);
     for (int i = 0; i < 60; i++) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
 import parley.testing.Release;
+import parley.testing.Sampled;
 import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.StoreDescription;
@@ -23,6 +24,7 @@ class ReleasedOperationsTest {
 
   @ParameterizedTest
   @MethodSource(Release.ALL)
+  @Sampled
   void backupIsRestoredWhole(Release release) throws Exception {
     ReleasedDataTest.unpack(release, folder);
     Files.writeString(folder.resolve("zoo.cfg"), "server.1=127.30.0.1:2888:3888\n");

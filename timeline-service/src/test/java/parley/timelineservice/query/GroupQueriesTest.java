@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import parley.proto.store.GroupsReply;
 import parley.proto.store.GroupsRequest;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupRequest;
+import parley.testing.Sampled;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
@@ -137,6 +139,7 @@ class GroupQueriesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void groupStaysSecretAcrossARestart(boolean rebuildsPostings) throws IOException {
     GroupLog.assertIsIn(replica);
     replica.store();
@@ -347,6 +350,7 @@ class GroupQueriesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("exhaustive")
   void searchFindsOwnGroupsAndSpendsNothingOfItsBoundOnOthers(boolean isIndexed)
       throws IOException {
     replica.raiseFormat();

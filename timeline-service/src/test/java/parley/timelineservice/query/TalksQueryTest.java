@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.More;
@@ -139,6 +140,7 @@ class TalksQueryTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void pageReadsABoundedNumberOfMessagesOfBlockedPeople() {
     long older = send("ann", 0, "bob");
     Command[] flood =

@@ -31,6 +31,7 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ThreadCursor;
+import parley.testing.Sampled;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
@@ -98,6 +99,7 @@ class ThreadQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"post", "edited post", "account", "post of an older format"})
+  @Sampled
   void repliesToADeletedReplyStayInTheThread(String deleted) {
     Command.Post middle = oldReply("bob", root).withParent(deleted.endsWith("format") ? 0 : root);
     long gap = commit(middle);

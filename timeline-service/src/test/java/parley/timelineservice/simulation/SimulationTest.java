@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import parley.testing.Sampled;
 
 /** Searches random schedules for a violation of the rules; a failure tells how to repeat it. */
 class SimulationTest {
@@ -24,6 +25,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("clusters")
+  @Sampled
   void safeAndLiveUnderTheFirstSchedules(int voters, int observers) {
     searchFixed(QUICK_RUNS, voters, observers);
   }

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Entry;
@@ -250,6 +251,7 @@ class CommandsTest extends TimelineTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void keysWhoseReactionsAreOldestAreForgotten() {
     registeredWithUsers("ann");
     Script many = Script.of(F1, 2);

@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class CommunityRandomTest {
           blocks hold one way | is hidden | Visibility.java \
             | return hasBlocks && community.blocksSince(author, user) != 0; | return false;
           """)
+  @Tag("exhaustive")
   void brokenVariantIsNoticed(String what, String check, String source, String from, String to)
       throws Exception {
     Mutation mutation = new Mutation("", what, List.of(new Mutation.Change(source, from, to)));

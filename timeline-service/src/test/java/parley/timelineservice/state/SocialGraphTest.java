@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Identity;
@@ -86,6 +87,7 @@ class SocialGraphTest {
 
   /** By which a host knows when it is full: too small a number would end its process. */
   @Test
+  @Tag("exhaustive")
   void memoryIsCountedAsItIsTaken() {
     int users = 20_000;
     int follows = 50;
@@ -103,6 +105,7 @@ class SocialGraphTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void memoryOfAccountsIsCounted() {
     int users = 20_000;
     isCounted(

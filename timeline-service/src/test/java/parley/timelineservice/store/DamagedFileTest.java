@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.store.StorageScript.Contents;
@@ -53,6 +54,7 @@ class DamagedFileTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void damageIsRecognisedOrHasTouchedNothing() {
     Map<Verdict, Integer> verdicts = damageAtRandom();
     assertThat(verdicts).doesNotContainKey(Verdict.SILENTLY_LOST);

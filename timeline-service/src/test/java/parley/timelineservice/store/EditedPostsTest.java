@@ -29,6 +29,7 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.testing.Sampled;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
@@ -91,6 +92,7 @@ class EditedPostsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void hostsShowWhatAModelShowsAndKeepNoOtherText() throws IOException {
     Random random = new Random(1);
     MemoryTimeline model = new MemoryTimeline();
@@ -218,6 +220,7 @@ class EditedPostsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void editsNeverMakeABatchOrARunTooLongForAMessage() {
     int posts = 50;
     String text = "x".repeat(100_000);
@@ -242,6 +245,7 @@ class EditedPostsTest {
 
   /** The host has copied long texts for the last posts. Then the first posts get long ones. */
   @Test
+  @Tag("exhaustive")
   void copyOfACopyDoesNotGrowAgain() {
     int half = 20;
     String text = "x".repeat(200_000);
@@ -285,6 +289,7 @@ class EditedPostsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"edit", "post", "user"})
+  @Sampled
   void postingIndexForgetsTheTagsOfAnEditThatEndsWith(String end) {
     long post = replica.commitProven(post("user0", "#coffee")).lastIndex();
     replica.commitProven(edit("user0", post, "#tea"));

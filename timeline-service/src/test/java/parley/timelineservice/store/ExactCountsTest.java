@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.QueryLane;
@@ -164,6 +165,7 @@ class ExactCountsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTagListsItsOldEditedPostsAfterManyNewerEdits() {
     List<Long> posts = new ArrayList<>();
     while (posts.size() <= EditedPosts.NEWEST_MAX) {
@@ -203,6 +205,7 @@ class ExactCountsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void countsStayExactWhenADeletedAuthorOverflowsTheJournal() {
     long last = replyOften(1, 12);
     replyOften(2, ChangeJournal.CAPACITY / 100 + 1);

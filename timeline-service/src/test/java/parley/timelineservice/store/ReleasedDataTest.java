@@ -25,6 +25,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.testing.Release;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
@@ -174,6 +175,7 @@ public class ReleasedDataTest {
 
   @ParameterizedTest
   @MethodSource("hosts")
+  @Sampled({1, 20})
   void everythingIsThere(
       Release release, int host, boolean lostData, long backup, boolean voter, int underWay)
       throws Exception {
@@ -197,6 +199,7 @@ public class ReleasedDataTest {
   /** A frontend that got no answer before the upgrade sends the same again after it. */
   @ParameterizedTest
   @MethodSource(Release.ALL)
+  @Sampled
   void theTimelineGoesOnWhereItWas(Release release) throws IOException {
     unpack(release, folder);
     List<Entry> entries = new ArrayList<>();
@@ -231,6 +234,7 @@ public class ReleasedDataTest {
   /** When all hosts have been upgraded, users react to what was posted before. */
   @ParameterizedTest
   @MethodSource(Release.ALL)
+  @Sampled
   void oldPostsAreLikedInTheNewFormat(Release release) throws IOException {
     unpack(release, folder);
     Command like = new Command.React("cy", "ann", 27, Command.React.Kind.LIKE, 0, 5, 1);

@@ -19,6 +19,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
@@ -61,6 +62,7 @@ class StateImportTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void sourceReusesItsSpaceBeforeAndAfterACopy() throws IOException {
     try (TestReplica from = withUsers()) {
       assertThat(growthByTransactions(from)).isLessThan(200_000);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.testing.Sampled;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.RandomEntries;
@@ -42,6 +43,7 @@ class StoredTimelineTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Sampled
   void readersSeeWhatADumbModelSees(long seed) {
     Random random = new Random(seed);
     RandomEntries entries = new RandomEntries(random);

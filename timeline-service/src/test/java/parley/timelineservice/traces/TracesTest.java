@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -60,6 +61,7 @@ class TracesTest {
 
   @ParameterizedTest
   @MethodSource("mutations")
+  @Tag("exhaustive")
   void failsWhenItsRuleIsBroken(Mutation mutation)
       throws IOException, ReflectiveOperationException {
     BrokenCore broken = new BrokenCore(mutation);

@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -61,6 +62,7 @@ class WaysToATokenTest {
   private final long protectedFrom = store.index();
 
   @ArchTest
+  @ArchTag("exhaustive")
   static void theListIsComplete(JavaClasses classes) {
     assertThat(callers(classes, to("AddToken", "<init>").or(to("AccessToken", "draw"))))
         .containsExactly("SignInMethods.giveToken");

@@ -42,6 +42,7 @@ import parley.log.Command;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
+import parley.testing.Sampled;
 
 /** Streams deliver a group's posts, edits and deletions only to its present members. */
 class LiveGroupsTest {
@@ -260,6 +261,7 @@ class LiveGroupsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Sampled
   void streamsDeliverWhatQueriesReturn(long seed) {
     Random random = new Random(seed);
     List<Classmate> pupils = new ArrayList<>(List.of(bea, cy, Classmate.signUp(cluster, "dan")));

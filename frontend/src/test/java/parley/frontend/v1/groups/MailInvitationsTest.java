@@ -95,6 +95,7 @@ class MailInvitationsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aWithdrawnLinkIsNotMailedAndLosesItsAddress() {
     server.fail(MailException.Kind.UNAVAILABLE);
     invite(office, JO + EVA);

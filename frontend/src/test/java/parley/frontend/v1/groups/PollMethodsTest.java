@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,6 +178,7 @@ class PollMethodsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDelayedVoteIsCheckedAgainIfTheLogHasForgottenKeys() throws Exception {
     long post = ask("");
     Command first = new Command.Vote("bob", "ann", post, List.of(2), endMs(post), post, START_MS);

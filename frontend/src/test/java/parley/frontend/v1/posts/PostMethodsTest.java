@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -98,6 +99,7 @@ class PostMethodsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void postsBeyondTheBoundAreRefusedAndAllOthersAreMade() throws Exception {
     store.hold();
     List<ListenableFuture<Post>> calls = new ArrayList<>();

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import parley.log.Standing;
  * The sender's work depends on the log, and not on the number of subscribers. Each test begins
  * after the first sender has stopped. Each round makes one {@code Account} call.
  */
+@Tag("exhaustive")
 class PushScaleTest {
   private static final int LARGE = Shift.UNPACED_MAX + 100;
   private static final Duration TOKEN_LIFE = Duration.ofDays(90);

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ import parley.log.Standing;
 import parley.proto.v1.Retention;
 import parley.proto.v1.Retention.Suspension;
 import parley.proto.v1.RetentionPreview;
+import parley.testing.Sampled;
 
 /** Retention deletes what is old, and never early. Days pass in simulated time. */
 class RetentionTest {
@@ -176,6 +178,7 @@ class RetentionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "group: 'class5b'"})
+  @Sampled
   void anOpenPollStaysUntilItEndsAndHoldsNothingBack(String scope) {
     long last = poll(group, 48 + 31);
     long ended = poll(group, 1);
@@ -205,6 +208,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void shorteningWaitsAndCanBeWithdrawnButLengtheningAppliesAtOnce() {
     post();
     jump(20);
@@ -327,6 +331,7 @@ class RetentionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {400, -400})
+  @Tag("exhaustive")
   void aJumpSuspendsRetentionAndNeverAgesAPost(int days) {
     long before = post();
     connect();

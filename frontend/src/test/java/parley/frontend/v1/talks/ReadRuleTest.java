@@ -24,6 +24,7 @@ import parley.log.Command.PostKey;
 import parley.log.More;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** Streams and queries agree on who may read, under random follows, blocks and departures. */
 class ReadRuleTest {
@@ -38,6 +39,7 @@ class ReadRuleTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Sampled
   void streamsDeliverWhatQueriesReturn(long seed) {
     store.createUsers("news");
     for (String name : NAMES) {

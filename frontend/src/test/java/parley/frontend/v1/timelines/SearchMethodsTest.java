@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class SearchMethodsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPostOfAnyAgeIsFound() {
     long old = store.post("bob", "needle");
     IntStream.range(0, 100_001).forEach(i -> store.post("bob", "hay"));

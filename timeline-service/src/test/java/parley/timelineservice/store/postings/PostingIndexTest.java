@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.testing.Sampled;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Script;
@@ -195,6 +197,7 @@ public class PostingIndexTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Sampled
   void listsAreRightWhateverWasMergedRemovedAndDamaged(long seed) throws IOException {
     Random random = new Random(seed);
     open(SIZES.get(0));
@@ -216,6 +219,7 @@ public class PostingIndexTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void longListsGoThroughManyBlocks() {
     Random random = new Random(1);
     open(new PostingIndex.Sizes(15_000, Integer.MAX_VALUE, 20));

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
@@ -37,6 +38,7 @@ import parley.log.More;
 import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.SearchQuery;
+import parley.testing.Sampled;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
@@ -198,13 +200,14 @@ class SearchIndexerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void findsWhatAScanFinds(int seed) throws IOException {
+  @CsvSource({"1, 20", "1, 150", "2, 150"})
+  @Sampled
+  void findsWhatAScanFinds(int seed, int steps) throws IOException {
     Random random = new Random(seed);
     Supplier<String> text =
         () -> random.ints(3, 0, WORDS.size()).mapToObj(WORDS::get).collect(Collectors.joining(" "));
     List<Long> posts = new ArrayList<>(List.of(post("ann", "first")));
-    for (int step = 0; step < 150; step++) {
+    for (int step = 0; step < steps; step++) {
       long some = posts.get(random.nextInt(posts.size()));
       More more =
           switch (random.nextInt(4)) {

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
+import parley.testing.Sampled;
 import parley.timelineservice.state.StateSource;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
@@ -102,6 +104,7 @@ class CommandFileTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void tornFileIsRebuilt(Loss loss) throws Exception {
     write(new TestReplica(folder), EntryCodec.FORMAT);
     byte[] whole = Files.readAllBytes(file());
@@ -242,6 +245,7 @@ class CommandFileTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void checksumNeverOutlivesItsTextAfterAPowerCut() {
     Map<String, byte[]> files;
     try (LossyDisk disk = LossyDisk.mount(folder.resolve("first"), Map.of())) {

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.ProfileDetails;
+import parley.testing.Sampled;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
@@ -118,6 +120,7 @@ class RemovalTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void newcomerThatStartsAgainInTheMiddleOfCopyingCountsAsAllOthersDo() {
     // The others' logs have lost this post's text; its removal comes in a later slot.
     replica.commit(new Command.RemovedPost("ann", Command.PostKey.NONE), post("ann", "there"));
@@ -259,6 +262,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"closed", "ann", "bob"})
+  @Sampled
   void reportOfAnOlderFormatKeepsAPostAndItsPictureUntilItIsClosedOrOneOfItsUsersLeaves(String end)
       throws IOException {
     Picture cat = picture(1, "a cat");
@@ -286,6 +290,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ann", "bob"})
+  @Sampled
   void reportOutlastsADeletedAccountUntilItIsClosed(String deleted) throws IOException {
     Picture cat = picture(1, "a cat");
     Command.Post post = post("ann", "rude").with(More.NONE.withPictures(List.of(cat)));
@@ -352,6 +357,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void eachEditErasesTheTextBeforeItAndARemovalTheLastOne(boolean ofUser) throws IOException {
     replica.commit(post("ann", "first text").with(warning("first warning")), post("bob", "open"));
     replica.commit(new Command.EditPost("ann", 3, "second text", warning("second warning")));
@@ -422,6 +428,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"post", "link", "user"})
+  @Sampled
   void linkPreviewGoesWithIts(String owner) throws IOException {
     Picture picture = Picture.ofPreview(picture(1, "").file(), 8, 6, 9, "secret blur");
     Set<String> gone = heardOfPictures();
@@ -472,6 +479,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void messageGoesWithItsWarningItsPictureAndAllItsCopies(boolean withUser) throws IOException {
     Picture cat = picture(1, "secret cat");
     Set<String> gone = heardOfPictures();
@@ -503,6 +511,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"subscription", "token", "user"})
+  @Sampled
   void subscriptionIsOnTheDiskUntilItIsReplacedOrEndsWithIts(String end) throws IOException {
     ByteString token = ByteString.copyFrom(new byte[32]);
     replica.commitProven(new Command.AddToken("ann", new Command.Token(token, "", 1, 9)));
@@ -557,6 +566,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void removedUserIsGoneWithAllPostsHoweverManyAlsoIfTheirListWasLost(boolean lost)
       throws IOException {
     for (int i = 0; i < POSTS; i += 50) {

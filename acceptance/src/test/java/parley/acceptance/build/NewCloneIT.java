@@ -1,0 +1,66 @@
+package parley.acceptance.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.RealHosts;
+
+/** Follows README's two commands in a clone of the last commit, on each long-term JDK. */
+@Tag("operations")
+class NewCloneIT {
+  private static final Duration TIMEOUT = Duration.ofMinutes(40);
+  private static final int NO_JDK = 3;
+
+  /** Ends {@code make run} as Ctrl-C does, with a signal to its process group. */
+  private static final String COMMANDS =
+      """
+      exec 2>&1
+      export JAVA_HOME=$1
+      unset MAKEFLAGS MAKELEVEL MAVEN_OPTS ONLY
+      git clone -q "$2" "$3/parley"
+      cd "$3/parley"
+      exec 5< <(exec timeout 900 make run 2>&1)
+      hosts=$!
+      sed -u '/^Ctrl-C here/q' <&5
+      scripts/parley post --create dora Hello || status=$?
+      scripts/parley users || status=$?
+      kill $hosts
+      cat <&5
+      timeout 1200 make test
+      exit ${status:-0}
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"17", "21", "25"})
+  void bothCommandsWork(String version) throws Exception {
+    Path home = RealHosts.home();
+    CommandRun.Result jdk = run(home.resolve("acceptance/find_jdk.sh").toString(), version);
+    assumeTrue(jdk.status() != NO_JDK || "true".equals(System.getenv("CI")), jdk.errors());
+
+    String javaHome = jdk.orThrow().output().strip();
+    String output =
+        run("bash", "-ec", COMMANDS, "bash", javaHome, home.toString(), folder.toString())
+            .orThrow()
+            .output();
+
+    System.out.println(output);
+    assertThat(output)
+        .contains("Parley runs: http://127.0.0.1:8055", "dora", "frontend: finished", "SmokeIT")
+        .containsPattern("\\d{4,} passed, 0 failed")
+        .doesNotContain("\u001b", "WARNING");
+  }
+
+  private CommandRun.Result run(String... command) throws Exception {
+    return CommandRun.start(List.of(command), folder).await(TIMEOUT);
+  }
+}
