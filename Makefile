@@ -14,10 +14,11 @@ VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
-# Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap saves collections.
-# With less inlining, the optimizing compiler needs half the work.
-export MAVEN_OPTS ?= -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms1g -XX:NewRatio=1 -XX:+UseTransparentHugePages -Xlog:pagesize=off \
-  -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
+# Each compilation loads Error Prone anew, which would fill a small code cache. Syntax trees live long, so they are copied only once.
+# With less inlining, the optimizing compiler needs half the work. A later JDK may lack any of these options.
+export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=256m -XX:+UseTransparentHugePages -Xlog:pagesize=off \
+  -XX:+UseParallelGC -Xms1500m -XX:MetaspaceSize=256m -XX:+AlwaysTenure \
+  -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
 .PHONY: build product run test test-frontend test-others test-page exhaustive lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
@@ -65,8 +66,8 @@ run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits th
 
 # Changes nothing that the build has made, so several can run at once.
 COMPILED = -Pcompiled
-# The optimizing compiler pays off only while Maven compiles much.
-SHORT_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1' $(MVN)
+# The optimizing compiler and a large heap pay off only while Maven compiles much.
+SHORT_MVN = MAVEN_OPTS='$(MAVEN_OPTS) -XX:TieredStopAtLevel=1 -Xms128m' $(MVN)
 BY_CLASS = acceptance/show_progress.sh class
 BY_MODULE = acceptance/show_progress.sh module
 

@@ -59,6 +59,7 @@ class FanoutTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  @Sampled
   void sessionsThatBeginBehindAnOlderIndexMissOnlyWhomTheirUserHasUnfollowedSince(long seed) {
     Random random = new Random(seed);
     timeline.start(0, 0);

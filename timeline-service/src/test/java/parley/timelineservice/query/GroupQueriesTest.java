@@ -154,6 +154,7 @@ class GroupQueriesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void replicaThatCopiesTheErasedLogAgrees() {
     replica.awaitNoFileHas("erased ");
     try (TestReplica copy = new TestReplica(folder.resolve("copy"))) {

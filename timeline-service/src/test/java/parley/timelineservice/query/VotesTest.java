@@ -37,6 +37,7 @@ import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PollResults;
+import parley.testing.Sampled;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
@@ -273,6 +274,7 @@ class VotesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void replicaThatCopiesADeletedPollReachesTheSameHash(boolean deletesAuthor) throws IOException {
     commit(vote("bob", 0), vote("bob", 1), vote("cy", 1).at(END_MS));
     assertThat(replica.files()).contains("Tuesday");

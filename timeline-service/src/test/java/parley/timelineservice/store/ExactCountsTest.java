@@ -188,6 +188,7 @@ class ExactCountsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void countsFollowEditsDeletionsDaysAndRestarts() {
     commit(List.of(reply(1, "#tea")));
     for (int step = 1; step <= 60; step++) {

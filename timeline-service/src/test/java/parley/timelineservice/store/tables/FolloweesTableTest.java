@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.state.Change;
@@ -24,6 +25,7 @@ class FolloweesTableTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("exhaustive")
   void holdsWhoIsFollowedWhateverWasFollowedAndUnfollowedBefore() throws Exception {
     ReplicaStorage.open(folder, () -> 1).close();
     List<TreeMap<Long, Integer>> expected = new ArrayList<>();
