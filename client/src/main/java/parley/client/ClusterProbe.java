@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import parley.common.StatusWords;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
@@ -111,10 +112,18 @@ public final class ClusterProbe implements AutoCloseable {
             .filter(Cluster.Host::hasBackups)
             .map(ClusterProbe::backups)
             .toList(),
+        notices(views));
+  }
+
+  private static List<String> notices(List<Cluster> views) {
+    Stream<String> format =
+        views.stream().mapToInt(Cluster::getLogFormat).filter(known -> known > 0).max().stream()
+            .mapToObj(newest -> "log format " + newest);
+    Stream<String> service =
         views.stream()
             .filter(view -> !view.getServiceNotice().isEmpty())
-            .map(view -> "host " + view.getAnsweringHost() + ": " + view.getServiceNotice())
-            .toList());
+            .map(view -> "host " + view.getAnsweringHost() + ": " + view.getServiceNotice());
+    return Stream.concat(service, format).toList();
   }
 
   /**

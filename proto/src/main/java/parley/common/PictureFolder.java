@@ -96,6 +96,15 @@ public record PictureFolder(Path path) {
    * that the timeline service fetches it again.
    */
   public Optional<byte[]> read(String name) throws IOException {
+    return read(name, true);
+  }
+
+  /** Does the same, but leaves a damaged file in place. */
+  public Optional<byte[]> peek(String name) throws IOException {
+    return read(name, false);
+  }
+
+  private Optional<byte[]> read(String name, boolean deletesDamaged) throws IOException {
     if (!isName(name)) {
       return Optional.empty();
     }
@@ -106,7 +115,9 @@ public record PictureFolder(Path path) {
       return Optional.empty();
     }
     if (!nameOf(bytes).equals(name)) {
-      delete(name);
+      if (deletesDamaged) {
+        delete(name);
+      }
       return Optional.empty();
     }
     return Optional.of(bytes);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.proto.store.Entry.CommandCase;
 import parley.proto.store.Mark;
@@ -1662,10 +1661,7 @@ public sealed interface Command {
 
     /** Returns the value, secret or not; empty if it was erased. */
     public ByteString content() {
-      ByteString content = value.concat(secretValue);
-      return IntStream.range(0, content.size()).allMatch(i -> content.byteAt(i) == 0)
-          ? ByteString.EMPTY
-          : content;
+      return EntryCodec.unlessErased(value.concat(secretValue));
     }
   }
 

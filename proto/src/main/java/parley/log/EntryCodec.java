@@ -1,5 +1,6 @@
 package parley.log;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -313,6 +314,29 @@ public final class EntryCodec {
    */
   public static byte[] withoutTexts(byte[] bytes, TextChoice removed) {
     return ErasableText.erase(bytes, MarkedField::isErasable, removed);
+  }
+
+  /**
+   * Returns the names of the {@code ERASABLE} fields of the entry between two {@link #bounds}, if
+   * all of them are erased. Otherwise the list is empty.
+   */
+  public static List<String> erasedFields(byte[] bytes, int from, int to) {
+    return ErasableText.erasedFields(bytes, from, to);
+  }
+
+  /** Returns a text for readers: empty if it is erased, as after the restore of an old backup. */
+  public static String unlessErased(String text) {
+    return text.startsWith("\0") && text.chars().allMatch(c -> c == 0) ? "" : text;
+  }
+
+  /** Does the same for bytes. */
+  static ByteString unlessErased(ByteString value) {
+    for (int i = 0; i < value.size(); i++) {
+      if (value.byteAt(i) != 0) {
+        return value;
+      }
+    }
+    return ByteString.EMPTY;
   }
 
   /**

@@ -44,6 +44,39 @@ record ErasableText(MarkedField field, int tagEnd, int from, int to) {
     return erased;
   }
 
+  /** See {@link EntryCodec#erasedFields}. */
+  static List<String> erasedFields(byte[] batch, int entryFrom, int entryTo) {
+    List<ErasableText> texts = new ArrayList<>();
+    MarkedField.walk(
+        batch,
+        entryFrom,
+        entryTo,
+        (field, tagEnd, from, to) -> {
+          if (field.holds() == Mark.Content.ERASABLE
+              && (from < to || field.descriptor().hasPresence())) {
+            texts.add(new ErasableText(field, tagEnd, from, to));
+          }
+        });
+    if (texts.isEmpty()) {
+      return List.of();
+    }
+    for (ErasableText text : texts) {
+      if (!text.isErased(batch)) {
+        return List.of();
+      }
+    }
+    return texts.stream().map(text -> text.field.descriptor().getName()).toList();
+  }
+
+  private boolean isErased(byte[] batch) {
+    for (int at = from; at < to; at++) {
+      if (batch[at] != 0) {
+        return false;
+      }
+    }
+    return field.erasedAs() == 0;
+  }
+
   private void overwrite(byte[] batch) {
     if (field.erasedAs() != 0) {
       batch[tagEnd - 1] = (byte) (field.erasedAs() << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.Fault;
 import parley.acceptance.cluster.Growth;
 import parley.acceptance.cluster.LocalCluster;
@@ -29,6 +30,7 @@ import parley.acceptance.objects.Workload;
  */
 final class Campaign {
   private static final Duration COUNT_EVERY = Duration.ofMillis(500);
+  private static final Duration BACKUP_TIMEOUT = Duration.ofMinutes(10);
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int GROWTH_LOOKS = 4;
   private static final ProgressWait PATIENCE =
@@ -83,6 +85,7 @@ final class Campaign {
       PATIENCE.await("what was hit serves", () -> runs.stream().allMatch(FaultRun::isOver));
       hosts.awaitServing();
       closeIfAllAreOver();
+      violations.addAll(backUp(1 + random.nextInt(LocalCluster.COUNT)));
       progress.say("letting all users end");
       violations.addAll(objects.finish());
       progress.say("checked the histories of objects in %,d HTTP requests", objects.requests());
@@ -105,6 +108,19 @@ final class Campaign {
     violations.forEach(System.out::println);
     System.out.println(findings);
     return violations.isEmpty() && findings.verdict().isClean();
+  }
+
+  /** Takes a backup while users change their objects. The command verifies it by a replay. */
+  private List<String> backUp(int host) throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("backup", hosts.data(host).resolve("chaos.backup").toString()));
+    command.addAll(List.of(hosts.hostOptions(host)));
+    CommandRun.Result backup =
+        hosts.scriptOn(host, "parley", command.toArray(String[]::new)).await(BACKUP_TIMEOUT);
+    progress.say("backup of host %d: %s", host, backup.output().strip());
+    return backup.status() == 0 && !backup.output().contains("are lost")
+        ? List.of()
+        : List.of("the backup of host %d is not consistent: %s".formatted(host, backup));
   }
 
   private void look() throws IOException, InterruptedException {

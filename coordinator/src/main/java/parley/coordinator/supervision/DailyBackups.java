@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
 import parley.common.BackupState;
+import parley.common.UpgradeBackup;
 import parley.common.config.BackupSettings;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Printable;
@@ -32,7 +33,8 @@ import parley.coordinator.supervision.HelperProcess.Result;
  *
  * <p>Only the wall clock outlasts a reboot, so it decides when a backup is due. A jump in either
  * direction causes at most one early backup. A backup is also due if the newest one has left its
- * folder. A new command only runs, because an early backup would expire an older one early.
+ * folder, or an {@link UpgradeBackup} is requested. A new command only runs, because an early
+ * backup would expire an older one early.
  */
 public final class DailyBackups {
   private static final Logger log = LoggerFactory.getLogger(DailyBackups.class);
@@ -59,6 +61,7 @@ public final class DailyBackups {
   private final HostArguments host;
   private final BackupSettings settings;
   private final LongSupplier clockMs;
+  private final UpgradeBackup upgrade;
   private BackupState state;
   private int failures;
   private int interruptions;
@@ -69,6 +72,7 @@ public final class DailyBackups {
     this.host = host;
     this.settings = settings;
     this.clockMs = clockMs;
+    upgrade = new UpgradeBackup(host.folder().path());
     int destination = Objects.hash(settings.folder(), settings.command().text());
     Optional<BackupState> stored = stored();
     Optional<BackupState> same = stored.filter(old -> old.destination() == destination);
@@ -138,7 +142,7 @@ public final class DailyBackups {
 
   private boolean isDue() {
     long ageMs = clockMs.getAsLong() - state.madeMs();
-    return state.madeMs() == 0 || ageMs < 0 || ageMs >= INTERVAL_MS;
+    return state.madeMs() == 0 || ageMs < 0 || ageMs >= INTERVAL_MS || upgrade.isRequested();
   }
 
   /**
@@ -188,6 +192,7 @@ public final class DailyBackups {
               : "the backup %s; see the coordinator's log".formatted(describe(result)));
     }
     save(state.with(begunMs, state.completeMs(), state.failure()).withFile(newestFile()));
+    upgrade.release();
     return Optional.empty();
   }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.BackupState;
+import parley.common.UpgradeBackup;
 import parley.common.config.BackupSettings;
 import parley.common.config.Secret;
 import parley.coordinator.supervision.ClusterLock.Claim;
@@ -55,6 +56,21 @@ class DailyBackupsTest {
     restart();
     assertThat(runAfter(23)).isEmpty();
     assertThat(runAfter(1)).isEqualTo(ALL);
+  }
+
+  @Test
+  void upgradeWaitsUntilAnEarlyBackupSucceeds() throws Exception {
+    runAfter(0);
+    UpgradeBackup upgrade = new UpgradeBackup(host.folder().path());
+    upgrade.request();
+    failing = "parley";
+    assertThat(runAfter(1)).containsExactly("parley");
+    assertThat(upgrade.isRequested()).isTrue();
+
+    failing = "";
+    assertThat(runAfter(1)).isEqualTo(ALL);
+    assertThat(upgrade.isRequested()).isFalse();
+    assertThat(runAfter(1)).isEmpty();
   }
 
   @ParameterizedTest

@@ -100,6 +100,7 @@ public record ClusterMethods(
     for (ClusterWatch.Host host : view.hosts()) {
       Cluster.Host.Builder added = cluster.addHostsBuilder();
       StatusReply reply = host.reply();
+      cluster.setLogFormat(Math.max(cluster.getLogFormat(), reply.getStatus().getFormat()));
       if (reply.hasBackups()) {
         added.setBackups(backups(reply.getBackups()));
       }

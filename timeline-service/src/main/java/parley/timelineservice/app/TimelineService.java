@@ -1,6 +1,9 @@
 package parley.timelineservice.app;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +15,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -22,6 +27,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
+import parley.common.UpgradeBackup;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -88,6 +94,9 @@ final class TimelineService {
    * How many status updates in a row may be late before a frontend takes this replica for silent.
    */
   private static final int STATUS_UPDATES_IN_SILENCE = 3;
+
+  /** How long a start waits for the second peer. While that one is down, members wait as long. */
+  private static final long LATE_ANSWER_MS = 1_000;
 
   private static final long MB = 1_000_000;
 
@@ -161,6 +170,10 @@ final class TimelineService {
             storage,
             halt);
     new DataOwner(self.id(), process.folder().timeline(), admitted).verify(peerCheck);
+    Supplier<Stopwatch> sinceFirstAnswer = Suppliers.memoize(Stopwatch::createStarted);
+    peerCheck.awaitAllAnswersUntil(
+        () -> sinceFirstAnswer.get().elapsed(TimeUnit.MILLISECONDS) >= LATE_ANSWER_MS);
+    holdFormatForBackup(process, storage.timeline().format(), peerCheck);
     ClusterClock clock =
         new ClusterClock(self.id(), config.voters(), System::currentTimeMillis, System::nanoTime);
 
@@ -249,6 +262,35 @@ final class TimelineService {
         core.promised(),
         loop.status().committedSlot(),
         loop.status().appliedIndex());
+  }
+
+  /** Keeps the log's format until the {@link UpgradeBackup} is made, if this host makes backups. */
+  private static void holdFormatForBackup(HostProcess process, int logFormat, PeerCheck peerCheck)
+      throws IOException {
+    Settings settings = process.config().settings();
+    UpgradeBackup backup = new UpgradeBackup(process.folder().path());
+    boolean canRise =
+        logFormat > 0 && logFormat < Math.min(EntryCodec.FORMAT, settings.formatMax());
+    boolean votes = process.config().voters().contains(process.arguments().hostId());
+    if (!canRise || !votes || !settings.backup().isOn()) {
+      backup.release();
+      return;
+    }
+    backup.request();
+    peerCheck.offerFormat(logFormat);
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(
+            new ThreadFactoryBuilder().setNameFormat("upgrade").setDaemon(true).build());
+    timer.scheduleWithFixedDelay(
+        () -> {
+          if (!backup.isRequested()) {
+            peerCheck.offerFormat(EntryCodec.FORMAT);
+            timer.shutdown();
+          }
+        },
+        1,
+        1,
+        TimeUnit.SECONDS);
   }
 
   private static void keepPictures(

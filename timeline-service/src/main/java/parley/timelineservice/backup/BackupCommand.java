@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import parley.common.HostSettings;
 import parley.common.PictureFolder;
+import parley.common.UpgradeBackup;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.tls.KeyProbe;
@@ -58,6 +59,13 @@ final class BackupCommand implements Callable<Integer> {
               + " ends the warning on all hosts.")
   private boolean confirmOff;
 
+  @Option(
+      names = "--skip-for-upgrade",
+      description =
+          "Writes no backup. Lets the log's format rise without a daily backup of this host, with"
+              + " which the upgrade could be taken back.")
+  private boolean skipForUpgrade;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
@@ -66,17 +74,31 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (confirmOff ? file != null || pictures != null : file == null) {
+    boolean writesNone = confirmOff || skipForUpgrade;
+    if (writesNone ? file != null || pictures != null : file == null) {
       throw new CommandLine.ParameterException(
           spec.commandLine(),
-          confirmOff
-              ? "--confirm-off writes no backup; omit FILE and --pictures"
+          writesNone
+              ? (confirmOff ? "--confirm-off" : "--skip-for-upgrade")
+                  + " writes no backup; omit FILE and --pictures"
               : "Missing required parameter: 'FILE'");
     }
     HostArguments host = options.host();
     ClusterConfig config = ClusterConfig.load(host.conf());
+    if (skipForUpgrade) {
+      if (!new UpgradeBackup(host.folder().path()).release()) {
+        throw new IOException(
+            "no upgrade waits for a backup in %s; see parley status, and pass the host's --data"
+                .formatted(host.folder().path()));
+      }
+      spec.commandLine()
+          .getOut()
+          .printf("The log's format no longer waits for a backup of host %d.%n", host.hostId());
+    }
     if (confirmOff) {
       confirmOff(host.folder().path(), config);
+    }
+    if (writesNone) {
       return 0;
     }
     BackupFile backup = new BackupFile(file);
@@ -165,6 +187,8 @@ final class BackupCommand implements Callable<Integer> {
   static BackupHeader header(StatusReply status) {
     return BackupHeader.newBuilder()
         .setId(newId())
+        .setLogFormat(status.getStatus().getFormat())
+        .setConsistent(UP_TO_DATE.contains(status.getRole()))
         .setCluster(status.getStatus().getCluster())
         .setHost(status.getStatus().getHost())
         .setTimeMs(status.getStatus().getTimeMs())
@@ -174,9 +198,12 @@ final class BackupCommand implements Callable<Integer> {
   private LogSummary write(
       BackupFile backup, LogDownload service, StatusReply status, PrintWriter out)
       throws IOException {
-    LogSummary logSummary = backup.write(header(status), service::copyLog);
+    BackupHeader header = header(status);
+    LogSummary logSummary =
+        backup.write(header, header.getConsistent() ? service::copyLog : service::copyAvailable);
     String size = backup.isStream() ? "" : "; %,d bytes".formatted(backup.size());
     out.printf("%s: %s%s%n", file, logSummary, size);
+    logSummary.lost().report(out);
     return logSummary;
   }
 
@@ -201,9 +228,12 @@ final class BackupCommand implements Callable<Integer> {
     out.println(copy);
     long missing = logSummary.missing(saved);
     if (missing > 0) {
+      for (String name : copy.damaged().keySet()) {
+        own.verify(name); // The host fetches only files that are missing.
+      }
       own.reportMissing();
       throw new IOException(
-          "%s is incomplete: host %d has lost or damaged the files of %s, and now looks for them on the others; run the backup again in a minute, or on another host. If it says the same then, no host has them"
+          "%s is incomplete: host %d has lost or damaged the files of %s, unless members deleted them during the backup, and now looks for them on the others; run the backup again in a minute, or on another host. If it says the same then, no host has them"
               .formatted(
                   saved.path(),
                   status.getStatus().getHost(),

@@ -1,10 +1,12 @@
 package parley.timelineservice.backup;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,19 +19,26 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 import parley.log.EntryCodec;
+import parley.log.MalformedEntries;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
+import parley.timelineservice.state.ApplyFailure;
 
 /**
  * A cluster's whole log in one file, from which replicas are restored. The file is compressed and
- * checksummed by gzip. It begins with a {@link BackupHeader}. Then come {@link LogSlots} up to the
- * slot that the header names. So a file that was cut off is noticed, too. Each message stands
- * behind its length.
+ * checksummed by gzip. It begins with a {@link BackupHeader}. Then come {@link LogSlots}. Each
+ * message follows its length.
+ *
+ * <p>The last slot is known only at the end. So in a file, the header is a gzip member of its own
+ * with a fixed size, and is written again then. Every release reads that. A stream's header names
+ * no last slot, and has another format number.
  *
  * <p>Only its owner may read the file. It gets its own name only when it is whole. Backups travel,
  * so it has zeros in place of the tokens that push subscriptions hold.
@@ -37,7 +46,8 @@ import parley.proto.store.LogSlots;
 final class BackupFile {
 
   private static final String KIND = "parley backup";
-  private static final int FORMAT = 1;
+  private static final int FILE_FORMAT = 1;
+  private static final int STREAM_FORMAT = 2;
   private static final FileAttribute<?> OWN =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -120,7 +130,11 @@ final class BackupFile {
         Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     try {
       try (FileChannel file = FileChannel.open(unfinished, options, OWN)) {
-        write(header, log, Channels.newOutputStream(file));
+        OutputStream out = Channels.newOutputStream(file);
+        out.write(headerMember(header, 0));
+        long lastSlot = compress(new byte[0], log, out);
+        file.position(0);
+        out.write(headerMember(header, lastSlot));
         file.force(true);
       }
       T result = check.of(new BackupFile(unfinished));
@@ -134,9 +148,11 @@ final class BackupFile {
 
   private LogSummary writeOn(BackupHeader header, Log log) throws IOException {
     LogSummary.Builder summary = new LogSummary.Builder();
+    ByteArrayOutputStream start = new ByteArrayOutputStream();
+    header.toBuilder().setKind(KIND).setFormat(STREAM_FORMAT).build().writeDelimitedTo(start);
     try (OutputStream out = place.writeOn()) {
-      write(
-          header,
+      compress(
+          start.toByteArray(),
           to ->
               log.copyTo(
                   slots -> {
@@ -145,14 +161,51 @@ final class BackupFile {
                   }),
           out);
     }
-    return summary.build(header);
+    return requireConsistent(summary.build(header));
   }
 
-  private void write(BackupHeader header, Log log, OutputStream to) throws IOException {
+  /** Returns the header of a file, with the same length for every last slot. */
+  private static byte[] headerMember(BackupHeader header, long lastSlot) throws IOException {
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    header.toBuilder().setKind(KIND).setFormat(FILE_FORMAT).build().writeTo(message);
+    // A varint, padded to its longest form.
+    message.write(BackupHeader.LAST_SLOT_FIELD_NUMBER << 3);
+    for (int shift = 0; shift < Long.SIZE - 1; shift += 7) {
+      message.write((int) (lastSlot >>> shift) | 0x80);
+    }
+    message.write(0);
+    ByteArrayOutputStream member = new ByteArrayOutputStream();
+    try (OutputStream out = new UncompressedGzip(member)) {
+      CodedOutputStream delimited = CodedOutputStream.newInstance(out);
+      delimited.writeByteArrayNoTag(message.toByteArray());
+      delimited.flush();
+    }
+    return member.toByteArray();
+  }
+
+  private static final class UncompressedGzip extends GZIPOutputStream {
+    UncompressedGzip(OutputStream out) throws IOException {
+      super(out);
+      def.setLevel(Deflater.NO_COMPRESSION);
+    }
+  }
+
+  /** Writes some bytes and then the log as one gzip member. Returns the number of slots. */
+  private long compress(byte[] start, Log log, OutputStream to) throws IOException {
     GZIPOutputStream out = new GZIPOutputStream(to, 1 << 16);
-    log.copyTo(new Writer(header, out));
+    out.write(start);
+    AtomicLong written = new AtomicLong();
+    log.copyTo(
+        slots -> {
+          // One large write costs the compressor less than many small ones.
+          ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
+          (keepsSecrets ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
+          chunk.writeTo(out);
+          written.addAndGet(slots.getSlotsCount());
+        });
     out.finish();
     out.flush();
+    return written.get();
   }
 
   /** Copies a stream to a file, or a file to a stream. People see the copy under the same name. */
@@ -168,35 +221,6 @@ final class BackupFile {
     delete();
     Files.createFile(place.path(), OWN);
     return Files.newOutputStream(place.path());
-  }
-
-  private final class Writer implements SlotReceiver {
-
-    private final BackupHeader header;
-    private final OutputStream out;
-    private boolean begun;
-
-    Writer(BackupHeader header, OutputStream out) {
-      this.header = header;
-      this.out = out;
-    }
-
-    @Override
-    public void onSlots(LogSlots slots) throws IOException {
-      if (!begun) {
-        begun = true;
-        header.toBuilder()
-            .setKind(KIND)
-            .setFormat(FORMAT)
-            .setLastSlot(slots.getUpToSlot())
-            .build()
-            .writeDelimitedTo(out);
-      }
-      // One large write costs the compressor less than many small ones.
-      ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
-      (keepsSecrets ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
-      chunk.writeTo(out);
-    }
   }
 
   private static LogSlots withoutSecrets(LogSlots slots) {
@@ -232,18 +256,42 @@ final class BackupFile {
   }
 
   /**
+   * Does what {@link #replay} does, and also fails if the backup is less consistent than promised.
+   */
+  LogSummary verify() throws IOException {
+    return requireConsistent(replay());
+  }
+
+  private LogSummary requireConsistent(LogSummary summary) throws IOException {
+    if (summary.header().getConsistent() && summary.lost().isTorn()) {
+      throw damaged("values in force are erased in it (%s)".formatted(summary.lost().examples()));
+    }
+    return summary;
+  }
+
+  /**
    * Reads the whole file once, and applies its log in memory.
    *
    * @return a summary of the log
    * @throws IOException in one line for people, if the file is damaged, cut off or no backup
    */
-  LogSummary verify() throws IOException {
+  LogSummary replay() throws IOException {
     LogSummary.Builder summary = new LogSummary.Builder();
     try {
       return summary.build(read(summary));
     } catch (RuntimeException e) {
-      throw damaged(String.valueOf(e.getMessage()));
+      throw unusable(e);
     }
+  }
+
+  /** Explains why a replay has failed. */
+  IOException unusable(RuntimeException e) {
+    if (e instanceof ApplyFailure failure) {
+      return failure.getCause() instanceof MalformedEntries
+          ? damaged(failure.problem())
+          : new IOException("%s cannot be replayed: %s".formatted(name, e.getMessage()), e);
+    }
+    return damaged(String.valueOf(e.getMessage()));
   }
 
   /**
@@ -263,7 +311,7 @@ final class BackupFile {
         to.onSlots(slots);
         slot += slots.getSlotsCount();
       }
-      if (slot != lastSlot) {
+      if (header.getFormat() == FILE_FORMAT && slot != lastSlot) {
         throw damaged("it ends at slot " + slot + " of " + lastSlot);
       }
       return header;
@@ -275,7 +323,14 @@ final class BackupFile {
   }
 
   private InputStream open() throws IOException {
-    InputStream file = place.read();
+    InputStream file =
+        new FilterInputStream(place.read()) {
+          /** Otherwise gzip would end at the first member while a pipe is empty. */
+          @Override
+          public int available() {
+            return 1;
+          }
+        };
     try {
       return new BufferedInputStream(new GZIPInputStream(file, 1 << 16));
     } catch (EOFException | ZipException e) {
@@ -294,10 +349,10 @@ final class BackupFile {
     if (header == null || !header.getKind().equals(KIND)) {
       throw noBackup();
     }
-    if (header.getFormat() != FORMAT) {
+    if (header.getFormat() != FILE_FORMAT && header.getFormat() != STREAM_FORMAT) {
       throw new IOException(
-          "%s is a backup of format %d, and this release reads format %d: take the release that wrote it"
-              .formatted(name, header.getFormat(), FORMAT));
+          "%s is a backup of format %d, and this release reads up to format %d: take the release that wrote it"
+              .formatted(name, header.getFormat(), STREAM_FORMAT));
     }
     return header;
   }

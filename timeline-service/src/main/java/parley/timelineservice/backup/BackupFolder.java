@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.common.config.BackupSettings;
@@ -51,7 +52,8 @@ final class BackupFolder {
   /**
    * @param cluster empty if the header is unreadable
    */
-  private record Kept(long number, String day, Path file, OptionalLong cluster, boolean replayed) {
+  private record Kept(
+      long number, String day, Path file, OptionalLong cluster, int logFormat, boolean replayed) {
     /** A restored or empty cluster does not share a day with its predecessor. */
     List<?> dayOfCluster() {
       return List.of(day, cluster.isPresent() ? cluster : file);
@@ -89,7 +91,13 @@ final class BackupFolder {
     LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(header.getTimeMs()), ZoneOffset.UTC);
     Path file = path.resolve(String.format(Locale.ROOT, "%06d-%s.backup", number, day));
     Kept added =
-        new Kept(number, day.toString(), file, OptionalLong.of(header.getCluster()), false);
+        new Kept(
+            number,
+            day.toString(),
+            file,
+            OptionalLong.of(header.getCluster()),
+            header.getLogFormat(),
+            false);
     List<Kept> kept = retained(Stream.concat(Stream.of(added), older.stream()).toList(), days);
     boolean replays =
         kept.stream()
@@ -116,6 +124,7 @@ final class BackupFolder {
     if (replays) {
       LogSummary summary = backup.write(header, log);
       out.printf("%s, replayed: %s%n", file, summary);
+      summary.lost().report(out);
       return summary.files();
     }
     Set<String> files = backup.writeWithoutReplay(header, log);
@@ -184,16 +193,22 @@ final class BackupFolder {
     try {
       BackupHeader header = new BackupFile(file).header();
       return new Kept(
-          number, day, file, OptionalLong.of(header.getCluster()), !header.getNotReplayed());
+          number,
+          day,
+          file,
+          OptionalLong.of(header.getCluster()),
+          header.getLogFormat(),
+          !header.getNotReplayed());
     } catch (IOException e) {
       out.println(FileProblem.words(e));
-      return new Kept(number, day, file, OptionalLong.empty(), false);
+      return new Kept(number, day, file, OptionalLong.empty(), 0, false);
     }
   }
 
   /**
    * Returns the first and the last backup of each of the newest days, newest first. The first may
-   * have posts that were deleted by mistake since. Keeping all would let retries fill the disk.
+   * have posts that were deleted by mistake since. Keeping all would let retries fill the disk. The
+   * last backup of each log format stays too, because it takes an upgrade back.
    */
   private static List<Kept> retained(List<Kept> newestFirst, int days) {
     Map<List<?>, List<Kept>> byDay = new HashMap<>();
@@ -204,7 +219,15 @@ final class BackupFolder {
       byDay.computeIfAbsent(backup.dayOfCluster(), day -> new ArrayList<>()).add(backup);
     }
     return byDay.values().stream()
-        .flatMap(day -> Stream.of(day.get(0), day.get(day.size() - 1)).distinct())
+        .flatMap(
+            day ->
+                IntStream.range(0, day.size())
+                    .filter(
+                        i ->
+                            i == 0
+                                || i == day.size() - 1
+                                || day.get(i).logFormat() != day.get(i - 1).logFormat())
+                    .mapToObj(day::get))
         .sorted(Comparator.comparingLong(Kept::number).reversed())
         .toList();
   }

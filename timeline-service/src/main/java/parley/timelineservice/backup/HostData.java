@@ -131,7 +131,7 @@ final class HostData {
     } catch (StorageFailure e) {
       throw e; // The disk's fault, not the backup's.
     } catch (RuntimeException e) {
-      throw backup.damaged(String.valueOf(e.getMessage()));
+      throw backup.unusable(e);
     }
   }
 

@@ -1,6 +1,7 @@
 package parley.timelineservice.backup;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.ConnectivityState;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -14,8 +15,8 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,6 @@ import parley.common.config.OperatorKey;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
 import parley.proto.store.CopyLogRequest;
-import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
@@ -41,6 +41,8 @@ import parley.proto.store.StoreGrpc;
 public final class LogDownload implements AutoCloseable {
 
   private static final int MESSAGE_BYTES_MAX = 8 << 20;
+  private static final int HELD_BYTES_MAX = 32 << 20;
+  private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(100);
   private static final long ANSWER_SECONDS = 60;
   private static final long COPY_HOURS = 24;
   private static final int ATTEMPTS = 6;
@@ -103,71 +105,59 @@ public final class LogDownload implements AutoCloseable {
   }
 
   /**
-   * Passes on all slots that are applied now, in order, no faster than the receiver takes them. If
-   * the connection breaks, it resumes after the last slot.
+   * Passes on the log, in order, as it is at one slot at or after this call. If the connection
+   * breaks, it resumes after the last slot.
    *
-   * @throws IOException in one line for people, if the service cannot be reached, or refuses
+   * @throws IOException in one line for people, if the service cannot be reached, refuses, or lags
+   *     and does not catch up
    */
   public void copyLog(SlotReceiver to) throws IOException {
-    Copy copy = new Copy(to);
+    long missing = copyAvailable(to);
+    if (missing > 0) {
+      throw new IOException(
+          "the timeline service at %s lacks %s and does not catch up; use another host, or see parley status"
+              .formatted(address, LogSummary.count(missing, "slot")));
+    }
+  }
+
+  /**
+   * Does the same, but takes what a service has if it does not catch up.
+   *
+   * @return how many slots it lacks. Values that they replace may be erased in the copy
+   */
+  public long copyAvailable(SlotReceiver to) throws IOException {
+    LogCopy copy = new LogCopy(to, HELD_BYTES_MAX);
+    long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(COPY_HOURS);
     int failures = 0;
     while (true) {
-      long fromSlot = copy.nextSlot;
+      long fromSlot = copy.nextSlot();
       try {
-        copy.resume();
-        return;
+        resume(copy, deadline);
+        failures = copy.nextSlot() > fromSlot ? 1 : failures + 1;
+        if (copy.missingSlots() <= 0 || failures == ATTEMPTS) {
+          copy.flush();
+          return copy.missingSlots();
+        }
+        Uninterruptibles.sleepUninterruptibly(CATCH_UP_PAUSE.multipliedBy(1L << failures));
       } catch (StatusRuntimeException e) {
-        failures = copy.nextSlot > fromSlot ? 1 : failures + 1;
+        failures = copy.nextSlot() > fromSlot ? 1 : failures + 1;
         awaitRetry(e, failures);
       }
     }
   }
 
-  /** One copy of the log, which may take several calls. */
-  private final class Copy {
-    private final SlotReceiver to;
-    private long nextSlot = 1;
-
-    /** Where the first call has ended the log, which receivers rely on; -1 until it answers. */
-    private long upToSlot = -1;
-
-    Copy(SlotReceiver to) {
-      this.to = to;
-    }
-
-    void resume() throws IOException {
-      Iterator<LogSlots> log =
-          StoreGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(COPY_HOURS, TimeUnit.HOURS)
-              .copyLog(
-                  CopyLogRequest.newBuilder()
-                      .setFromSlot(nextSlot)
-                      .setOperatorKey(operatorKey)
-                      .build());
-      while (log.hasNext()) {
-        pass(log.next());
-      }
-      if (nextSlot <= upToSlot) {
-        throw Status.UNAVAILABLE
-            .withDescription("its log ends before slot %d of %d".formatted(nextSlot, upToSlot))
-            .asRuntimeException();
-      }
-    }
-
-    private void pass(LogSlots chunk) throws IOException {
-      boolean isFirst = upToSlot < 0;
-      if (isFirst) {
-        upToSlot = chunk.getUpToSlot();
-      }
-      List<LogSlot> slots =
-          chunk.getSlotsList().stream().filter(slot -> slot.getSlot() <= upToSlot).toList();
-      if (isFirst || !slots.isEmpty()) {
-        to.onSlots(chunk.toBuilder().clearSlots().addAllSlots(slots).setUpToSlot(upToSlot).build());
-      }
-      if (!slots.isEmpty()) {
-        nextSlot = slots.get(slots.size() - 1).getSlot() + 1;
-      }
+  private void resume(LogCopy copy, long deadlineNanos) throws IOException {
+    Iterator<LogSlots> log =
+        StoreGrpc.newBlockingStub(channel)
+            .withDeadlineAfter(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+            .copyLog(
+                CopyLogRequest.newBuilder()
+                    .setFromSlot(copy.nextSlot())
+                    .setOperatorKey(operatorKey)
+                    .build());
+    while (log.hasNext()) {
       hasAnswered = true;
+      copy.onSlots(log.next());
     }
   }
 

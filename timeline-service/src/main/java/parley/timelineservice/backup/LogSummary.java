@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import parley.common.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
-import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.Standing;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.ApplyFailure;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.StateMachine;
 
@@ -25,11 +25,13 @@ import parley.timelineservice.state.StateMachine;
  * @param pictures the SHA-256 of each picture that was not removed
  * @param text the summary for people
  */
-record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, String text) {
+record LogSummary(
+    BackupHeader header, long lastSlot, Set<ByteString> pictures, LostValues lost, String text) {
   /** Applies a log in memory, and so also notices anything that no replica could apply. */
   static final class Builder implements SlotReceiver {
     private final StateMachine timeline;
     private final Set<ByteString> pictures = new HashSet<>();
+    private final LostValues.Finder lost;
     private long newestMs;
 
     Builder() {
@@ -38,12 +40,13 @@ record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, 
 
     Builder(StateMachine timeline) {
       this.timeline = timeline;
+      lost = new LostValues.Finder(timeline.graph());
     }
 
     @Override
     public void onSlots(LogSlots slots) {
       for (LogSlot slot : slots.getSlotsList()) {
-        apply(slot.getSlot(), slot.getEntries().toByteArray());
+        apply(slot.getSlot(), slot.getEntries().toByteArray(), slot.getRestored());
       }
     }
 
@@ -52,8 +55,8 @@ record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, 
      *
      * @throws RuntimeException if the log has a gap, or bytes that are no entries
      */
-    AppliedSlot apply(long slot, byte[] batch) {
-      var entries = EntryCodec.decode(batch);
+    AppliedSlot apply(long slot, byte[] batch, boolean restored) {
+      var entries = ApplyFailure.decode(slot, batch);
       for (Entry entry : entries) {
         if (entry.command() instanceof Command.Post post) {
           newestMs = Math.max(newestMs, post.timeMs());
@@ -61,11 +64,17 @@ record LogSummary(BackupHeader header, long lastSlot, Set<ByteString> pictures, 
           pictures.addAll(add.picture().files());
         }
       }
-      return timeline.apply(slot, entries);
+      AppliedSlot applied = ApplyFailure.requireKnownFormat(timeline.apply(slot, entries));
+      lost.applied(applied, entries, batch, restored);
+      return applied;
+    }
+
+    LostValues lost() {
+      return lost.finish();
     }
 
     LogSummary build(BackupHeader header) {
-      return new LogSummary(header, timeline.appliedSlot(), pictures, text());
+      return new LogSummary(header, timeline.appliedSlot(), pictures, lost(), text());
     }
 
     private String text() {

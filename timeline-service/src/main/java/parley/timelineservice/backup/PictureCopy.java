@@ -2,17 +2,24 @@ package parley.timelineservice.backup;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import parley.common.PictureFolder;
+import parley.common.terminal.FileProblem;
 
 /**
- * Copies files of pictures between a host and a backup. It copies only new ones, since files never
- * change.
+ * Copies files of pictures between a host and a backup. It never changes the source, and skips
+ * files that are intact at the target.
  */
 final class PictureCopy {
 
   private final PictureFolder from;
   private final PictureFolder to;
+  private final Set<String> intact = new HashSet<>();
+  private final Map<String, String> damaged = new TreeMap<>();
   private long copied;
 
   PictureCopy(PictureFolder from, PictureFolder to) {
@@ -27,15 +34,35 @@ final class PictureCopy {
     }
   }
 
-  /** Copies those of these files that are new, except missing and damaged ones. */
+  /** Copies those of these files that are new or damaged at the target, if the source has them. */
   void run(Collection<String> names) throws IOException {
     for (String name : names) {
-      Optional<byte[]> file = to.length(name) > 0 ? Optional.empty() : from.read(name);
-      if (file.isPresent()) {
-        to.write(name, file.get());
-        copied++;
+      if (intact.contains(name) || to.verify(name) || copy(name)) {
+        intact.add(name);
       }
     }
+  }
+
+  private boolean copy(String name) throws IOException {
+    Optional<byte[]> file;
+    try {
+      file = from.peek(name);
+    } catch (IOException e) {
+      damaged.put(name, FileProblem.words(e));
+      return false;
+    }
+    if (file.isPresent()) {
+      to.write(name, file.get());
+      copied++;
+    } else if (from.length(name) > 0) {
+      damaged.put(name, "the file is damaged");
+    }
+    return file.isPresent();
+  }
+
+  /** Returns the source's files that could not be copied, each with the reason. */
+  Map<String, String> damaged() {
+    return damaged;
   }
 
   /** Returns the result of all runs for people. */

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
@@ -53,11 +54,24 @@ final class RecoverCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
+  @Option(
+      names = "--before-slot",
+      paramLabel = "N",
+      description =
+          "Cuts the log before a slot that no host can apply, as their logs say. Lists the commands"
+              + " that this drops before it asks.")
+  private Long beforeSlot;
+
   @Parameters(paramLabel = "FILE", description = "The backup that is made for the other hosts.")
   private Path file;
 
   @Override
   public Integer call() throws Exception {
+    if (beforeSlot != null && beforeSlot < 1) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          "--before-slot=%d is no slot; slots begin at 1".formatted(beforeSlot));
+    }
     HostArguments host = options.stoppedHost();
     HostData data = new HostData(host.folder());
     if (!data.exists()) {
@@ -102,8 +116,10 @@ final class RecoverCommand implements Callable<Integer> {
     HostOptions.confirm(
         yes,
         out,
-        "What the lost hosts acknowledged without host %d is missing there. Begin a new cluster with it?"
-            .formatted(host.hostId()));
+        beforeSlot != null
+            ? "Begin a new cluster without these commands?"
+            : "What the lost hosts acknowledged without host %d is missing there. Begin a new cluster with it?"
+                .formatted(host.hostId()));
     data.replaceBy(backup, out);
     out.printf(
         "Host %d begins a new cluster with %s.%nNow restore %s on every other host, then start them"
@@ -116,8 +132,11 @@ final class RecoverCommand implements Callable<Integer> {
       throws IOException {
     int host = arguments.hostId();
     HostFolder folder = arguments.folder();
+    DatabaseFile files = new DatabaseFile(folder.timeline(), folder.acknowledged());
     try (ReplicaStorage storage =
-        TableRebuild.openOrRebuild(new DatabaseFile(folder.timeline(), folder.acknowledged()))) {
+        beforeSlot == null
+            ? TableRebuild.openOrRebuild(files)
+            : TableRebuild.openBefore(files, beforeSlot)) {
       DurableState state = storage.durableState();
       if (observes) {
         BackupCommand.warnOfObserver(
@@ -128,12 +147,17 @@ final class RecoverCommand implements Callable<Integer> {
                 .formatted(host));
       }
       List<AcceptedBatch> accepted = state.acceptedAlone();
+      BackupFile.Log whole = to -> copy(storage, state.committedSlot(), accepted, to);
+      Optional<LogCut> cut =
+          beforeSlot == null ? Optional.empty() : Optional.of(new LogCut(beforeSlot, state));
       LogSummary logSummary =
           backup.write(
               BackupHeader.newBuilder().setId(BackupCommand.newId()).setHost(host).build(),
-              to -> copy(storage, state.committedSlot(), accepted, to));
+              cut.map(it -> it.of(whole)).orElse(whole));
       out.printf("Host %d holds %s.%n", host, logSummary);
-      if (!accepted.isEmpty()) {
+      logSummary.lost().report(out);
+      cut.ifPresent(out::println);
+      if (cut.isEmpty() && !accepted.isEmpty()) {
         out.printf(
             "The last %d of %d slots of its log were still under way: they are taken as"
                 + " acknowledged.%n",
@@ -168,6 +192,7 @@ final class RecoverCommand implements Callable<Integer> {
           LogSlot.newBuilder()
               .setSlot(row.slot())
               .setEpoch(row.epoch().toString())
+              .setRestored(row.epoch().isRestored())
               .setCount(row.batch().count())
               .setEntries(UnsafeByteOperations.unsafeWrap(row.batch().bytes())));
     }

@@ -50,7 +50,7 @@ public final class Replay implements SlotReceiver {
   }
 
   private void apply(AcceptedBatch row) {
-    AppliedSlot applied = summary.apply(row.slot(), row.batch().bytes());
+    AppliedSlot applied = summary.apply(row.slot(), row.batch().bytes(), row.epoch().isRestored());
     storage.reads().applied(applied, row.batch());
     effects.add(applied);
   }

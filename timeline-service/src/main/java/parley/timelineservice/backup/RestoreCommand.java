@@ -87,7 +87,7 @@ final class RestoreCommand implements Callable<Integer> {
           false,
           out,
           "Host %d has data, which is moved to %s. Replace it by the backup (%s)?"
-              .formatted(host.hostId(), data.aside(), backup.verify()));
+              .formatted(host.hostId(), data.aside(), backup.replay()));
     } else {
       backup.scan();
     }
@@ -98,6 +98,7 @@ final class RestoreCommand implements Callable<Integer> {
       reportLeftOut(host, logSummary, out);
     }
     out.printf("Host %d holds %s.%n", host.hostId(), logSummary);
+    logSummary.lost().report(out);
     out.println(
         ClusterConfig.load(host.conf()).voters().size() == 1
             ? "Now start it."
@@ -125,6 +126,9 @@ final class RestoreCommand implements Callable<Integer> {
     // The folder also serves later backups, whose pictures may have been deleted since.
     copy.run(logSummary.files());
     out.println(copy);
+    copy.damaged()
+        .forEach(
+            (name, why) -> out.printf("Not restored: %s in %s: %s%n", name, saved.path(), why));
     long missing = logSummary.missing(saved);
     if (missing > 0) {
       out.printf(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description =
         "Reads all of a backup, applies it in memory as a host would, and says what is in it."
-            + " Exit status 1: it is damaged or cut off.")
+            + " Exit status 1: it is damaged, cut off or inconsistent.")
 final class VerifyCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec;
@@ -35,6 +35,7 @@ final class VerifyCommand implements Callable<Integer> {
             LogSummary.time(header.getTimeMs()),
             header.getHost(),
             header.getCluster());
+    logSummary.lost().report(spec.commandLine().getOut());
     return 0;
   }
 }

@@ -36,4 +36,9 @@ public record Epoch(long number, int host, long incarnation) implements Comparab
   public String toString() {
     return number + "@" + host;
   }
+
+  /** Returns whether a slot of this epoch comes from a backup, which has no incarnations. */
+  public boolean isRestored() {
+    return incarnation == 0;
+  }
 }

@@ -1,11 +1,14 @@
 package parley.timelineservice.query;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
+import parley.log.Command;
 import parley.log.Deed;
 import parley.log.RecordKind;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
+import parley.proto.v1.Preferences;
 import parley.timelineservice.state.Records;
 import parley.timelineservice.state.Visibility;
 
@@ -18,6 +21,15 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
   private static final int KEYS_MAX = 10_000;
   private static final int PAGE_RECORDS_MAX = 1_000;
   private static final int PAGE_BYTES_MAX = 2 << 20;
+
+  /** Replaces preferences that an old backup has lost. The defaults would widen the audience. */
+  private static final ByteString NARROWEST_AUDIENCE =
+      Preferences.newBuilder()
+          .setFollowersOnly(true)
+          .setUnlisted(true)
+          .setLimitNewTalks(true)
+          .build()
+          .toByteString();
 
   RecordsReply answer() {
     if (request.getOwner().isEmpty()) {
@@ -43,7 +55,13 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
         .setIndex(stored.index())
         .setKind(stored.put().kind())
         .setKey(stored.put().key())
-        .setValue(stored.put().content());
+        .setValue(valueOf(stored.put()));
+  }
+
+  private static ByteString valueOf(Command.Put put) {
+    ByteString value = put.content();
+    boolean isErased = value.isEmpty() && put.bytes() > 0;
+    return isErased && put.kind() == RecordKind.PREFERENCES.number() ? NARROWEST_AUDIENCE : value;
   }
 
   /** Refuses an unknown kind, because an empty answer would look as if the records were lost. */

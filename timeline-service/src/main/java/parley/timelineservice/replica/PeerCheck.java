@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -53,6 +54,12 @@ public final class PeerCheck {
 
   private volatile long cluster;
 
+  /** The newest format that this host lets the log use now. */
+  private volatile int offeredFormat;
+
+  /** Holds a start back until each peer has had time to tell how many records it remembers. */
+  private volatile BooleanSupplier isGraceOver = () -> true;
+
   /** The incarnation with which each other host has last introduced itself. */
   private final Map<Integer, Long> incarnations = new ConcurrentHashMap<>();
 
@@ -90,6 +97,7 @@ public final class PeerCheck {
     this.observers = observers;
     this.cluster = cluster;
     this.format = format;
+    offeredFormat = format;
     this.storage = storage;
     this.halt = halt;
     recordsFound = storage.fingerprint().durableRecords();
@@ -104,6 +112,25 @@ public final class PeerCheck {
   public void requireUniqueIncarnation(String label, Runnable onPassed) {
     ownerCheck.set(new OwnerCheck(label, onPassed));
     maybePassOwnerCheck();
+  }
+
+  /**
+   * Makes this replica wait for the answers of all voters, not only of a majority, because the one
+   * that answers first may not know of its last records.
+   *
+   * @param graceOver asked only after the first answer; once true, it must stay so
+   */
+  public void awaitAllAnswersUntil(BooleanSupplier graceOver) {
+    isGraceOver = graceOver;
+  }
+
+  private boolean hasWaitedForAnswers() {
+    for (int other : voters) {
+      if (other != host && !verdicts.containsKey(other)) {
+        return !verdicts.isEmpty() && isGraceOver.getAsBoolean();
+      }
+    }
+    return true;
   }
 
   private void maybePassOwnerCheck() {
@@ -148,7 +175,7 @@ public final class PeerCheck {
 
   /** Returns the identity to tell another replica first. */
   public Identity introduction() {
-    return new Identity(host, incarnation, voters, cluster, format, storage.fingerprint());
+    return new Identity(host, incarnation, voters, cluster, offeredFormat, storage.fingerprint());
   }
 
   /**
@@ -309,7 +336,7 @@ public final class PeerCheck {
    * messages. They cause writes, and after a restart these would hide that records are missing.
    */
   public boolean listensTo(int other) {
-    return verdicts.containsKey(other) || agreed();
+    return verdicts.containsKey(other) && hasWaitedForAnswers() || agreed();
   }
 
   /** Returns whether there is an objection to another replica. */
@@ -326,7 +353,7 @@ public final class PeerCheck {
     for (int voter : voters) {
       agreeing += voter == host || agreesWith(voter) ? 1 : 0;
     }
-    return agreeing > voters.size() / 2 && ownerCheck.get() == null;
+    return agreeing > voters.size() / 2 && ownerCheck.get() == null && hasWaitedForAnswers();
   }
 
   private boolean agreesWith(int other) {
@@ -363,13 +390,23 @@ public final class PeerCheck {
                 .formatted(toldFormat(), absent));
   }
 
+  /** Keeps the log from rising above a format, until a later call names a higher one. */
+  public void offerFormat(int newest) {
+    offeredFormat = Math.min(format, newest);
+  }
+
+  /** Returns whether {@link #offerFormat} holds back a format that this host knows. */
+  public boolean holdsFormat() {
+    return offeredFormat < format;
+  }
+
   private boolean hasNotTold(int other) {
     return other != host && !formats.containsKey(other);
   }
 
   /** Returns the newest format that this host and all that have told theirs know. */
   private int toldFormat() {
-    int common = format;
+    int common = offeredFormat;
     for (int other : Iterables.concat(voters, observers)) {
       common = Math.min(common, formats.getOrDefault(other, format));
     }

@@ -3,7 +3,6 @@ package parley.timelineservice.replica;
 import java.util.List;
 import java.util.Set;
 import parley.log.Entry;
-import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Effect;
 import parley.timelineservice.paxos.Envelope;
@@ -14,6 +13,7 @@ import parley.timelineservice.primary.FromFrontend;
 import parley.timelineservice.primary.FrontendStream;
 import parley.timelineservice.primary.PrimaryService;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.ApplyFailure;
 import parley.timelineservice.state.StateMachine;
 
 /**
@@ -195,7 +195,7 @@ public final class ReplicaDriver {
   }
 
   private void apply(AcceptedBatch chosen) {
-    List<Entry> entries = EntryCodec.decode(chosen.batch().bytes());
+    List<Entry> entries = ApplyFailure.decode(chosen.slot(), chosen.batch().bytes());
     AppliedSlot applied = timeline.apply(chosen.slot(), entries);
     environment.applied(chosen, applied, entries);
     if (service != null) {

@@ -26,6 +26,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.primary.FromFrontend;
 import parley.timelineservice.primary.FrontendStream;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.ApplyFailure;
 import parley.timelineservice.state.StateMachine;
 
 /**
@@ -151,7 +152,8 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
       settle();
     } catch (RuntimeException | Error e) {
       turns.close();
-      halt.halt("Host " + settings.host() + " stops: its replica broke a rule", e);
+      String why = e instanceof ApplyFailure ? e.getMessage() : "its replica broke a rule";
+      halt.halt("Host " + settings.host() + " stops: " + why, e);
     }
     return !inputs.isEmpty();
   }
@@ -375,6 +377,8 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
           driver.receive(envelope);
           if (envelope.message() instanceof Message.Heartbeat heartbeat) {
             metrics.heardOfCommitted(heartbeat.committedSlot(), System.nanoTime());
+          } else if (envelope.message() instanceof Message.Chunk chunk) {
+            metrics.copiedFrom(chunk.committedSlot());
           }
         });
   }

@@ -98,6 +98,8 @@ public final class ReplicaMetrics {
   /** The committed slot that a primary has told last. */
   private volatile long committedSlot = Long.MAX_VALUE;
 
+  private volatile long copiedFromSlot;
+
   private long heardNanos;
 
   private volatile long syncNanos;
@@ -155,6 +157,15 @@ public final class ReplicaMetrics {
   void heardOfCommitted(long slot, long nanos) {
     committedSlot = slot;
     heardNanos = nanos;
+  }
+
+  void copiedFrom(long peersAppliedSlot) {
+    copiedFromSlot = Math.max(copiedFromSlot, peersAppliedSlot);
+  }
+
+  /** Returns the highest applied slot of a peer from which this process has copied slots. */
+  public long copiedFromSlot() {
+    return copiedFromSlot;
   }
 
   /** Returns the committed slot that a primary has told last; 0 if none has. */

@@ -157,6 +157,7 @@ final class StoreCodec {
         .setSlot(slot.slot())
         .setEpoch(slot.epoch())
         .setCount(slot.count())
+        .setRestored(slot.restored())
         .setEntries(UnsafeByteOperations.unsafeWrap(slot.entries()))
         .build();
   }

@@ -177,11 +177,14 @@ final class StoreService extends QueryService implements AutoCloseable {
       return;
     }
     ServerCallStreamObserver<LogSlots> receiver = (ServerCallStreamObserver<LogSlots>) responses;
+    // A resumed copy must not chase the primary, which a standby may never quite reach.
+    long acknowledged = request.getFromSlot() == 1 ? replica.metrics().primarysCommittedSlot() : 0;
     LogSource source =
         new LogSource(
             reads,
             request.getFromSlot(),
-            replica.status().appliedSlot(),
+            Math.max(acknowledged, replica.status().appliedSlot()),
+            replica.metrics()::copiedFromSlot,
             () -> requireOperator(request.getOperatorKey()));
     PacedStream<LogSlots> stream = new PacedStream<>(receiver, source, readers);
     receiver.setOnReadyHandler(stream::wake);
@@ -229,6 +232,11 @@ final class StoreService extends QueryService implements AutoCloseable {
     if (now.serving()) {
       replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
       reads.graph().community().retention().clock().problem().ifPresent(status::addWarnings);
+    }
+    if (replica.peerCheck().holdsFormat()) {
+      status.addWarnings(
+          "the log stays in format %d until this host has made a daily backup; to skip it, run parley backup --skip-for-upgrade there"
+              .formatted(now.logFormat()));
     }
     addLostFiles(status);
     access.unfinishedKeyChange().get().ifPresent(status::addWarnings);

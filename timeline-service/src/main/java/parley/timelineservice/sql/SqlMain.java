@@ -202,7 +202,11 @@ public final class SqlMain implements Callable<Integer> {
     try (LogDownload service = new LogDownload(address(), HostFolder.of(folder, host), key);
         ReplicaStorage storage = ReplicaStorage.open(copy, () -> 1)) {
       Replay replay = new Replay(storage);
-      service.copyLog(replay);
+      if (service.copyAvailable(replay) > 0) {
+        spec.commandLine()
+            .getErr()
+            .println("Warning: this host lags, so values that were replaced since may be erased.");
+      }
       replay.finish();
     }
   }

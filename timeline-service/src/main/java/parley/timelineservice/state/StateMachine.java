@@ -94,6 +94,7 @@ public final class StateMachine implements StateSink {
    *
    * @param slot {@code appliedSlot() + 1}
    * @throws IllegalArgumentException if it is another slot's turn
+   * @throws ApplyFailure after a bug; this state is then of no further use
    */
   public AppliedSlot apply(long slot, List<Entry> entries) {
     if (slot != appliedSlot + 1) {
@@ -102,7 +103,11 @@ public final class StateMachine implements StateSink {
     }
     SlotInProgress progress = new SlotInProgress(slot, appliedIndex + 1, entries.size());
     for (Entry entry : entries) {
-      apply(entry, progress);
+      try {
+        apply(entry, progress);
+      } catch (RuntimeException e) {
+        throw ApplyFailure.of(slot, List.of(entry), e);
+      }
     }
     producers.settle(progress);
     writers.settle(progress);

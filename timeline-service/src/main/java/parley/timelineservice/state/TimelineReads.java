@@ -259,8 +259,15 @@ public interface TimelineReads {
   /** Returns users and follows, as of {@link #appliedIndex} or a moment later. */
   SocialGraph graph();
 
-  /** An applied slot as it is stored. */
-  record Slot(long slot, String epoch, int count, byte[] entries) {}
+  /**
+   * An applied slot as it is stored.
+   *
+   * @param restored whether it comes from a backup
+   */
+  record Slot(long slot, String epoch, int count, byte[] entries, boolean restored) {}
+
+  /** Returns the last slot whose erasures and edits earlier calls of {@link #slots} may show. */
+  long erasingSlot();
 
   /**
    * Returns applied slots from this one on, in order; empty if there are none. {@code maxBytes} is

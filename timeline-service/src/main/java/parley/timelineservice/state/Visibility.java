@@ -4,6 +4,7 @@ import java.util.List;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.ReadRule;
@@ -172,7 +173,11 @@ public final class Visibility {
    */
   public String joinReason(int user) {
     return administers()
-        ? community.joinReason(graph.name(user)).map(Community.JoinReason::text).orElse("")
+        ? community
+            .joinReason(graph.name(user))
+            .map(Community.JoinReason::text)
+            .map(EntryCodec::unlessErased)
+            .orElse("")
         : "";
   }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Write;
@@ -99,7 +98,8 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   private Consumer<Throwable> onFailure = early -> {};
   private volatile Consumer<Set<String>> onPicturesRemoved = names -> {};
 
-  private ReplicaStorage(DatabaseFile file, LongSupplier incarnations, Sizes sizes) {
+  private ReplicaStorage(
+      DatabaseFile file, LongSupplier incarnations, Sizes sizes, StartupReplay replay) {
     this.file = file;
     this.sizes = sizes;
     // The first erasure is due at once. Otherwise a process that is often restarted would never
@@ -118,6 +118,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
       wal = new WriteAheadLog(file.files(), sizes.walBytes());
       guard = file.rollbackGuard();
       recover();
+      apply(replay);
       durableState = readDurableState();
     } catch (SQLException | IOException | RuntimeException e) {
       try {
@@ -166,12 +167,25 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   }
 
   static ReplicaStorage open(DatabaseFile file, LongSupplier incarnations, Sizes sizes) {
-    return new ReplicaStorage(file, incarnations, sizes);
+    return open(file, incarnations, sizes, StartupReplay.ALL);
+  }
+
+  static ReplicaStorage open(
+      DatabaseFile file, LongSupplier incarnations, Sizes sizes, StartupReplay replay) {
+    try {
+      return new ReplicaStorage(file, incarnations, sizes, replay);
+    } catch (StorageFailure e) {
+      if (!(e.getCause() instanceof StartupReplay.UnlocatedBug)) {
+        throw e;
+      }
+      return new ReplicaStorage(
+          file, incarnations, sizes, new StartupReplay(replay.lastSlot(), true));
+    }
   }
 
   // ------------------------------------------------------------------ at a start
 
-  /** Flushes the records that only the WAL has. Then applies all committed slots. */
+  /** Flushes the records that only the WAL has. */
   private void recover() throws IOException {
     List<Write> found = new ArrayList<>();
     long bytes = 0;
@@ -191,19 +205,13 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     }
     guard.require(database.stored().incarnation(), lastRecord);
     hardState = database.stored().hardState();
-    apply();
   }
 
-  private void apply() {
+  private void apply(StartupReplay replay) {
     StateMachine timeline = database.timeline();
-    while (timeline.appliedSlot() < hardState.committedSlot()) {
-      List<AppliedSlot> effects = new ArrayList<>();
-      for (AcceptedBatch row : committed(timeline.appliedSlot() + 1, sizes.transactionBytes())) {
-        AppliedSlot slot = timeline.apply(row.slot(), EntryCodec.decode(row.batch().bytes()));
-        reads.applied(slot, row.batch());
-        effects.add(slot);
-      }
-      database.write(List.of(), effects, lastRecord);
+    int bytes = replay.slotBySlot() ? 0 : sizes.transactionBytes();
+    while (timeline.appliedSlot() < Math.min(replay.lastSlot(), hardState.committedSlot())) {
+      replay.apply(committed(timeline.appliedSlot() + 1, bytes), database, reads);
     }
   }
 
@@ -487,6 +495,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
         records.isEmpty()
             ? database.stored().flushedRecord()
             : records.get(records.size() - 1).number();
+    applied.forEach(reads::beforeStoring);
     database.write(all, applied, number);
     wal.flushed(number);
   }

@@ -66,6 +66,7 @@ public final class StoredTimeline implements TimelineReads {
   private volatile long appliedSlot;
   private volatile long appliedIndex;
   private volatile int format;
+  private volatile long erasingSlot;
 
   /** Begins with the slots that the database has applied. */
   StoredTimeline(ReplicaDatabase database) {
@@ -76,6 +77,7 @@ public final class StoredTimeline implements TimelineReads {
     recent = new RecentSlots(RECENT_BYTES, () -> database.stored().progress().appliedIndex());
     edited = new EditedPosts(database);
     appliedSlot = database.stored().progress().appliedSlot();
+    erasingSlot = appliedSlot;
     appliedIndex = database.stored().progress().appliedIndex();
     format = database.stored().progress().logFormat();
     changes = new PendingChanges(appliedIndex);
@@ -431,7 +433,21 @@ public final class StoredTimeline implements TimelineReads {
         .map(
             row ->
                 new Slot(
-                    row.slot(), row.epoch().toString(), row.batch().count(), row.batch().bytes()))
+                    row.slot(),
+                    row.epoch().toString(),
+                    row.batch().count(),
+                    row.batch().bytes(),
+                    row.epoch().isRestored()))
         .toList();
+  }
+
+  /** Must precede the transaction that stores the effects of this slot. */
+  void beforeStoring(AppliedSlot slot) {
+    erasingSlot = slot.slot();
+  }
+
+  @Override
+  public long erasingSlot() {
+    return erasingSlot;
   }
 }

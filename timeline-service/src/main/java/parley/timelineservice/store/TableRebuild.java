@@ -54,6 +54,12 @@ public final class TableRebuild {
     }
   }
 
+  /** Opens an existing database only to read its log, and applies no slot from this one on. */
+  public static ReplicaStorage openBefore(DatabaseFile file, long slot) {
+    return ReplicaStorage.open(
+        file, NO_NEW_REPLICA, ReplicaStorage.Sizes.USUAL, new StartupReplay(slot - 1, false));
+  }
+
   private static ReplicaStorage open(DatabaseFile file) {
     return ReplicaStorage.open(file, NO_NEW_REPLICA, ReplicaStorage.Sizes.USUAL);
   }

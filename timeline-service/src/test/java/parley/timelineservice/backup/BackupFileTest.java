@@ -149,8 +149,9 @@ class BackupFileTest {
     BackupFile backup = new BackupFile(folder.resolve("backup"));
     BackupFile.Log corruptedOnDisk =
         to -> {
-          to.onSlots(LogSlots.getDefaultInstance());
-          Files.write(folder.resolve("backup.unfinished"), new byte[1], StandardOpenOption.WRITE);
+          Path file = folder.resolve("backup.unfinished");
+          Files.write(file, new byte[(int) Files.size(file)], StandardOpenOption.WRITE);
+          to.onSlots(LogSlots.newBuilder().addSlots(LogSlot.getDefaultInstance()).build());
         };
     assertThatThrownBy(
             () -> backup.writeWithoutReplay(BackupHeader.getDefaultInstance(), corruptedOnDisk))

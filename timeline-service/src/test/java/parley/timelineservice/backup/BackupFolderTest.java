@@ -46,6 +46,7 @@ class BackupFolderTest {
   private PictureFolder saved;
   private long free = 2 * RESERVE;
   private long cluster = 1;
+  private int logFormat = 24;
   private int days = 3;
   private boolean replayable = true;
   private final StringWriter out = new StringWriter();
@@ -107,6 +108,15 @@ class BackupFolderTest {
             "000004-1970-01-01.backup",
             "000005-2099-01-01.backup",
             "000006-1970-01-01.backup");
+  }
+
+  @Test
+  void lastBackupBeforeAnUpgradeOutlastsLaterOnesOfItsDay() throws IOException {
+    for (int format : List.of(24, 24, 24, 25, 25)) {
+      logFormat = format;
+      add("2030-01-01");
+    }
+    assertThat(names()).map(name -> name.substring(5, 6)).containsExactly("1", "3", "5");
   }
 
   @Test
@@ -261,6 +271,7 @@ class BackupFolderTest {
     BackupHeader header =
         BackupHeader.newBuilder()
             .setCluster(cluster)
+            .setLogFormat(logFormat)
             .setTimeMs(Instant.parse(day + "T12:00:00Z").toEpochMilli())
             .build();
     return new BackupFolder(path, RESERVE, () -> free, new PrintWriter(out, true))

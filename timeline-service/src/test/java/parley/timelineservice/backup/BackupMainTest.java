@@ -1,6 +1,7 @@
 package parley.timelineservice.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Server;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -52,6 +54,7 @@ import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.tables.DatabaseFile;
 import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TestLog;
@@ -235,6 +238,100 @@ class BackupMainTest {
     assertThat(own.read(PictureFolder.nameOf(picture(2)))).as("of a later backup").isEmpty();
   }
 
+  private static Path damage(PictureFolder pictures, int number) throws IOException {
+    String name = PictureFolder.nameOf(picture(number));
+    return Files.write(pictures.path().resolve(name.substring(0, 2)).resolve(name), picture(9));
+  }
+
+  @Test
+  void restoreNamesADamagedPictureAndLeavesItForTheNextBackupToReplace() throws IOException {
+    TestLog.write(timeline(1), logWithPictures(3));
+    onHost(1, "recover", file.toString());
+    PictureFolder own = new PictureFolder(HostFolder.of(data, 1).pictures());
+    for (int i = 0; i < 3; i++) {
+      own.write(PictureFolder.nameOf(picture(i)), picture(i));
+    }
+    PictureFolder saved = new PictureFolder(folder.resolve("pictures"));
+    new PictureCopy(own, saved).run();
+    Path damaged = damage(saved, 1);
+
+    assertThat(onHost(2, "restore", file.toString(), "--pictures=" + saved.path()).out())
+        .contains("2 new pictures", "Not restored: " + damaged.getFileName());
+    assertThat(damaged).hasBinaryContent(picture(9));
+
+    new PictureCopy(own, saved).run();
+    assertThat(damaged).hasBinaryContent(picture(1));
+  }
+
+  /** Gives host 1 more committed slots, from slot 4 on, which it has not applied. */
+  private void survivorWith(byte[]... more) {
+    survivor();
+    try (ReplicaStorage storage = ReplicaStorage.open(timeline(1), () -> 0)) {
+      List<Write> writes = new ArrayList<>(List.of(new Write.Committed(3)));
+      for (byte[] batch : more) {
+        writes.add(new Write.Copied(3 + writes.size(), new Epoch(1, 1, 11), new Batch(1, batch)));
+      }
+      storage.write(writes, List.of());
+    }
+  }
+
+  private static byte[] post(long sequence) {
+    return EntryCodec.encode(Script.of(7, sequence).post("ann", "later").entries());
+  }
+
+  @Test
+  void logIsCutBeforeASlotThatCannotBeApplied() {
+    survivorWith(post(4), new byte[] {0x0a, 0}, post(5));
+    assertThatThrownBy(() -> stateOf(1))
+        .hasMessageContainingAll("slot 5 (an unknown command)", "recover --before-slot 5")
+        .hasFieldOrPropertyWithValue("damage", StorageFailure.Damage.NONE);
+    assertThat(onHost(1, "recover", file.toString()).err()).contains("--before-slot 5");
+    assertThat(onHost(1, "recover", file.toString(), "--before-slot=0").exitCode()).isEqualTo(2);
+    assertThat(onHost(1, "recover", file.toString(), "--before-slot=2").err())
+        .contains("has applied the slots up to 2");
+
+    CommandRun asked = onHost(1, "recover", file.toString(), "--before-slot=5");
+    assertThat(asked.out()).contains("drops slots 5 to 6", "1 Post of ann", "1 unreadable");
+    assertThat(asked.err()).contains("Nothing was changed");
+
+    assertThat(onHost(1, "recover", file.toString(), "--before-slot=5", "--yes").out())
+        .contains("1 user and 3 posts");
+    assertThat(stateOf(1).committedSlot()).isEqualTo(4);
+    assertThat(data.resolve("host1/timeline.before-1")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void hostThatWasCatchingUpNamesLostValuesAndRefusesACut() {
+    survivorWith(EntryCodec.withoutTexts(post(4), (at, user) -> true), post(5));
+
+    assertThat(onHost(1, "recover", file.toString(), "--before-slot=5", "--yes").err())
+        .contains("later slots have erased values in force (ann: post)");
+    assertThat(file).doesNotExist();
+    assertThat(onHost(1, "recover", file.toString(), "--yes").out())
+        .contains("  ann: post\n", "begins a new cluster");
+    assertThat(onHost(2, "restore", file.toString()).out()).contains("  ann: post\n");
+  }
+
+  @Test
+  void everyStartAndEveryReplayStopsAtANewerFormat() throws IOException {
+    int newer = EntryCodec.FORMAT + 1;
+    byte[] raise = EntryCodec.encode(List.of(new Entry(0, 0, new Command.RaiseFormat(newer))));
+    survivorWith(raise, post(4));
+    for (int start = 0; start < 2; start++) {
+      assertThatThrownBy(() -> stateOf(1))
+          .hasMessageContaining("format %d by now, from slot 5 on", newer);
+    }
+
+    LogSlots.Builder log = LogSlots.newBuilder();
+    log.addSlotsBuilder().setSlot(1).setEpoch("1@1").setEntries(ByteString.copyFrom(raise));
+    new BackupFile(file)
+        .writeWithoutReplay(
+            BackupHeader.newBuilder().setId(1).build(), to -> to.onSlots(log.build()));
+    assertThat(run("verify", file.toString()).err()).contains("Use the release that wrote it");
+    assertThat(onHost(2, "restore", file.toString()).err())
+        .contains("Use the release that wrote it");
+  }
+
   @Test
   void restoreCopiesAllFilesOfAClip() throws IOException {
     PictureFolder saved = new PictureFolder(folder.resolve("pictures"));
@@ -315,9 +412,11 @@ class BackupMainTest {
       Files.write(file, Arrays.copyOf(whole, length));
       refused();
     }
+    int secondMember = new String(whole, StandardCharsets.ISO_8859_1).indexOf("\037\213\010", 1);
     for (int at = 0; at < whole.length; at += 5) {
       // What a gzip header says of its writer and of time means nothing.
-      if (at < 4 || at > 9) {
+      int inMember = at < secondMember ? at : at - secondMember;
+      if (inMember < 3 || inMember > 9) {
         byte[] damaged = whole.clone();
         damaged[at] ^= 1;
         Files.write(file, damaged);
@@ -561,7 +660,7 @@ class BackupMainTest {
     PictureFolder pictures = new PictureFolder(HostFolder.of(data, 1).pictures());
     String damaged = PictureFolder.nameOf(picture(3));
     pictures.write(damaged, picture(3));
-    Files.write(pictures.path().resolve(damaged.substring(0, 2)).resolve(damaged), picture(9));
+    damage(pictures, 3);
     Path saved = folder.resolve("pictures");
 
     CommandRun run = onHost(1, "backup", file.toString(), "--pictures", saved.toString());

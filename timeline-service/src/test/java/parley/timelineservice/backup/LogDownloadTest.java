@@ -65,12 +65,21 @@ class LogDownloadTest {
   }
 
   @Test
-  void copyResumesAndEndsWhereTheLogEndedAtFirst() throws IOException {
+  void copyResumesAndEndsWhereTheLastCallEnds() throws IOException {
     answers.add(new Answer(4, 2, CLOSED));
     answers.add(new Answer(3, 3, Status.OK)); // It has restarted, and is behind.
     answers.add(new Answer(6, 6, Status.OK));
     copy();
-    assertThat(received).containsExactly("1 of 4", "2 of 4", "3 of 4", "4 of 4");
+    assertThat(received)
+        .containsExactly("1 of 4", "2 of 4", "3 of 3", "4 of 6", "5 of 6", "6 of 6");
+  }
+
+  @Test
+  void hostThatDoesNotCatchUpIsRefused() {
+    for (int i = 0; i < 6; i++) {
+      answers.add(new Answer(4, 2, Status.OK));
+    }
+    assertThatThrownBy(this::copy).hasMessageContaining("lacks 2 slots and does not catch up");
   }
 
   @Test

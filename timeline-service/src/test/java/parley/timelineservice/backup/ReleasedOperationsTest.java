@@ -38,6 +38,7 @@ class ReleasedOperationsTest {
             "--host=1",
             folder.resolve("backup").toString());
     assertThat(run.exitCode()).as("%s", run).isZero();
+    assertThat(run.out()).doesNotContain("lost");
 
     HostFolder host = HostFolder.of(data, 1);
     try (ReplicaStorage storage =

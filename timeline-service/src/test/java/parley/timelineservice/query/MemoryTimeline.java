@@ -351,7 +351,7 @@ public final class MemoryTimeline {
       List<Entry> batch = batches.get((int) slot - 1);
       byte[] encoded = EntryCodec.encode(batch);
       bytes += encoded.length;
-      found.add(new TimelineReads.Slot(slot, "1@1", batch.size(), encoded));
+      found.add(new TimelineReads.Slot(slot, "1@1", batch.size(), encoded, false));
     }
     return found;
   }
@@ -440,6 +440,11 @@ public final class MemoryTimeline {
     @Override
     public SocialGraph graph() {
       return state.graph();
+    }
+
+    @Override
+    public long erasingSlot() {
+      return 0;
     }
 
     @Override

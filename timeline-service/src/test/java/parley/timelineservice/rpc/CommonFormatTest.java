@@ -52,11 +52,27 @@ class CommonFormatTest {
     assertThat(primary.delayedUpgrade(OLD)).isEmpty();
   }
 
+  @Test
+  void anyHostHoldsTheFormatUntilItHasItsBackup() {
+    PeerCheck second = host(2, NEW);
+    second.offerFormat(OLD);
+    primary.objection(second.introduction());
+    hears(3, NEW);
+    hears(4, NEW);
+    assertThat(primary.commonFormat(false)).isEqualTo(OLD);
+
+    second.offerFormat(NEW + 1);
+    primary.objection(second.introduction());
+    assertThat(primary.commonFormat(false)).isEqualTo(NEW);
+    primary.offerFormat(OLD);
+    assertThat(primary.commonFormat(false)).isEqualTo(OLD);
+  }
+
   private void hears(int other, int format) {
     assertThat(primary.objection(host(other, format).introduction())).isEmpty();
   }
 
-  private static PeerCheck host(int host, int format) {
+  static PeerCheck host(int host, int format) {
     return new PeerCheck(
         host,
         10L * host,

@@ -261,7 +261,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
             .setIndex(index)
             .setUser(report.name())
             .setAbout(report.about())
-            .setText(report.text());
+            .setText(EntryCodec.unlessErased(report.text()));
     ReportText text = ReportText.parse(report.text());
     if (!text.rules().isEmpty()) {
       encoded.addAllRules(text.rules()).setComment(text.comment());

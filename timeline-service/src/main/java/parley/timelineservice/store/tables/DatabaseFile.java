@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
+import parley.timelineservice.state.ApplyFailure;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.LocalFolder;
 import parley.timelineservice.store.files.StorageFailure;
@@ -361,6 +362,9 @@ public final class DatabaseFile {
 
   /** Turns an error of the database into one line for people. */
   public StorageFailure failure(Exception e) {
+    if (e instanceof ApplyFailure) {
+      return new StorageFailure(e.getMessage(), e);
+    }
     if (e instanceof StorageFailure && !(e.getCause() instanceof SQLException)) {
       return new StorageFailure("the data in " + folder + " cannot be used: " + e.getMessage(), e);
     }
