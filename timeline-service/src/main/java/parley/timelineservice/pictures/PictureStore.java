@@ -1,7 +1,11 @@
 package parley.timelineservice.pictures;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import parley.common.DiskReserve;
@@ -39,6 +43,9 @@ public final class PictureStore {
   /** The length of the last file if it found no room, or else 0. */
   private volatile int refusedBytes;
 
+  /** The file at which a write has last failed; null if none has. */
+  private volatile Path refusedFile;
+
   /**
    * @param folder need not exist yet
    * @param keptFree see {@link DiskReserve}
@@ -69,6 +76,15 @@ public final class PictureStore {
    * @throws IllegalArgumentException if the bytes do not have this name
    */
   public synchronized void write(String name, byte[] bytes) throws IOException {
+    try {
+      writeIfMissing(name, bytes);
+    } catch (FileSystemException e) {
+      refusedFile = Path.of(Objects.requireNonNullElse(e.getOtherFile(), e.getFile()));
+      throw e;
+    }
+  }
+
+  private void writeIfMissing(String name, byte[] bytes) throws IOException {
     if (folder.read(name).isPresent()) {
       return;
     }
@@ -138,10 +154,30 @@ public final class PictureStore {
   }
 
   /**
-   * Returns why this host takes no pictures, if it has refused one. The text is for people, and
-   * follows a host's name.
+   * Returns why this host takes no pictures, if that is known. The text is for people, and follows
+   * a host's name.
    */
   public Optional<String> problem() {
+    Optional<Path> unwritable =
+        unwritable(folder.path())
+            .or(
+                () ->
+                    Optional.ofNullable(refusedFile).flatMap(file -> unwritable(file.getParent())));
+    if (unwritable.isPresent()) {
+      return Optional.of(
+          "uploads fail, because %s is not a writable folder: check its owner, mode and disk"
+              .formatted(unwritable.get()));
+    }
     return refusedBytes == 0 ? Optional.empty() : reserve.refusal(folder.path(), refusedBytes);
+  }
+
+  /** Checks a folder, or the one in which it would be created. */
+  private static Optional<Path> unwritable(Path path) {
+    if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      return unwritable(path.getParent());
+    }
+    boolean isUsable =
+        Files.isDirectory(path) && Files.isWritable(path) && Files.isExecutable(path);
+    return isUsable ? Optional.empty() : Optional.of(path);
   }
 }

@@ -3,6 +3,8 @@ package parley.timelineservice.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.timelineservice.app.SmallFileSystem;
 
-/** Pictures never take the disk space that is kept for posts. */
+/**
+ * Pictures never take the disk space that is kept for posts, and the status says why they are
+ * refused.
+ */
 @Tag("system")
 class PictureStoreTest {
 
@@ -26,6 +31,24 @@ class PictureStoreTest {
 
   private static void write(PictureStore store, int number) throws Exception {
     store.write(PictureFolder.nameOf(picture(number)), picture(number));
+  }
+
+  @Test
+  void unwritableFolderIsNamedUntilItIsFixed() throws Exception {
+    // Modes do not stop root, so files stand in the way.
+    Path pictures = Files.createFile(folder.resolve("pictures"));
+    PictureStore store = new PictureStore(new PictureFolder(pictures), 1);
+    assertThat(store.problem().orElseThrow()).contains(pictures + " is not a writable folder");
+    Files.delete(pictures);
+    assertThat(store.problem()).isEmpty();
+
+    Path part =
+        Files.createDirectory(pictures).resolve(PictureFolder.nameOf(picture(0)).substring(0, 2));
+    Files.createFile(part);
+    assertThatThrownBy(() -> write(store, 0)).isInstanceOf(IOException.class);
+    assertThat(store.problem().orElseThrow()).contains(part + " is not a writable folder");
+    Files.delete(part);
+    assertThat(store.problem()).isEmpty();
   }
 
   @Test
