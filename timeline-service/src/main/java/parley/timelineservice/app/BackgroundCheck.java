@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.log.DamagedBatch;
 import parley.timelineservice.replica.Halt;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.tables.StateCheck;
@@ -94,7 +95,10 @@ final class BackgroundCheck {
         return Duration.ZERO;
       }
     } catch (StorageFailure e) {
-      log.error("The check of the stored data has failed: {}", e.getMessage());
+      // A damaged batch is logged once, when it is found.
+      if (DamagedBatch.causeOf(e).isEmpty()) {
+        log.error("The check of the stored data has failed: {}", e.getMessage());
+      }
       if (e.damage() != StorageFailure.Damage.NONE && repair.onDamage(e)) {
         halt.halt("This host stops answering until its data is repaired", e);
       }

@@ -2,6 +2,7 @@ package parley.timelineservice.app;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
@@ -13,10 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
 import parley.common.config.RepairNotes;
+import parley.log.DamagedBatch;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.tables.DatabaseFile;
+import parley.timelineservice.store.tables.LogDamage;
 import parley.timelineservice.store.tables.UpgradeCheck;
 
 /**
@@ -67,11 +70,31 @@ final class StorageRepair {
    * @throws StorageFailure with the reason and what to do, in one line
    */
   ReplicaStorage open() throws IOException {
+    ReplicaStorage storage = openOrRepair();
+    LogDamage damage = storage.reads().damage();
+    if (onlyVoter.isPresent()) {
+      damage.tolerate();
+    }
+    damage.onFound(this::report);
+    return storage;
+  }
+
+  private void report(StorageFailure damagedBatch) {
+    String note = toleratedNote(damagedBatch);
+    log.error(note);
+    try {
+      notes.damaged(note, false);
+    } catch (UncheckedIOException e) {
+      log.warn("The damage cannot be noted, so parley status does not show it", e);
+    }
+  }
+
+  private ReplicaStorage openOrRepair() throws IOException {
     if (notes.damage().isEmpty()) {
       try {
         return openAsItIs();
       } catch (StorageFailure e) {
-        notes.damaged(requireDamage(e).getMessage(), true);
+        notes.damaged(requireDamage(e).getMessage(), !isBatchOfOnlyCopy(e));
       }
     }
     log.warn("Repairing this host's data, because {}", notes.damage().orElseThrow());
@@ -83,7 +106,7 @@ final class StorageRepair {
     } catch (StorageFailure e) {
       log.warn("The tables cannot be rebuilt: {}", e.getMessage());
       if (e.damage() == StorageFailure.Damage.NONE && !notes.blocksServing()) {
-        return openAsItIs(); // The disk may have space for serving, but not for a rebuild.
+        return openDamaged(); // The disk may have space for serving, but not for a rebuild.
       }
       requireDamage(e);
       return othersVote.getAsBoolean() ? rejoin() : tolerate(e);
@@ -95,6 +118,14 @@ final class StorageRepair {
       stateCopy.accept(file);
     }
     return ReplicaStorage.open(folder.timeline(), folder.acknowledged(), incarnations);
+  }
+
+  private ReplicaStorage openDamaged() {
+    return onlyVoter.isPresent() ? TableRebuild.open(file.toleratingDamage()) : openAsItIs();
+  }
+
+  private boolean isBatchOfOnlyCopy(StorageFailure failure) {
+    return onlyVoter.isPresent() && DamagedBatch.causeOf(failure).isPresent();
   }
 
   private static StorageFailure requireDamage(StorageFailure e) {
@@ -128,9 +159,10 @@ final class StorageRepair {
     StorageFailure reason = failure;
     try {
       if (failure.damage() == StorageFailure.Damage.LOG
-          && (!notes.blocksServing() || onlyVoter.isPresent() && UpgradeCheck.trustTables(file))) {
+          && ((onlyVoter.isPresent() && UpgradeCheck.trustTables(file))
+              || !notes.blocksServing())) {
         notes.tolerate(toleratedNote(failure));
-        return openAsItIs();
+        return openDamaged();
       }
     } catch (StorageFailure e) {
       reason = requireDamage(e);
@@ -138,15 +170,19 @@ final class StorageRepair {
     if (!notes.blocksServing()) {
       notes.damaged(reason.getMessage(), false); // Replaces the note that says that it serves.
     }
-    throw new StorageFailure(reason.getMessage() + ". " + advice(), reason);
+    throw new StorageFailure(reason.getMessage() + ". " + advice(failure), reason);
   }
 
   private String toleratedNote(StorageFailure failure) {
     return "%s. The host serves what it can read. %s"
-        .formatted(Throwables.getRootCause(failure).getMessage(), advice());
+        .formatted(Throwables.getRootCause(failure).getMessage(), advice(failure));
   }
 
-  private String advice() {
+  private String advice(StorageFailure failure) {
+    if (isBatchOfOnlyCopy(failure)) {
+      return "Backups fail, and deleted texts in that batch are not erased. This is the only copy:"
+          + " check the disk, stop the host, and run parley repair with the newest backup";
+    }
     return onlyVoter.isPresent()
         ? "This is the only copy: check the disk, and restore a backup with parley restore"
         : "It copies the data as soon as all other hosts vote. If they cannot, see parley recover"

@@ -305,6 +305,7 @@ final class TimelineService {
             storage::removePictures,
             others,
             () -> !status.get().isNewcomer(),
+            storage.reads().damage()::isFound,
             System::nanoTime);
     storage.onPicturesRemoved(keeper::removed);
     keeper.start();

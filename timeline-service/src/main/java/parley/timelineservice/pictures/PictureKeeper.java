@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
+import parley.log.DamagedBatch;
 import parley.timelineservice.state.TimelineReads;
 
 /**
@@ -54,6 +55,7 @@ public final class PictureKeeper implements AutoCloseable {
    * @param unused asks to remove pictures from the log that nothing shows; {@link #removed} is
    *     called when that is done
    * @param copies whether to copy files now; a newcomer copies the log first
+   * @param isLogDamaged whether some commands are unreadable
    * @param nanos a monotonic clock
    */
   public PictureKeeper(
@@ -62,11 +64,12 @@ public final class PictureKeeper implements AutoCloseable {
       Consumer<Collection<String>> unused,
       OtherHosts others,
       BooleanSupplier copies,
+      BooleanSupplier isLogDamaged,
       LongSupplier nanos) {
     this.store = store;
     this.copies = copies;
     this.nanos = nanos;
-    remover = new PictureRemover(store, reads, unused, nanos);
+    remover = new PictureRemover(store, reads, unused, isLogDamaged, nanos);
     copier = new PictureCopier(store, reads, others, remover::keeps, nanos);
     nextRoundNanos = nanos.getAsLong();
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -100,8 +103,11 @@ public final class PictureKeeper implements AutoCloseable {
       log.debug("Pictures have to wait: {}", e.getMessage());
     } catch (IOException | RuntimeException | Error e) {
       pauseMillis = failures.nextMs();
-      log.warn(
-          "The files of pictures cannot be looked after; next attempt in {} ms", pauseMillis, e);
+      // A damaged batch is logged once, when it is found.
+      if (DamagedBatch.causeOf(e).isEmpty()) {
+        log.warn(
+            "The files of pictures cannot be looked after; next attempt in {} ms", pauseMillis, e);
+      }
     }
     thread.schedule(this::run, pauseMillis, TimeUnit.MILLISECONDS);
   }

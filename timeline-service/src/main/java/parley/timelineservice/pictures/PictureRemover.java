@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -35,6 +36,7 @@ final class PictureRemover {
   private final PictureStore store;
   private final TimelineReads reads;
   private final Consumer<Collection<String>> unused;
+  private final BooleanSupplier isLogDamaged;
   private final LongSupplier nanos;
 
   /** Files that no command has added yet, and since when this process knows them. */
@@ -55,10 +57,12 @@ final class PictureRemover {
       PictureStore store,
       TimelineReads reads,
       Consumer<Collection<String>> unused,
+      BooleanSupplier isLogDamaged,
       LongSupplier nanos) {
     this.store = store;
     this.reads = reads;
     this.unused = unused;
+    this.isLogDamaged = isLogDamaged;
     this.nanos = nanos;
   }
 
@@ -93,6 +97,9 @@ final class PictureRemover {
     if (use.isRemoved()) {
       store.delete(name);
       return false;
+    }
+    if (isLogDamaged.getAsBoolean()) {
+      return true; // A damaged command may show it again after a repair.
     }
     if (use.addedMs() == 0) {
       return keepsNotAdded(name, knownNanos == null ? nanos.getAsLong() : knownNanos);

@@ -3,11 +3,13 @@ package parley.timelineservice.rpc;
 import com.google.common.base.Ascii;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.StatusWords;
+import parley.log.DamagedBatch;
 import parley.log.EntryCodec;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.query.QueryException;
@@ -21,6 +23,7 @@ import parley.timelineservice.state.TimelineReads;
  *   <li>UNAVAILABLE and FAILED_PRECONDITION: try another host, or this one later.
  *   <li>RESOURCE_EXHAUSTED: try later.
  *   <li>INVALID_ARGUMENT and PERMISSION_DENIED: do not try again.
+ *   <li>DATA_LOSS: this host cannot answer until it is repaired, but another one may.
  *   <li>INTERNAL: this host has a problem of its own.
  * </ul>
  */
@@ -56,6 +59,13 @@ final class RpcErrors {
       return Status.FAILED_PRECONDITION
           .withDescription(
               "This host is making its posting index anew; try another host, or this one later")
+          .asRuntimeException();
+    }
+    Optional<DamagedBatch> damaged = DamagedBatch.causeOf(failure);
+    if (damaged.isPresent()) {
+      // Each batch is logged once, when it is found.
+      return Status.DATA_LOSS
+          .withDescription(damaged.get().getMessage() + "; parley status says how to repair it")
           .asRuntimeException();
     }
     log.error("A call failed", failure);

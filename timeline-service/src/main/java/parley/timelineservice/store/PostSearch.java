@@ -17,11 +17,13 @@ import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.tables.EffectiveSlot;
+import parley.timelineservice.store.tables.LogDamage;
 
 /**
  * Finds the posts of one {@link Selection}. For words it uses the search index, and for some
  * authors the posting index. Otherwise it reads slot after slot. It looks at a bounded number of
- * commands, and leaves the rest to the next search. For one thread and one search.
+ * commands, and leaves the rest to the next search. It skips tolerated damage, so that one lost
+ * post does not fail whole timelines. For one thread and one search.
  */
 final class PostSearch {
 
@@ -52,6 +54,7 @@ final class PostSearch {
   private final CommandReader boosted;
 
   private final Removals removals;
+  private final LogDamage damage;
 
   /** Returns the first index, starting with the given one, that a scan must read; 0 for none. */
   private final LongUnaryOperator skip;
@@ -64,7 +67,9 @@ final class PostSearch {
       Slots slots,
       Supplier<CommandReader> readers,
       Removals removals,
+      LogDamage damage,
       LongUnaryOperator skip) {
+    this.damage = damage;
     this.skip = skip;
     this.wanted = wanted;
     this.slots = slots;
@@ -100,7 +105,12 @@ final class PostSearch {
     int looked = 0;
     while (isWithin.test(index) && !isFull()) {
       Cancellation.check();
-      for (EffectiveSlot slot : slots.from(index, up, BYTES_AT_ONCE)) {
+      List<EffectiveSlot> readable = slotsFrom(index);
+      if (readable.isEmpty()) {
+        offerAt(index); // A command may be intact although its batch is not.
+        index = skip.applyAsLong(index + (up ? 1 : -1));
+      }
+      for (EffectiveSlot slot : readable) {
         if (!isWithin.test(index) || index < slot.firstIndex() || index > slot.lastIndex()) {
           continue;
         }
@@ -112,19 +122,39 @@ final class PostSearch {
           if (looked++ == COMMANDS_MAX) {
             return found(up ? index - 1 : index);
           }
-          Entry entry = entries.get((int) (index - slot.firstIndex()));
-          Command command =
-              (entry.isPost() ? commands.newest(slot, index, entry) : entry).shownCommand();
-          boolean mayBeWanted =
-              command instanceof Command.Post || wanted.withBoosts() && isBoost(command);
-          if (mayBeWanted && commands.isThere(index, command)) {
-            offer(index, command, entry.group());
-          }
+          offerStored(slot, index, entries.get((int) (index - slot.firstIndex())));
           index = skip.applyAsLong(index + (up ? 1 : -1));
         }
       }
     }
     return found(0);
+  }
+
+  private List<EffectiveSlot> slotsFrom(long index) {
+    return damage.skipping(() -> slots.from(index, up, BYTES_AT_ONCE)).orElse(List.of());
+  }
+
+  private void offerStored(EffectiveSlot slot, long index, Entry stored) {
+    Entry entry =
+        stored.isPost()
+            ? damage.skipping(() -> commands.newest(slot, index, stored)).orElse(null)
+            : stored;
+    if (mayBeWanted(entry) && commands.isThere(index, entry.shownCommand())) {
+      offer(index, entry.shownCommand(), entry.group());
+    }
+  }
+
+  private void offerAt(long index) {
+    Entry entry = damage.skipping(() -> commands.entryAt(index)).orElse(null);
+    if (mayBeWanted(entry)) {
+      offer(index, entry.shownCommand(), entry.group());
+    }
+  }
+
+  private boolean mayBeWanted(Entry entry) {
+    return entry != null
+        && (entry.command() instanceof Command.Post
+            || (wanted.withBoosts() && isBoost(entry.command())));
   }
 
   private boolean isFull() {
@@ -153,10 +183,7 @@ final class PostSearch {
         if (isFull()) {
           return found(0);
         }
-        Entry entry = commands.entryAt(index);
-        if (entry != null) {
-          offer(index, entry.shownCommand(), entry.group());
-        }
+        offerAt(index);
         behind = up ? index : behind;
         upTo = up ? upTo : index - 1;
       }
@@ -182,7 +209,7 @@ final class PostSearch {
     if (command instanceof Command.Post post) {
       offer(new IndexedPost(index, post, Optional.empty(), group));
     } else if (command instanceof Command.React boost) {
-      Entry original = boosted.entryAt(boost.index());
+      Entry original = damage.skipping(() -> boosted.entryAt(boost.index())).orElse(null);
       if (original != null
           && original.group().isNone()
           && original.shownCommand() instanceof Command.Post post) {

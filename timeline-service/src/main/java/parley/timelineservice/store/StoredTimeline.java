@@ -33,6 +33,7 @@ import parley.timelineservice.store.search.PendingChanges;
 import parley.timelineservice.store.search.SearchIndexer;
 import parley.timelineservice.store.tables.EditedTexts;
 import parley.timelineservice.store.tables.EffectiveSlot;
+import parley.timelineservice.store.tables.LogDamage;
 import parley.timelineservice.store.tables.ReplicaDatabase;
 import parley.timelineservice.store.tables.ReplicaRow;
 
@@ -86,7 +87,7 @@ public final class StoredTimeline implements TimelineReads {
         new TagCounts(
             postings,
             graph,
-            index -> newReader().entryAt(index),
+            this::readableAt,
             this::isDeletedPost,
             Runtime.getRuntime().maxMemory() / TAGS_HEAP_SHARE);
   }
@@ -97,6 +98,11 @@ public final class StoredTimeline implements TimelineReads {
   public SearchIndexer indexIn(Path folder, Machine machine) {
     indexer = new SearchIndexer(folder, this, this::storedLog, changes, machine);
     return indexer;
+  }
+
+  /** Returns what is known of damaged batches. */
+  public LogDamage damage() {
+    return database.damage();
   }
 
   private SearchIndexer.StoredLog storedLog() {
@@ -259,12 +265,18 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private boolean isFrom(Sources sources, long index) {
-    Entry entry = newReader().entryAt(index);
+    Entry entry = readableAt(index);
     return entry != null && sources.have(index, entry.group());
   }
 
+  /** Returns null for an entry that is removed, or lost to damage. */
+  private Entry readableAt(long index) {
+    return damage().skipping(() -> newReader().entryAt(index)).orElse(null);
+  }
+
   private PostSearch newSearch(Selection wanted) {
-    return new PostSearch(wanted, this::slotsFrom, this::newReader, removals, skipToPosts(wanted));
+    return new PostSearch(
+        wanted, this::slotsFrom, this::newReader, removals, damage(), skipToPosts(wanted));
   }
 
   private LongUnaryOperator skipToPosts(Selection wanted) {

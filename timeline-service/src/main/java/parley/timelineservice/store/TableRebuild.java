@@ -60,7 +60,8 @@ public final class TableRebuild {
         file, NO_NEW_REPLICA, ReplicaStorage.Sizes.USUAL, new StartupReplay(slot - 1, false));
   }
 
-  private static ReplicaStorage open(DatabaseFile file) {
+  /** Opens an existing database as it is. */
+  public static ReplicaStorage open(DatabaseFile file) {
     return ReplicaStorage.open(file, NO_NEW_REPLICA, ReplicaStorage.Sizes.USUAL);
   }
 }

@@ -128,6 +128,7 @@ final class LocalReplica implements AutoCloseable {
             storage::removePictures,
             otherPictures,
             () -> !loop.status().isNewcomer(),
+            storage.reads().damage()::isFound,
             System::nanoTime);
     storage.onPicturesRemoved(keeper::removed);
     String[] address = addresses.get(host).split(":");

@@ -240,7 +240,7 @@ class StorageRepairTest {
       try (ReplicaStorage storage = repair().open()) {
         assertThat(halts(storage::newCheck)).isFalse();
       }
-      assertThat(notes().damage().orElseThrow()).contains("damaged at byte 0", "parley restore");
+      assertThat(notes().damage().orElseThrow()).contains("damaged at byte 0", "parley repair");
     }
   }
 
@@ -264,7 +264,7 @@ class StorageRepairTest {
     repair().open().close();
     change("DELETE FROM followees");
 
-    assertThatThrownBy(() -> repair().open()).hasMessageContaining("parley restore");
+    assertThatThrownBy(() -> repair().open()).hasMessageContaining("parley repair");
     assertThat(notes().damage().orElseThrow()).contains("tables differ").doesNotContain("serves");
   }
 

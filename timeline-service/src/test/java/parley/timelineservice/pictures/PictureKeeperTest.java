@@ -64,6 +64,7 @@ class PictureKeeperTest {
   private final List<String> asked = new ArrayList<>();
   private boolean isCutOff;
   private boolean isNewcomer;
+  private boolean isLogDamaged;
 
   @BeforeEach
   void start() {
@@ -82,6 +83,7 @@ class PictureKeeperTest {
         replica.storage::removePictures,
         this::askOthers,
         () -> !isNewcomer,
+        () -> isLogDamaged,
         () -> TimeUnit.HOURS.toNanos(hours));
   }
 
@@ -160,6 +162,18 @@ class PictureKeeperTest {
     pass(1);
     assertThat(isThere(CAT)).isTrue();
     assertThat(isThere(DOG)).isFalse();
+  }
+
+  @Test
+  void picturesThatADamagedBatchMayShowAreKept() throws Exception {
+    isLogDamaged = true;
+    folder.write(name(CAT), CAT);
+    folder.write(name(DOG), DOG);
+    commit(upload("ann", CAT));
+    pass(100);
+    replica.store();
+    pass(100);
+    assertThat(List.of(CAT, DOG)).allMatch(this::isThere);
   }
 
   @Test

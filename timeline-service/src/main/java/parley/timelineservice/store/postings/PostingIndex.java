@@ -4,7 +4,10 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -45,9 +48,12 @@ public final class PostingIndex implements AutoCloseable {
         new Sizes(64 * 1024, 256 * 1024, (int) TimeUnit.DAYS.toMillis(1));
   }
 
-  /** Reads some commands that took effect, from an index on. At least one comes. */
+  /**
+   * Reads some commands that took effect, from an index on. At least one comes. A command that is
+   * lost to damage is empty.
+   */
   public interface Commands {
-    Stream<Entry> from(long index);
+    Stream<Optional<Entry>> from(long index);
   }
 
   /**
@@ -106,6 +112,9 @@ public final class PostingIndex implements AutoCloseable {
   private final ChangeJournal journal = new ChangeJournal();
   private final RemovedAuthors removedAuthors = new RemovedAuthors(journal);
   private final PostRegions postRegions = new PostRegions();
+
+  /** Parts that lack damaged commands. They get no file, so that each start tries again. */
+  private final Set<PostingPart> withGaps = new HashSet<>();
 
   /** The last part, which still grows. */
   private MemoryPostings newest;
@@ -276,7 +285,9 @@ public final class PostingIndex implements AutoCloseable {
   private boolean writeMemory() throws IOException, InterruptedException {
     List<PostingPart> all = parts.all();
     for (PostingPart part : all.subList(0, all.size() - 1)) {
-      if (part instanceof MemoryPostings && part.lastIndex() <= storedIndex) {
+      if (part instanceof MemoryPostings
+          && part.lastIndex() <= storedIndex
+          && !withGaps.contains(part)) {
         write(List.of(part));
         return true;
       }
@@ -434,9 +445,15 @@ public final class PostingIndex implements AutoCloseable {
     while (postings.lastIndex() < lastIndex) {
       long first = postings.lastIndex() + 1;
       List<long[]> keys = new ArrayList<>();
-      for (Entry entry : commands.from(first).limit(lastIndex - postings.lastIndex()).toList()) {
+      for (Optional<Entry> entry :
+          commands.from(first).limit(lastIndex - postings.lastIndex()).toList()) {
         long index = first + keys.size();
-        keys.add(PostingKeys.of(index, entry, name -> timeline.graph().idAt(name, index)));
+        if (entry.isPresent()) {
+          keys.add(PostingKeys.of(index, entry.get(), name -> timeline.graph().idAt(name, index)));
+        } else {
+          keys.add(new long[0]);
+          withGaps.add(postings);
+        }
       }
       postings.add(keys);
     }

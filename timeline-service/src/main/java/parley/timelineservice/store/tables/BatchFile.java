@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.zip.CRC32C;
 import parley.log.EntryCodec;
+import parley.log.MalformedEntries;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.StorageFailure;
 
@@ -56,6 +57,7 @@ final class BatchFile implements AutoCloseable {
   private static final int AHEAD_BYTES = 64 << 10;
 
   private final FileChannel file;
+  private final LogDamage damage = new LogDamage();
 
   /** Keeps readers away from an extent while it is overwritten. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -152,7 +154,7 @@ final class BatchFile implements AutoCloseable {
       byte[] entries = new byte[extent.length()];
       bytes.get(entries);
       if (sum != sum(entries)) {
-        throw damaged(extent);
+        throw damage.found(extent.at());
       }
       return entries;
     }
@@ -183,9 +185,13 @@ final class BatchFile implements AutoCloseable {
       readAll(extent, 0).position(SUM).get(entries);
       byte[] left = EntryCodec.withoutTexts(entries, posts);
       if (sum(left) != sum) {
-        throw damaged(extent);
+        throw damage.found(extent.at());
       }
       write(summed(left), extent.at());
+    } catch (MalformedEntries e) {
+      StorageFailure damaged = damage.found(extent.at());
+      damaged.addSuppressed(e);
+      throw damaged;
     } finally {
       lock.writeLock().unlock();
     }
@@ -200,6 +206,10 @@ final class BatchFile implements AutoCloseable {
     long to = at + bytes.remaining();
     Folder.writeAll(file, bytes, at);
     observer.onWritten(at, to);
+  }
+
+  LogDamage damage() {
+    return damage;
   }
 
   void observe(Observer only) {
@@ -241,10 +251,6 @@ final class BatchFile implements AutoCloseable {
 
   private static StorageFailure lostEnd() {
     return StorageFailure.damagedLog("%s has lost its end", NAME);
-  }
-
-  private static StorageFailure damaged(Extent extent) {
-    return StorageFailure.damagedLog("%s is damaged at byte %d", NAME, extent.at());
   }
 
   private static ByteBuffer summed(byte[] entries) {

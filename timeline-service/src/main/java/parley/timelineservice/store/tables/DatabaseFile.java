@@ -69,6 +69,7 @@ public final class DatabaseFile {
   private final String guardName;
   private final String fileSystem;
   private final String options;
+  private boolean toleratesDamage;
 
   /**
    * @param folder the folder of the file; it need not exist yet
@@ -120,6 +121,18 @@ public final class DatabaseFile {
   /** Reads a backslash as a slash, as H2 does. Otherwise the files would stand in two folders. */
   private static Path absolute(Path path) {
     return Path.of(path.toAbsolutePath().normalize().toString().replace('\\', '/'));
+  }
+
+  /** Returns the same file for a start that {@linkplain LogDamage#tolerate tolerates damage}. */
+  public DatabaseFile toleratingDamage() {
+    DatabaseFile same =
+        new DatabaseFile(folder, files, guardFolder, guardName, fileSystem, options);
+    same.toleratesDamage = true;
+    return same;
+  }
+
+  boolean toleratesDamage() {
+    return toleratesDamage;
   }
 
   public Path path() {

@@ -1,5 +1,6 @@
 package parley.timelineservice.store.tables;
 
+import com.google.common.collect.Maps;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,11 +13,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
@@ -38,6 +41,8 @@ import parley.timelineservice.store.postings.ReplacedTexts;
  */
 final class Eraser {
 
+  private static final Logger logger = LoggerFactory.getLogger(Eraser.class);
+
   private static final int OF_USERS_AT_ONCE = 1_000;
 
   /** A removed user whose texts below this index are still in the log. */
@@ -52,7 +57,7 @@ final class Eraser {
   private final PreparedStatement putText;
   private final PreparedStatement putUser;
   private final Deque<Unfinished> unfinished = new ArrayDeque<>();
-  private final SortedSet<Long> erased = new TreeSet<>();
+  private final NavigableMap<Long, Long> slotByErasedIndex = new TreeMap<>();
 
   Eraser(
       Connection connection,
@@ -81,7 +86,7 @@ final class Eraser {
 
   /** Returns the indexes whose texts the last call of {@link #erase} has planned to erase. */
   SortedSet<Long> erased() {
-    return erased;
+    return slotByErasedIndex.navigableKeySet();
   }
 
   Collection<Unfinished> unfinished() {
@@ -121,7 +126,7 @@ final class Eraser {
    * @param appliedIndex the applied index after these slots
    */
   void erase(List<AppliedSlot> applied, long appliedIndex) throws SQLException {
-    erased.clear();
+    slotByErasedIndex.clear();
     Map<Long, Set<Integer>> positions = new TreeMap<>();
     Set<Long> removed = new HashSet<>();
     for (AppliedSlot slot : applied) {
@@ -166,8 +171,21 @@ final class Eraser {
       addPosition(upload, positions);
     }
     for (Map.Entry<Long, Set<Integer>> slot : positions.entrySet()) {
-      log.erase(slot.getKey(), slot.getValue());
+      if (!log.erase(slot.getKey(), slot.getValue())) {
+        leaveUnerased(slot.getKey());
+      }
     }
+  }
+
+  /** Readers hide these texts, as they do in the moment before any erasure. */
+  private void leaveUnerased(long slot) {
+    Set<Long> indexes = Maps.filterValues(slotByErasedIndex, of -> of == slot).keySet();
+    logger.warn(
+        "The texts at indexes {} are hidden, but cannot be erased until slot {} is repaired",
+        List.copyOf(indexes),
+        slot);
+    // They keep their records in the CommandFile, which alone can still read that slot.
+    indexes.clear();
   }
 
   private void addSomeOfUsers(
@@ -231,8 +249,8 @@ final class Eraser {
 
   private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions)
       throws SQLException {
-    erased.add(index);
     SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
+    slotByErasedIndex.put(index, entryPosition.slot());
     positions
         .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())
         .add(entryPosition.position());

@@ -122,14 +122,20 @@ final class LogTable {
   /**
    * Plans to erase the texts of these posts, if they are there. Called at most once per slot and
    * transaction.
+   *
+   * @return false if the batch is damaged, so that the texts stay
    */
-  void erase(long slot, Set<Integer> positions) throws SQLException {
+  boolean erase(long slot, Set<Integer> positions) throws SQLException {
     BatchFile.Extent extent = find(slot);
-    byte[] entries = file.read(extent);
+    byte[] entries = file.damage().skipping(() -> file.read(extent)).orElse(null);
+    if (entries == null) {
+      return false;
+    }
     byte[] left = EntryCodec.withoutTexts(entries, (at, author) -> positions.contains(at));
     if (BatchFile.sum(left) != BatchFile.sum(entries)) {
       plan(new Erasure(extent, positions, BatchFile.sum(left)));
     }
+    return true;
   }
 
   private void plan(Erasure erasure) throws SQLException {
@@ -168,16 +174,25 @@ final class LogTable {
     if (erasures.isEmpty()) {
       return;
     }
+    carryOut(erasures, file);
+    erasures.clear();
+    erased = true;
+  }
+
+  /** Overwrites extents durably. The repair of a damaged batch repeats its erasures. */
+  static void carryOut(List<Erasure> erasures, BatchFile file) throws IOException {
     for (Erasure erasure : erasures) {
       if (erasure.posts() == null) {
         file.erase(erasure.extent());
       } else {
-        file.erase(erasure.extent(), (at, author) -> erasure.posts().contains(at), erasure.sum());
+        try {
+          file.erase(erasure.extent(), (at, author) -> erasure.posts().contains(at), erasure.sum());
+        } catch (StorageFailure e) {
+          file.damage().requireTolerated(e);
+        }
       }
     }
     file.force();
-    erasures.clear();
-    erased = true;
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Entry;
@@ -112,6 +113,9 @@ public final class ReplicaDatabase implements AutoCloseable {
       UpgradeCheck.requireWholeRows(connection, stored);
     }
     entries = BatchFile.open(file.files(), stored.entriesEnd());
+    if (file.toleratesDamage()) {
+      entries.damage().tolerate();
+    }
     logTable = new LogTable(connection, entries);
     stateTables = new StateTables(connection);
     commit();
@@ -207,6 +211,10 @@ public final class ReplicaDatabase implements AutoCloseable {
 
   public Map<Integer, Long> founders() {
     return founders;
+  }
+
+  public LogDamage damage() {
+    return entries.damage();
   }
 
   /** Begins to check the stored data. The previous check must have ended. */
@@ -388,12 +396,33 @@ public final class ReplicaDatabase implements AutoCloseable {
   }
 
   /** Gives edited posts their newest texts, because an erased reply has lost its answered post. */
-  private Stream<Entry> commandsFrom(long index) {
-    List<EffectiveSlot> slots = effectiveSlots(index, true, REBUILD_BYTES);
-    return slots.stream()
-        .flatMap(
-            slot -> readConnections.read(c -> new EditedTexts(c, entries).entries(slot)).stream())
-        .skip(index - slots.get(0).firstIndex());
+  private Stream<Optional<Entry>> commandsFrom(long index) {
+    return damage()
+        .skipping(() -> effectiveSlots(index, true, REBUILD_BYTES))
+        .map(
+            slots ->
+                slots.stream().flatMap(this::commandsOf).skip(index - slots.get(0).firstIndex()))
+        .orElseGet(() -> Stream.of(commandAt(index)));
+  }
+
+  private Stream<Optional<Entry>> commandsOf(EffectiveSlot slot) {
+    return damage()
+        .skipping(() -> readConnections.read(c -> new EditedTexts(c, entries).entries(slot)))
+        .map(all -> all.stream().map(Optional::of))
+        .orElseGet(
+            () ->
+                LongStream.rangeClosed(slot.firstIndex(), slot.lastIndex())
+                    .mapToObj(this::commandAt));
+  }
+
+  /** Reads one command near damage. It may be intact although its batch is not. */
+  private Optional<Entry> commandAt(long index) {
+    return damage()
+        .skipping(
+            () -> {
+              EffectiveSlot slot = around(index);
+              return readConnections.read(c -> new EditedTexts(c, entries).entryAt(slot, index));
+            });
   }
 
   /** Returns the running hash after the slot that ends at this index; empty if none does. */

@@ -29,7 +29,8 @@ final class SlotsTable {
 
   /**
    * Returns stored slots until {@code maxBytes} are reached, beginning with the one that holds this
-   * index. The first one always comes. Returns none if nothing is stored at this index or later.
+   * index. The first one always comes, and tolerated damage in a later one ends the list. Returns
+   * none if nothing is stored at this index or later.
    *
    * @param fromIndex at least 1
    * @param up whether newer slots follow, not older ones
@@ -39,9 +40,9 @@ final class SlotsTable {
       throws SQLException {
     if (maxBytes == 0) {
       // Searching downward finds a single slot with one query.
-      List<EffectiveSlot> one = page(connection, file, fromIndex, false, 1);
+      List<Row> one = rows(connection, fromIndex, false, 1);
       if (!one.isEmpty() && one.get(0).lastIndex() >= fromIndex) {
-        return one;
+        return List.of(one.get(0).read(file.new Reader()));
       }
     }
     List<EffectiveSlot> slots = new ArrayList<>();
@@ -49,10 +50,18 @@ final class SlotsTable {
     long from = up ? firstIndexAtOrBelow(connection, fromIndex) : fromIndex;
     int page = maxBytes > 0 ? 4 : 1;
     while (true) {
-      List<EffectiveSlot> more = page(connection, file, from, up, page);
-      for (EffectiveSlot slot : more) {
-        if (up && slot.lastIndex() < fromIndex) {
+      List<Row> more = rows(connection, from, up, page);
+      BatchFile.Reader reader = file.new Reader();
+      for (Row row : more) {
+        if (up && row.lastIndex() < fromIndex) {
           continue;
+        }
+        EffectiveSlot slot =
+            slots.isEmpty()
+                ? row.read(reader)
+                : file.damage().skipping(() -> row.read(reader)).orElse(null);
+        if (slot == null) {
+          return slots;
         }
         bytes += slot.entries().length;
         if (!slots.isEmpty() && bytes > maxBytes) {
@@ -63,7 +72,7 @@ final class SlotsTable {
       if (more.size() < page || !slots.isEmpty() && bytes >= maxBytes) {
         return slots;
       }
-      EffectiveSlot last = more.get(more.size() - 1);
+      Row last = more.get(more.size() - 1);
       from = up ? last.lastIndex() + 1 : last.firstIndex() - 1;
       page = LogTable.nextPage(page, slots.size(), bytes, maxBytes);
     }
@@ -77,6 +86,10 @@ final class SlotsTable {
    */
   record Row(
       long slot, long firstIndex, int count, List<Integer> ineffective, BatchFile.Extent extent) {
+    long lastIndex() {
+      return firstIndex + count - 1;
+    }
+
     EffectiveSlot read(BatchFile.Reader reader) {
       return EffectiveSlot.of(slot, firstIndex, count, reader.read(extent), ineffective);
     }
@@ -128,14 +141,6 @@ final class SlotsTable {
         return row.next() ? row.getLong(1) : index;
       }
     }
-  }
-
-  private static List<EffectiveSlot> page(
-      Connection connection, BatchFile file, long fromIndex, boolean up, int limit)
-      throws SQLException {
-    List<Row> rows = rows(connection, fromIndex, up, limit);
-    BatchFile.Reader reader = file.new Reader();
-    return rows.stream().map(row -> row.read(reader)).toList();
   }
 
   /** Returns the slots that begin at this index or later; or at it or earlier, newest first. */

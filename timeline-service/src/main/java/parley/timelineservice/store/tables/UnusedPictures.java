@@ -77,9 +77,12 @@ final class UnusedPictures {
     }
   }
 
-  /** Returns the names of the pictures of the command at an index. */
+  /** Returns the names of the pictures of the command at an index; none if it is damaged. */
   List<String> at(long index) throws SQLException {
-    return names(read(List.of(index)).next().entry().command());
+    return entries
+        .damage()
+        .skipping(() -> names(read(List.of(index)).next().entry().command()))
+        .orElse(List.of());
   }
 
   /**
@@ -127,11 +130,21 @@ final class UnusedPictures {
   }
 
   /**
-   * Returns the uploads of a file by their indexes; empty if a command shows it that keeps it.
+   * Returns the uploads of a file by their indexes; empty if a command shows it that keeps it, or
+   * if a damaged one may do so.
    *
    * @param keeps tells which of the commands that show the picture keep it
    */
   private Optional<Map<Long, Picture>> uploadsUnless(
+      Predicate<Command> keeps, String name, long upToIndex, Set<Long> removed)
+      throws SQLException {
+    return entries
+        .damage()
+        .skipping(() -> findUploads(keeps, name, upToIndex, removed))
+        .orElse(Optional.empty());
+  }
+
+  private Optional<Map<Long, Picture>> findUploads(
       Predicate<Command> keeps, String name, long upToIndex, Set<Long> removed)
       throws SQLException {
     long[] key = {PostingKind.picture(name)};
@@ -164,14 +177,16 @@ final class UnusedPictures {
   /** Removes some uploads of a removed user. Only an open report keeps such a picture. */
   void addUploads(List<Long> indexes, long upToIndex, Set<Long> removed) throws SQLException {
     EntryCursor cursor = read(indexes);
-    for (EntryCursor.IndexedEntry indexed = cursor.next();
-        indexed != null;
-        indexed = cursor.next()) {
-      Picture picture = ((Command.AddPicture) indexed.entry().command()).picture();
+    for (long index : indexes) {
+      Optional<EntryCursor.IndexedEntry> upload = entries.damage().skipping(cursor::next);
+      if (upload.isEmpty()) {
+        continue;
+      }
+      Picture picture = ((Command.AddPicture) upload.get().entry().command()).picture();
       if (uploadsUnless(Command.Report.class::isInstance, picture.name(), upToIndex, removed)
           .isPresent()) {
         gone.names().addAll(picture.names());
-        gone.uploads().add(indexed.index());
+        gone.uploads().add(index);
       }
     }
   }
