@@ -59,6 +59,7 @@ import picocli.CommandLine.Command;
       "  verify         Shows what a backup contains, and whether it is complete.",
       "  restore        Restores a host's data from a backup.",
       "  recover        Continues with one host after most others are lost for good.",
+      "  repair         Repairs a damaged log from a backup, and keeps later writes.",
       "  mail           Tests the mail server (parley mail test ADDRESS).",
       "",
       "Exit status: 0 done, 1 failed or refused, 2 wrong usage, 4 no answer in time,",
@@ -115,7 +116,7 @@ final class Parley implements Runnable {
 
   /** Commands that {@code scripts/parley} starts with another main class. */
   static final List<String> HOST_COMMANDS =
-      List.of("sql", "report", "backup", "verify", "restore", "recover", "mail");
+      List.of("sql", "report", "backup", "verify", "restore", "recover", "repair", "mail");
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 

@@ -12,7 +12,9 @@ import parley.coordinator.supervision.StartFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Runs {@code parley backup}, {@code verify}, {@code restore} and {@code recover}. */
+/**
+ * Runs {@code parley backup}, {@code verify}, {@code restore}, {@code recover} and {@code repair}.
+ */
 @Command(
     name = "parley",
     subcommands = {
@@ -21,6 +23,7 @@ import picocli.CommandLine.Command;
       VerifyCommand.class,
       RestoreCommand.class,
       RecoverCommand.class,
+      RepairCommand.class,
       GrowDataCommand.class
     })
 public final class BackupMain {

@@ -71,9 +71,15 @@ public final class TestReplica implements AutoCloseable {
   }
 
   private TestReplica(DatabaseFile file, PostingIndex.Sizes postings) {
+    this(
+        file,
+        ReplicaStorage.open(file, () -> 11, new ReplicaStorage.Sizes(postings, 64 << 10, 0, 100)));
+  }
+
+  /** Drives a storage that is open already. */
+  public TestReplica(DatabaseFile file, ReplicaStorage storage) {
     this.file = file;
-    storage =
-        ReplicaStorage.open(file, () -> 11, new ReplicaStorage.Sizes(postings, 64 << 10, 0, 100));
+    this.storage = storage;
     timeline = storage.timeline();
     reads = storage.reads();
     lastSlot = storage.durableState().committedSlot();

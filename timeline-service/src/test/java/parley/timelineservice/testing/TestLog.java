@@ -7,7 +7,10 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import parley.log.Entry;
@@ -21,6 +24,7 @@ import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.wal.WriteAheadLog;
 
 /** One user and two posts in three slots: on a stopped replica's disk, or told by a service. */
 public class TestLog extends StoreGrpc.StoreImplBase {
@@ -39,6 +43,17 @@ public class TestLog extends StoreGrpc.StoreImplBase {
         Batch batch = new Batch(batches.get(i).size(), EntryCodec.encode(batches.get(i)));
         storage.write(List.of(new Write.Accepted(i + 1, new Epoch(1, 1, 11), batch, i)), List.of());
       }
+    }
+  }
+
+  /** Changes one byte of a stored text, and empties the WAL, from which a start would repair it. */
+  public static void damage(Path timeline, String text) throws IOException {
+    Path entries = timeline.resolve("timeline.entries");
+    byte[] bytes = Files.readAllBytes(entries);
+    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
+    Files.write(entries, bytes, StandardOpenOption.WRITE);
+    for (String wal : WriteAheadLog.FILES) {
+      Files.write(timeline.resolve(wal), new byte[0]);
     }
   }
 

@@ -1,0 +1,237 @@
+package parley.timelineservice.app;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.config.HostFolder;
+import parley.common.config.RepairNotes;
+import parley.log.Command;
+import parley.log.DamagedBatch;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Picture;
+import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.store.TestReplica;
+import parley.timelineservice.store.tables.BatchRepair;
+import parley.timelineservice.store.tables.DatabaseFile;
+import parley.timelineservice.store.tables.StateCheck;
+import parley.timelineservice.testing.TestLog;
+
+/** A single host serves around a damaged batch, and a repair from a backup loses no write. */
+@Tag("exhaustive")
+class DamagedBatchTest {
+  private static final Picture PICTURE =
+      new Picture(0, ByteString.copyFrom(new byte[32]), 640, 480, "a picture", 9);
+
+  @TempDir Path folder;
+  private HostFolder host;
+  private OptionalInt onlyVoter = OptionalInt.of(1);
+  private List<AcceptedBatch> backup;
+
+  /** The index of the post "fragile", which begins its batch. */
+  private long fragile;
+
+  @BeforeEach
+  void writeAndBackUp() throws IOException {
+    host = HostFolder.of(folder, 1);
+    try (TestReplica replica = start()) {
+      replica.raiseFormat();
+      commit(replica, user("ann"), user("bob"), user("eve"));
+      commit(replica, factors("ann"), factors("bob"), factors("eve"));
+      commit(replica, post("ann", "oldest"));
+      fragile =
+          commit(
+              replica,
+              post("ann", "fragile"),
+              post("ann", "regretted"),
+              post("ann", "misspelled"),
+              post("ann", "draft"),
+              new Command.AddPicture("bob", PICTURE, 0),
+              post("bob", "farewell").with(More.NONE.withPictures(List.of(PICTURE))));
+      commit(replica, edit(fragile + 3, "longer than before"));
+    }
+    try (TestReplica replica = start()) {
+      backup = replica.storage.committed(1, Integer.MAX_VALUE);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void hostServesWhateverMembersDoAndRepairRepeatsIt(boolean hasCommandFile) throws IOException {
+    damage("fragile");
+    if (!hasCommandFile) {
+      file().deleteDerived();
+    }
+    try (TestReplica replica = start()) {
+      deleteAndEdit(replica);
+    }
+    try (TestReplica replica = start()) {
+      assertThat(texts(replica))
+          .isEqualTo(
+              hasCommandFile
+                  ? List.of("oldest", "corrected", "longer than before", "newest")
+                  : List.of("oldest", "newest"));
+    }
+    assertThat(notes().damage().orElseThrow()).contains("serves", "not erased", "parley repair");
+
+    assertThat(repair().slots()).containsExactly(6L);
+    assertRepaired();
+  }
+
+  @Test
+  void readFailsAndIsReportedAtOnceAndOnlyOnce() throws IOException {
+    try (TestReplica replica = start()) {
+      damage("fragile");
+      for (int read = 0; read < 2; read++) {
+        assertThatThrownBy(() -> replica.reads.commands(new TreeSet<>(List.of(fragile))))
+            .hasCauseInstanceOf(DamagedBatch.class);
+        assertThat(notes().damage().isPresent()).isEqualTo(read == 0);
+        notes().repaired();
+      }
+      assertThat(texts(replica)).contains("oldest", "regretted").doesNotContain("fragile");
+      deleteAndEdit(replica);
+    }
+    repair();
+    assertRepaired();
+  }
+
+  @Test
+  void damagedEditCostsOnlyItsPost() throws IOException {
+    damage("longer than before");
+    try (TestReplica replica = start()) {
+      deleteAndEdit(replica);
+      assertThat(texts(replica)).containsExactly("oldest", "fragile", "corrected", "newest");
+    }
+    repair();
+    assertRepaired();
+  }
+
+  @Test
+  void hostOfAClusterGivesNoPageWithAGap() throws IOException {
+    onlyVoter = OptionalInt.empty();
+    try (TestReplica replica = start()) {
+      damage("fragile");
+      assertThatThrownBy(() -> texts(replica)).hasCauseInstanceOf(DamagedBatch.class);
+    }
+  }
+
+  @Test
+  void damagedCredentialsStopAStartAndRepairNamesWhoLostASecret() throws IOException {
+    try (TestReplica replica = start()) {
+      deleteAndEdit(replica);
+      commit(replica, new Command.RemoveSecondFactors("eve", fragile - 2));
+    }
+    damage("passkeys of ann");
+    damage("fragile");
+    assertThatThrownBy(this::start).hasMessageContaining("parley repair");
+
+    assertThat(repair().lostSecrets()).containsExactly("ann");
+    assertRepaired();
+  }
+
+  private void deleteAndEdit(TestReplica replica) {
+    commit(replica, new Command.RemovePost("ann", fragile + 1));
+    commit(replica, edit(fragile + 2, "corrected"));
+    commit(replica, new Command.RemoveUser("bob"));
+    commit(replica, post("ann", "newest"));
+    replica.store();
+  }
+
+  private void assertRepaired() throws IOException {
+    try (TestReplica replica = start()) {
+      assertThat(texts(replica))
+          .containsExactly("oldest", "fragile", "corrected", "longer than before", "newest");
+      StateCheck check = replica.storage.newCheck();
+      while (check.step()) {}
+    }
+    assertThat(notes().damage()).isEmpty();
+    assertThat(Files.readString(entries(), ISO_8859_1))
+        .doesNotContain("regretted", "misspelled", "farewell", "a picture")
+        .containsOnlyOnce("longer than before");
+  }
+
+  private BatchRepair.Repaired repair() throws IOException {
+    return BatchRepair.run(
+        file(),
+        to -> {
+          for (AcceptedBatch row : backup) {
+            to.onBatch(row.slot(), EntryCodec.withoutSecrets(row.batch().bytes()));
+          }
+        },
+        () -> notes().damaged("replaced", true));
+  }
+
+  private TestReplica start() throws IOException {
+    return new TestReplica(
+        file(), new StorageRepair(host, onlyVoter, () -> false, () -> 11, vacant -> {}).open());
+  }
+
+  private void damage(String text) throws IOException {
+    TestLog.damage(host.timeline(), text);
+  }
+
+  private static long commit(TestReplica replica, Command... commands) {
+    AppliedSlot slot = replica.commitProven(commands);
+    assertThat(slot.ineffective()).isEmpty();
+    replica.write();
+    return slot.firstIndex();
+  }
+
+  private static List<String> texts(TestReplica replica) {
+    TimelineReads.Selection all =
+        new TimelineReads.Selection(
+            Optional.empty(), 0, replica.reads.appliedIndex(), 100, false, false, Optional.empty());
+    return replica.reads.posts(all).posts().stream().map(one -> one.post().text()).toList();
+  }
+
+  private static Command user(String name) {
+    return new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1);
+  }
+
+  private static Command factors(String name) {
+    return new Command.SetSecondFactors(
+        name,
+        ByteString.copyFromUtf8("passkeys of " + name),
+        ByteString.copyFromUtf8("secret"),
+        false,
+        0,
+        ByteString.EMPTY);
+  }
+
+  private static Command.Post post(String author, String text) {
+    return new Command.Post(author, text, 1, 0, true);
+  }
+
+  private static Command edit(long index, String text) {
+    return new Command.EditPost("ann", index, text, More.NONE);
+  }
+
+  private Path entries() {
+    return host.timeline().resolve("timeline.entries");
+  }
+
+  private DatabaseFile file() {
+    return new DatabaseFile(host.timeline(), host.acknowledged());
+  }
+
+  private RepairNotes notes() {
+    return new RepairNotes(host.timeline());
+  }
+}
