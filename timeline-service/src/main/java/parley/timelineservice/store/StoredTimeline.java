@@ -261,7 +261,13 @@ public final class StoredTimeline implements TimelineReads {
                                     behind, upTo, index -> isFrom(wanted.sources(), index), into),
                             candidates.indexedUpTo(),
                             ofAuthors));
-    return found.orElseGet(() -> newSearch(wanted).scan(ofAuthors));
+    Found page = found.orElseGet(() -> newSearch(wanted).scan(ofAuthors));
+    if (wanted.limit() == 1 && damage().isFound()) {
+      // Frontends look up a single post like this. It must fail rather than look deleted, because a
+      // repair brings it back.
+      newReader().entryAt(wanted.upToIndex());
+    }
+    return page;
   }
 
   private boolean isFrom(Sources sources, long index) {

@@ -27,6 +27,7 @@ import parley.log.More;
 import parley.log.Picture;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.tables.BatchRepair;
@@ -110,6 +111,36 @@ class DamagedBatchTest {
     }
     repair();
     assertRepaired();
+  }
+
+  @Test
+  void intactCommandsOfTheBatchOutliveAKill() throws IOException {
+    Path commands = host.timeline().resolve("timeline.commands");
+    byte[] unsynced;
+    try (TestReplica replica = start()) {
+      commit(replica, user("zoe"), post("zoe", "brittle"), post("zoe", "intact"));
+      replica.store();
+      unsynced = Files.readAllBytes(commands);
+    }
+    Files.write(commands, unsynced);
+    damage("brittle");
+    for (int start = 0; start < 2; start++) {
+      try (TestReplica replica = start()) {
+        commit(replica, post("zoe", "more"));
+        replica.store();
+        assertThat(texts(replica)).contains("intact").doesNotContain("brittle");
+      }
+    }
+  }
+
+  @Test
+  void damagedPostDoesNotLookDeletedToItsAuthor() throws IOException {
+    damage("fragile");
+    try (TestReplica replica = start()) {
+      SocialGraph.Followees ann = SocialGraph.Followees.only(replica.reads.graph().id("ann"));
+      assertThatThrownBy(() -> replica.reads.posts(TimelineReads.Selection.newest(ann, fragile, 1)))
+          .hasCauseInstanceOf(DamagedBatch.class);
+    }
   }
 
   @Test

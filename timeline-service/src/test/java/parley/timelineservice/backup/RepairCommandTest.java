@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
@@ -23,6 +24,7 @@ import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TestLog;
 
 /** {@code parley repair} takes batches only from a backup of the host's own history. */
+@Tag("exhaustive")
 class RepairCommandTest {
   private static final List<Entry> FIRST = Script.register(7, 1, 0);
   private static final List<Entry> DAMAGED =

@@ -61,7 +61,14 @@ final class CommandFile implements AutoCloseable {
 
   private long durableIndex;
 
-  /** Opens the file. Cuts off records that may be torn, or that belong to other data. */
+  /**
+   * The last record that the start found. Those above {@code lastIndex} may be torn, so they are
+   * derived again. They stay until then, because nothing else finds the intact commands of a
+   * damaged batch.
+   */
+  private volatile long foundIndex;
+
+  /** Opens the file. Cuts off records that belong to other data. */
   CommandFile(Folder folder, BatchFile entries, Connection connection, ReplicaRow stored)
       throws IOException {
     this.folder = folder;
@@ -90,8 +97,13 @@ final class CommandFile implements AutoCloseable {
             && claimed <= appliedIndex
             && position(claimed + 1) <= file.size();
     lastIndex = isValid ? claimed : 0;
-    file.truncate(isValid ? position(lastIndex + 1) : 0);
+    foundIndex = isValid ? Math.min(appliedIndex, (file.size() - HEADER_BYTES) / RECORD_BYTES) : 0;
+    file.truncate(isValid ? position(foundIndex + 1) : 0);
     sync();
+  }
+
+  private long presentIndex() {
+    return Math.max(lastIndex, foundIndex);
   }
 
   private ByteBuffer header(long index) {
@@ -110,7 +122,7 @@ final class CommandFile implements AutoCloseable {
    */
   byte[] read(long[] indexes, int from) {
     long first = indexes[from];
-    long reach = Math.min(lastIndex, first + RUN_RECORDS_MAX - 1);
+    long reach = Math.min(presentIndex(), first + RUN_RECORDS_MAX - 1);
     int end = from;
     while (end < indexes.length && indexes[end] <= reach) {
       end++;
@@ -201,10 +213,11 @@ final class CommandFile implements AutoCloseable {
       if (e.damage() != StorageFailure.Damage.LOG) {
         throw e;
       }
-      log.warn("{} leaves out slot {}, because {}", NAME, slot.slot(), e.getMessage());
+      log.debug("{} keeps its records of slot {}, because {}", NAME, slot.slot(), e.getMessage());
+      Folder.readAll(file, records, position(slot.firstIndex())); // What is missing stays empty.
     }
     Folder.writeAll(file, records.clear(), position(slot.firstIndex()));
-    return slot.firstIndex() + slot.count() - 1;
+    return slot.lastIndex();
   }
 
   private static void putRecords(SlotsTable.Row slot, byte[] batch, ByteBuffer records) {
@@ -225,7 +238,7 @@ final class CommandFile implements AutoCloseable {
 
   /** Durably overwrites the records of commands whose texts are about to be erased. */
   void forget(SortedSet<Long> indexes) throws IOException {
-    SortedSet<Long> present = indexes.headSet(lastIndex + 1);
+    SortedSet<Long> present = indexes.headSet(presentIndex() + 1);
     for (long index : present) {
       Folder.writeAll(file, ByteBuffer.allocate(RECORD_BYTES), position(index));
     }

@@ -287,7 +287,8 @@ class CommandFileTest {
             LossyDisk.mount(folder.resolve("cut" + seed), disk.leftAt(stored, new Random(seed)))) {
           try (TestReplica replica = new TestReplica(left)) {
             assertThat(read(replica)).isEqualTo(texts);
-            eventually().until(() -> left.files().get(CommandFile.NAME).length == whole.length);
+            // A flush derives the missing records, and closing waits for it.
+            replica.raiseFormat();
           }
           assertThat(left.files().get(CommandFile.NAME)).isEqualTo(whole);
         }
