@@ -5,14 +5,18 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.DiskReserve;
@@ -31,6 +35,8 @@ public final class Spool {
   /** Far more than a full queue's uploads can have in flight. */
   private static final int TASKS_MAX = 4_096;
 
+  private static final String PREFIX = "parley-clip-";
+
   private final Path folder;
   private final DiskReserve reserve;
   private final Executor thread;
@@ -41,17 +47,17 @@ public final class Spool {
     void run() throws IOException;
   }
 
-  /** Deletes the folder with all that it contains, in the background. */
+  /** Deletes earlier uploads in the background. The folder may be a link, and hold other files. */
   public Spool(Platform platform, Path folder, DiskReserve reserve) {
     this.folder = folder;
     this.reserve = reserve;
     this.thread = platform.newPool("clip-files", 1, TASKS_MAX);
-    delete(folder);
+    thread.execute(this::deleteLeftovers);
   }
 
   /** One upload's folder, with the original and the converter's output. */
   public final class Entry {
-    private final Path path = folder.resolve(Long.toString(++created));
+    private final Path path = folder.resolve(PREFIX + ++created);
 
     private Entry() {}
 
@@ -91,7 +97,7 @@ public final class Spool {
     }
 
     void delete() {
-      Spool.this.delete(path);
+      thread.execute(() -> deleteTree(path));
       thread.execute(entries::decrementAndGet);
     }
   }
@@ -116,17 +122,39 @@ public final class Spool {
             });
   }
 
-  private void delete(Path tree) {
-    thread.execute(
-        () -> {
-          try {
-            if (Files.exists(tree)) {
-              MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
-            }
-          } catch (IOException e) {
-            LOG.warn("Uploaded originals stay in {} until the frontend's next start.", tree, e);
-          }
-        });
+  private void deleteLeftovers() {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    try (Stream<Path> all = Files.list(folder)) {
+      all.filter(Spool::isUpload).forEach(Spool::deleteTree);
+    } catch (IOException | UncheckedIOException e) {
+      LOG.warn("Uploaded originals may stay in {}, which can't be listed.", folder, e);
+    }
+  }
+
+  /**
+   * Releases up to 1.2 used bare numbers as names, so only the content identifies their folders.
+   */
+  private static boolean isUpload(Path path) {
+    String name = path.getFileName().toString();
+    if (!name.matches("\\d+")) {
+      return name.matches(PREFIX + "\\d+");
+    }
+    String[] files = path.toFile().list();
+    return files != null
+        && files.length > 0
+        && Set.of("original", "output", "output.scratch").containsAll(List.of(files));
+  }
+
+  private static void deleteTree(Path tree) {
+    try {
+      if (Files.exists(tree)) {
+        MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
+      }
+    } catch (IOException e) {
+      LOG.warn("Uploaded originals stay in {} until the frontend's next start.", tree, e);
+    }
   }
 
   private CompletableFuture<Void> run(Task task) {
