@@ -55,6 +55,9 @@ function storedData() {
       'In Settings, you can download your data and delete your account. Deleted texts and files are erased, but backups and open reports keep their copies. Your username stays, and so do the records that you posted, reacted and voted.',
     ),
     t('So do the records of whom you followed and wrote to, which poll options you chose, and your groups.'),
+    t(
+      'Your blocks, mutes and bookmarks stay too, as do the times when you signed in and your sign-ins were renewed. All these records stay under your username, also in new backups.',
+    ),
   ].join('\n\n');
 }
 
