@@ -125,6 +125,12 @@ groups:
         annotations:
           summary: "No host makes daily backups any more. Set backup.folder on a voter, or run `parley backup --confirm-off`."
 
+      - alert: ParleyInternalErrors
+        expr: increase(parley_internal_errors_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A bug has failed a call or a background job at {{ $labels.instance }}. `parley report` collects the logs for a bug report."
+
       - alert: ParleyMailOutage
         expr: max(parley_mail_outage) > 0
         for: 30m

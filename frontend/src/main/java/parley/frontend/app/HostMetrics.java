@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import parley.frontend.call.AccessControl;
 import parley.frontend.delivery.Fanout;
+import parley.frontend.error.Bugs;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.mail.MailSender;
@@ -128,6 +129,8 @@ record HostMetrics(
         producer.underWay());
     metrics.counter(
         "deliveries", "Posts that this frontend has handed to followers.", fanout.deliveries());
+    metrics.counter(
+        "internal_errors", "Calls and background jobs that a bug has failed.", Bugs.count());
     MailSender.Counts mails = mail.counts();
     metrics.counter("mails_sent", "Mails that the mail server has accepted.", mails.sent());
     metrics.counter(

@@ -1,23 +1,27 @@
 package parley.frontend.background;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Steps;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.LoggedPost;
@@ -42,10 +46,12 @@ import parley.proto.v1.ErrorReason;
  * Reads and writes the log with the rights of a host, for work that has no calling user.
  *
  * <p>Each step runs on the loop while its caller blocks, so call it on a {@linkplain
- * parley.frontend.loop.Platform#newBlockingPool blocking pool}. After 20 s without an answer it
- * throws {@link io.grpc.StatusRuntimeException}; commands may still take effect.
+ * parley.frontend.loop.Platform#newBlockingPool blocking pool}. If the step fails, or after 20 s
+ * without an answer, it throws {@link io.grpc.StatusRuntimeException}; commands may still take
+ * effect.
  */
 public record HostSteps(FrontendLoop loop, FrontendServices services) implements Steps {
+  private static final Logger LOG = LoggerFactory.getLogger(HostSteps.class);
   private static final int TIMEOUT_MS = 20_000;
 
   /** Reads state that the loop owns. */
@@ -63,8 +69,8 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   }
 
   @Override
-  public <T> T step(BiConsumer<BooleanSupplier, Consumer<T>> start) {
-    return await(result -> start.accept(() -> !result.isDone(), result::complete));
+  public <T> T step(BiConsumer<Requester, Consumer<T>> start) {
+    return await(result -> start.accept(Requester.of(result), result::complete));
   }
 
   /** Returns {@link PrivateAccount#NOBODYS} for an unknown user. */
@@ -116,9 +122,10 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
     Query<List<RecordsReply.Record>> records = Queries.records(user, List.of(kind), List.of());
     Consumer<List<RecordsReply.Record>> ifAny =
         found -> found.stream().findAny().ifPresent(any -> action.run());
-    services
-        .reads()
-        .whenCurrent(() -> true, () -> services.ask(reader(), records, () -> true, ifAny));
+    Requester job =
+        Requester.of(
+            () -> true, why -> LOG.debug("The records of '{}' can't be read: {}", user, why));
+    services.reads().whenCurrent(job, () -> services.ask(reader(), records, job, ifAny));
   }
 
   public void pause(int ms) {
@@ -145,11 +152,11 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
    */
   public List<GroupView> groupsAs(String user, List<String> names) {
     return step(
-        (isWanted, then) ->
+        (requester, then) ->
             services.ask(
                 Reader.of(user, () -> then.accept(List.of())),
                 Queries.groups(names, List.of()),
-                isWanted,
+                requester,
                 then));
   }
 
@@ -177,14 +184,16 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
         result ->
             services
                 .commands(principal, host, to, (sent, outcome, index) -> result.complete(outcome))
+                .ownedBy(Requester.of(result))
                 .add(command));
   }
 
   /** Waits for the outcome without a timeout. */
   public Outcome submitUntilAnswered(Command command) {
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    loop.execute(() -> send(Deed.SIGN_ON, GroupRef.NONE, command, result));
-    return services.platform().await(result);
+    loop.execute(
+        () -> Requester.of(result).guard(() -> send(Deed.SIGN_ON, GroupRef.NONE, command, result)));
+    return join(result);
   }
 
   /** Ends those of a user's tokens that still exist, with their streams and push subscriptions. */
@@ -195,7 +204,17 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   private void send(String by, GroupRef group, Command command, CompletableFuture<Outcome> result) {
     services
         .hostCommands(by, group, (sent, outcome, index) -> result.complete(outcome))
+        .ownedBy(Requester.of(result))
         .add(command);
+  }
+
+  private <T> T join(CompletableFuture<T> result) {
+    try {
+      return services.platform().await(result);
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw e;
+    }
   }
 
   /** Starts any step on the loop, and waits until it completes its future. */
@@ -208,10 +227,10 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
           loop.after(
               TIMEOUT_MS,
               () -> Optional.ofNullable(pending.get()).ifPresent(late -> late.cancel(false)));
-          step.accept(result);
+          Requester.of(result).guard(() -> step.accept(result));
         });
     try {
-      return services.platform().await(result);
+      return join(result);
     } catch (CancellationException timeout) {
       throw new ApiError(
               ErrorReason.HOSTS_UNAVAILABLE, "no primary has answered in time; try again")

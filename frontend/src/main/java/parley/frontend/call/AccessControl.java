@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
@@ -160,23 +160,22 @@ public final class AccessControl implements AccessListener {
    * Reads an account, with everything that was committed before this call. Drops the question if
    * nobody waits for it any more.
    *
-   * @param isWanted whether somebody still waits
    * @param known takes the account
    * @param unknown called if there is no such user
    */
   public void find(
-      String name, BooleanSupplier isWanted, Consumer<PrivateAccount> known, Runnable unknown) {
-    whenCurrent(isWanted, () -> read(name, isWanted, known, unknown));
+      String name, Requester requester, Consumer<PrivateAccount> known, Runnable unknown) {
+    whenCurrent(requester, () -> read(name, requester, known, unknown));
   }
 
   /** See {@link ReadIndex#whenCurrent}. */
-  void whenCurrent(BooleanSupplier isWanted, Runnable then) {
-    reads.whenCurrent(isWanted, then);
+  void whenCurrent(Requester requester, Runnable then) {
+    reads.whenCurrent(requester, then);
   }
 
   /** Reads an account as of the newest index that this frontend has applied. */
   public void read(
-      String name, BooleanSupplier isWanted, Consumer<PrivateAccount> known, Runnable unknown) {
+      String name, Requester requester, Consumer<PrivateAccount> known, Runnable unknown) {
     int before = changes(name);
     Consumer<PrivateAccount> found =
         account -> {
@@ -184,13 +183,13 @@ public final class AccessControl implements AccessListener {
             known.accept(account);
           } else {
             // The account has changed meanwhile, so the answer may be too old.
-            read(name, isWanted, known, unknown);
+            read(name, requester, known, unknown);
           }
         };
     replicas.ask(
         Reader.HOST,
         Queries.account(AccountRequest.newBuilder().setName(name)),
-        isWanted,
+        requester,
         answer -> answer.ifPresentOrElse(found, unknown));
   }
 
@@ -255,7 +254,7 @@ public final class AccessControl implements AccessListener {
   }
 
   /** Finds the principal behind a call. */
-  void identify(Credentials credentials, BooleanSupplier isWanted, Identified receiver) {
+  void identify(Credentials credentials, Requester requester, Identified receiver) {
     Consumer<Principal> then = principal -> receiver.accept(principal, false);
     String authorization = credentials.authorization();
     Optional<AccessToken> token = AccessToken.in(authorization);
@@ -264,7 +263,7 @@ public final class AccessControl implements AccessListener {
     } else if (token.isPresent()) {
       identify(
           token.get(),
-          isWanted,
+          requester,
           (found, isConfirmed) ->
               receiver.accept(
                   credentials.asksForGroups() ? found.withGroups() : found, isConfirmed));
@@ -281,7 +280,7 @@ public final class AccessControl implements AccessListener {
     }
   }
 
-  private void identify(AccessToken token, BooleanSupplier isWanted, Identified then) {
+  private void identify(AccessToken token, Requester requester, Identified then) {
     String user = token.user();
     ByteString digest = token.digest();
     Remembered known = remembered.get(digest);
@@ -296,7 +295,7 @@ public final class AccessControl implements AccessListener {
     }
     find(
         user,
-        isWanted,
+        requester,
         privateAccount -> {
           Command.Token found = privateAccount.token(digest).orElse(null);
           if (found == null) {
@@ -430,7 +429,7 @@ public final class AccessControl implements AccessListener {
       present.get(user).forEach(stream -> stream.isInDoubt = stream.needsToken);
       read(
           user,
-          () -> present.containsKey(user),
+          Requester.essential(() -> present.containsKey(user)),
           privateAccount -> endOthers(user, privateAccount),
           () -> {});
     }

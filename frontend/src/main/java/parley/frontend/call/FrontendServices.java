@@ -7,6 +7,7 @@ import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.Platform;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
@@ -218,27 +219,29 @@ public record FrontendServices(
    * continue from there.
    */
   public void readFollowees(
-      Reader user, BooleanSupplier isWanted, Consumer<Followees> then, Runnable unknown) {
+      Reader user, Requester requester, Consumer<Followees> then, Runnable unknown) {
     Consumer<Followees> onApplied =
         followees -> {
           if (timeline.holds(followees.index() + 1)) {
             then.accept(followees);
           } else {
-            readFollowees(user, isWanted, then, unknown);
+            readFollowees(user, requester, then, unknown);
           }
         };
     replicas.ask(
         user,
         FolloweesQuery.of(user.caller(), 0),
-        isWanted,
+        requester,
         answer ->
             answer.ifPresentOrElse(
-                found -> timeline.whenApplied(found.index(), () -> onApplied.accept(found)),
+                found ->
+                    timeline.whenApplied(
+                        found.index(), () -> requester.guard(() -> onApplied.accept(found))),
                 unknown));
   }
 
   /** See {@link ReplicaReader#ask}. */
-  public <T> void ask(Reader reader, Query<T> query, BooleanSupplier isWanted, Consumer<T> then) {
-    replicas.ask(reader, query, isWanted, then);
+  public <T> void ask(Reader reader, Query<T> query, Requester requester, Consumer<T> then) {
+    replicas.ask(reader, query, requester, then);
   }
 }

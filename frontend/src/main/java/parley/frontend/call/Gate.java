@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.log.TokenDigest;
@@ -96,10 +96,8 @@ public final class Gate implements AccessListener {
     }
   }
 
-  /** A call at the gate. */
-  interface Entrant {
-    /** Returns whether the call still waits at the gate. */
-    boolean isPending();
+  /** A call at the gate. It is pending while it waits there. */
+  interface Entrant extends Requester {
 
     /** The call is let in. It must {@linkplain Pass#leave leave} when it ends. */
     void onAdmitted(Pass pass);
@@ -131,7 +129,7 @@ public final class Gate implements AccessListener {
     early.forEach(
         (call, admit) -> {
           if (call.isPending()) {
-            admit.run();
+            call.guard(admit);
           }
         });
     early.clear();
@@ -153,19 +151,19 @@ public final class Gate implements AccessListener {
       early.put(call, () -> admit(credentials, audience, turn, call));
       return;
     }
-    BooleanSupplier isWanted = call::isPending;
+
     Runnable decide =
         () ->
             access.identify(
-                credentials, isWanted, (found, isConfirmed) -> decide(found, audience, call));
+                credentials, call, (found, isConfirmed) -> decide(found, audience, call));
     access.identify(
         credentials,
-        isWanted,
+        call,
         (found, isConfirmed) -> {
           if (refusal(found, audience).isEmpty()) {
             enter(found, audience, call, isConfirmed);
           } else {
-            access.whenCurrent(isWanted, decide);
+            access.whenCurrent(call, decide);
           }
         });
   }

@@ -2,11 +2,12 @@ package parley.frontend.call;
 
 import com.google.common.base.Strings;
 import io.grpc.ServerCall;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 
 /** Keeps what unary calls and streams alike know of their client and their method. */
 public abstract class IncomingCall<Q, R> extends ServerCall.Listener<Q>
-    implements OpenCalls.OpenCall {
+    implements OpenCalls.OpenCall, Requester {
   final ServerCall<Q, R> call;
   final FrontendLoop loop;
   final FrontendServices services;
@@ -31,6 +32,11 @@ public abstract class IncomingCall<Q, R> extends ServerCall.Listener<Q>
     this.unreadable = unreadable;
     this.startedNanos = loop.nanoTime();
     this.address = Connections.address(call);
+  }
+
+  /** Runs a step of this call after at least this time. */
+  public final void after(long delayMs, Runnable step) {
+    loop.after(delayMs, () -> guard(step));
   }
 
   public final FrontendServices services() {

@@ -3,14 +3,12 @@ package parley.frontend.call;
 import io.grpc.Status;
 import java.util.function.Consumer;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 
 /** A call that can be ended by an error, and whose client may still wait. Owned by the loop. */
-public interface PendingCall {
-
-  /** Returns whether the client still waits. */
-  boolean isPending();
+public interface PendingCall extends Requester {
 
   /** Returns the principal behind the call. */
   Principal caller();
@@ -49,13 +47,18 @@ public interface PendingCall {
     fail(error.status());
   }
 
+  @Override
+  default void abort(Status why) {
+    fail(why);
+  }
+
   /** Continues when this frontend has applied everything that was committed before. */
   default void whenCurrent(Runnable then) {
-    services().reads().whenCurrent(this::isPending, then);
+    services().reads().whenCurrent(this, then);
   }
 
   /** Asks a replica. The query is dropped when the call ends. */
   default <T> void ask(Reader reader, Query<T> query, Consumer<T> then) {
-    services().ask(reader, query, this::isPending, then);
+    services().ask(reader, query, this, then);
   }
 }

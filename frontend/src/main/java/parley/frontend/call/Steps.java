@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
@@ -29,13 +29,13 @@ public interface Steps {
   /**
    * Starts an operation on the loop, and returns its result.
    *
-   * @param start takes whether the result is still wanted, and its receiver
+   * @param start takes the requester, and the receiver of the result
    */
-  <T> T step(BiConsumer<BooleanSupplier, Consumer<T>> start);
+  <T> T step(BiConsumer<Requester, Consumer<T>> start);
 
   /** Waits until this frontend has applied everything that was committed before. */
   default void sync() {
-    step((isWanted, then) -> services().reads().whenCurrent(isWanted, () -> then.accept(true)));
+    step((requester, then) -> services().reads().whenCurrent(requester, () -> then.accept(true)));
   }
 
   /** Returns a replica's answer. */
@@ -45,18 +45,18 @@ public interface Steps {
 
   /** Does the same for another reader. */
   default <T> T ask(Reader reader, Query<T> query) {
-    return step((isWanted, then) -> services().ask(reader, query, isWanted, then));
+    return step((requester, then) -> services().ask(reader, query, requester, then));
   }
 
   /** Reads an account without any check of the reader. */
   default Optional<PrivateAccount> account(String name) {
     return step(
-        (isWanted, then) ->
+        (requester, then) ->
             services()
                 .access()
                 .read(
                     name,
-                    isWanted,
+                    requester,
                     found -> then.accept(Optional.of(found)),
                     () -> then.accept(Optional.empty())));
   }

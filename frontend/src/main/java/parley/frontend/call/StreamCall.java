@@ -7,8 +7,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Reader;
@@ -33,7 +31,6 @@ import parley.frontend.replicas.Reader;
  * @param <R> the messages for the client
  */
 public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
-  private static final Logger LOG = LoggerFactory.getLogger(StreamCall.class);
 
   /**
    * With this many unread bytes, a client gets no further messages. Each stream may hold this
@@ -95,7 +92,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
     StreamCall<Q, R> started = new StreamCall<>(call, loop, services, door, unreadable);
     call.setOnReadyThreshold(UNREAD_BYTES);
     call.sendHeaders(new Metadata());
-    loop.execute(() -> started.begin(door.credentials(headers), opener));
+    loop.execute(() -> started.guard(() -> started.begin(door.credentials(headers), opener)));
     return started;
   }
 
@@ -142,6 +139,11 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
           }
 
           @Override
+          public void abort(Status why) {
+            StreamCall.this.abort(why);
+          }
+
+          @Override
           public void onAdmitted(Gate.Pass given) {
             pass = given;
             awaitTurn(given.principal(), () -> open(opener));
@@ -178,7 +180,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
             .fairRateLimit()
             .takeCall(FairRateLimit.client(principal, connection()), address(), Turn.SOON);
     if (waitMs > 0) {
-      loop.after(waitMs, () -> awaitTurn(principal, then));
+      after(waitMs, () -> awaitTurn(principal, then));
     } else {
       then.run();
     }
@@ -211,6 +213,24 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
     close(status);
   }
 
+  @Override
+  public boolean isPending() {
+    return state != State.CLOSED;
+  }
+
+  /**
+   * Tells the handler in a later task, because the fanout may be iterating over its subscription.
+   */
+  @Override
+  public void abort(Status why) {
+    if (isPending()) {
+      close(why);
+      if (handler != null) {
+        loop.execute(() -> handler.onBroken(why));
+      }
+    }
+  }
+
   /** Returns the identity behind the stream. */
   public Principal caller() {
     return pass.principal();
@@ -238,7 +258,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
       return;
     }
     pausing = true;
-    loop.after(
+    after(
         waitMs,
         () -> {
           pausing = false;
@@ -296,7 +316,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
 
   private void signal() {
     if (signalled.compareAndSet(false, true)) {
-      loop.execute(this::drain);
+      loop.execute(() -> guard(this::drain));
     }
   }
 
@@ -308,19 +328,14 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
       }
       return;
     }
-    try {
-      for (var event = inbox.poll(); event != null; event = inbox.poll()) {
-        if (state != State.CLOSED) {
-          event.accept(handler);
-        }
+    for (var event = inbox.poll(); event != null; event = inbox.poll()) {
+      if (state != State.CLOSED) {
+        event.accept(handler);
       }
-      if (readyAgain) {
-        readyAgain = false;
-        handler.onReady();
-      }
-    } catch (RuntimeException e) {
-      LOG.error("A stream has failed and is ended.", e);
-      handler.onBroken(ApiError.internal().status());
+    }
+    if (readyAgain) {
+      readyAgain = false;
+      handler.onReady();
     }
   }
 }

@@ -3,7 +3,7 @@ package parley.frontend.call;
 import io.grpc.Status;
 
 /**
- * Serves one stream. Called on the loop only, and never after the stream's end.
+ * Serves one stream. Called on the loop only, and only {@link #onBroken} after the stream's end.
  *
  * @param <Q> the messages of the client
  */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.CommandProducer;
@@ -73,7 +74,7 @@ public final class TokenRenewal {
     replicas.ask(
         Reader.HOST,
         Queries.account(AccountRequest.newBuilder().setName(caller.name())),
-        () -> true,
+        Requester.of(() -> true, why -> underWay--),
         answer ->
             answer
                 .flatMap(
@@ -101,7 +102,7 @@ public final class TokenRenewal {
 
   private void submit(Command.RenewToken renew, TokenLease lease) {
     CommandLane.References none =
-        (commands, isWanted, then) ->
+        (commands, requester, then) ->
             then.accept(new CommandLane.Found(List.copyOf(commands), Optional.empty()));
     OutcomeListener listener =
         (sent, outcome, index) -> {

@@ -69,7 +69,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
   public void onHalfClose() {
     if (request == null) {
       close(new ApiError(ErrorReason.MALFORMED_REQUEST, "no request was sent").status());
-    } else if (!loop.offer(this::begin)) {
+    } else if (!loop.offer(() -> guard(this::begin))) {
       close(OpenCalls.TOO_MANY);
     }
   }
@@ -126,8 +126,9 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
   /** Sends commands through a lane, and withdraws them if the client leaves. */
   public CommandLane submit(CommandLane lane, List<? extends Command> commands) {
     if (isPending()) {
-      commands.forEach(lane::add);
+      lane.ownedBy(this);
       onGone(() -> withdraw(lane));
+      commands.forEach(lane::add);
     }
     return lane;
   }
@@ -144,8 +145,9 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
 
   /** Does the same with response headers. */
   public void reply(R reply, Metadata headers) {
+    int bytes = bytes(reply); // This may throw, and a finished call cannot fail any more.
     if (finish()) {
-      services.fairRateLimit().takeAnswer(client, address(), bytes(reply) / BYTES_PER_CALL);
+      services.fairRateLimit().takeAnswer(client, address(), bytes / BYTES_PER_CALL);
       call.sendHeaders(headers);
       call.sendMessage(reply);
       close(Status.OK);
@@ -169,7 +171,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     if (services.openCalls().hasRoom() || loop.nanoTime() - startedNanos() > PATIENCE_NANOS) {
       task.run();
     } else {
-      loop.after(PAUSE_MS, () -> inTurn(task));
+      after(PAUSE_MS, () -> inTurn(task));
     }
   }
 
@@ -190,6 +192,13 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     Runnable gone = onGone;
     fail(status);
     gone.run();
+  }
+
+  @Override
+  public void abort(Status why) {
+    if (!done) {
+      giveUp(why);
+    }
   }
 
   private void begin() {
@@ -226,6 +235,11 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     @Override
     public boolean isPending() {
       return !done;
+    }
+
+    @Override
+    public void abort(Status why) {
+      UnaryCall.this.abort(why);
     }
 
     @Override
@@ -269,7 +283,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     if (waitMs == 0) {
       answer.run();
     } else if (waitMs <= FairRateLimit.CALL_WAIT_MS) {
-      loop.after(
+      after(
           waitMs,
           () -> {
             if (!done) {
@@ -277,10 +291,10 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
             }
           });
     } else if (door.turn() == Turn.IN_THE_END) {
-      loop.after(waitMs, () -> answerInTurn(answer));
+      after(waitMs, () -> answerInTurn(answer));
     } else {
       ApiError refusal = services.fairRateLimit().callRefusal(waitMs);
-      loop.after(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
+      after(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
     }
   }
 

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.frontend.background.HostSteps;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Bugs;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;
@@ -50,8 +51,10 @@ public record ClipWriter(
       return Optional.of(e);
     } catch (CancellationException | StatusRuntimeException e) {
       LOG.info("The conversion of clip {} has ended early: {}", pending.upload(), e.toString());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       LOG.error("Clip {} could not be converted.", pending.upload(), e);
+    } catch (RuntimeException | StackOverflowError e) {
+      Bugs.report("The conversion of clip " + pending.upload(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -503,6 +503,14 @@ public final class Fanout {
 
   /** Hands an event to a client. Every event passes here, whether it is live or replayed. */
   void deliver(Subscription subscription, long index, TimelineEvent event) {
+    try {
+      dispatch(subscription, index, event);
+    } catch (RuntimeException e) {
+      subscription.subscriber.onDeliveryFailed(e);
+    }
+  }
+
+  private void dispatch(Subscription subscription, long index, TimelineEvent event) {
     if (subscription.changesGroups(event)) {
       subscription.subscriber.deliverGroupsChanged(index);
     }

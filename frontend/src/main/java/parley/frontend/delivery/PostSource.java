@@ -12,6 +12,7 @@ public interface PostSource {
    * Reads the posts at some indexes.
    *
    * @param then called once, on the loop, with at least the first post; empty if a post is removed
+   *     or damaged
    */
   void read(List<Long> indexes, Consumer<Map<Long, Optional<TimelineEvent.Posted>>> then);
 }

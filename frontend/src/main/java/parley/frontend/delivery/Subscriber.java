@@ -83,4 +83,9 @@ public interface Subscriber {
    * delivered, also if the subscription is behind.
    */
   default void onRecordChanged(RecordKind kind, long key) {}
+
+  /** Takes the exception of a delivery. It may close the subscription only in a later task. */
+  default void onDeliveryFailed(RuntimeException why) {
+    throw why;
+  }
 }

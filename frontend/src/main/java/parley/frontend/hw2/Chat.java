@@ -17,6 +17,7 @@ import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.LoggedPost;
@@ -48,7 +49,7 @@ import parley.proto.store.HistoryRequest;
  * <p>A client that half-closes early still gets the history, but no live posts. Posts that were
  * taken are committed, however the stream ends. Owned by the loop.
  */
-final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener {
+final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener, Requester {
   private static final String FIRST_TEXT = "Set Stream";
   private static final String USER_NAME = "user name";
 
@@ -89,7 +90,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
   Chat(FrontendServices services, StreamCall<Message, byte[]> client) {
     this.services = services;
     this.client = client;
-    this.commands = services.commands(client.caller(), this);
+    this.commands = services.commands(client.caller(), this).ownedBy(client);
     services.budget().addStream();
     request(1);
   }
@@ -187,7 +188,18 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     onUnknownUser();
   }
 
-  private boolean isPending() {
+  @Override
+  public void onDeliveryFailed(RuntimeException why) {
+    onThrown(why);
+  }
+
+  @Override
+  public void abort(Status why) {
+    client.abort(why);
+  }
+
+  @Override
+  public boolean isPending() {
     return state != State.CLOSED;
   }
 
@@ -205,7 +217,10 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     mayPost = true;
     maybeRequest();
     become(State.JOINING_PRESENCE);
-    presence = services.presence().enterChat(client.connection(), name, this::onOnline);
+    presence =
+        services
+            .presence()
+            .enterChat(client.connection(), name, counted -> guard(() -> onOnline(counted)));
   }
 
   @Override
@@ -237,7 +252,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     become(State.FINDING_USER);
     // A user who is online here exists, and may post even while there is no primary.
     mayPost = services.presence().isHeld(name);
-    services.access().find(name, this::isPending, this::onKnown, this::onUnknownUser);
+    services.access().find(name, this, this::onKnown, this::onUnknownUser);
   }
 
   private void onPost(Message message) {
@@ -269,7 +284,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     become(State.READING_HISTORY);
     services.readFollowees(
         Reader.of(name, () -> end(Replies.mayNotActAs(client.caller(), name))),
-        this::isPending,
+        this,
         this::onFollowees,
         this::onUnknownUser);
   }
@@ -289,7 +304,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
             .setFollowedByIndex(index)
             .setUpToIndex(index)
             .setLimit(services.historyPosts());
-    services.ask(client.reader(), Queries.history(newest), this::isPending, this::onHistory);
+    services.ask(client.reader(), Queries.history(newest), this, this::onHistory);
   }
 
   private void onHistory(HistoryReply history) {

@@ -11,6 +11,7 @@ import java.util.List;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.proto.hw2.ListReply;
@@ -97,7 +98,7 @@ final class ListMethod {
                 .setWithNames(true)
                 .setBehindIndex(from)
                 .setLimit(Queries.NAMES_MAX)),
-        () -> true,
+        requester(question),
         page -> {
           int field = ListReply.JOINED_ROOMS_FIELD_NUMBER;
           ByteString joined =
@@ -130,7 +131,7 @@ final class ListMethod {
         Reader.HOST,
         Queries.users(
             UsersRequest.newBuilder().setFrom(Math.toIntExact(nextId)).setLimit(Queries.NAMES_MAX)),
-        () -> true,
+        requester(question),
         page -> {
           add(page.getNamesList());
           nextId = page.getNext();
@@ -175,6 +176,16 @@ final class ListMethod {
     }
     question.call.reply(reply.toByteArray(), headers);
     onAnswered();
+  }
+
+  /** Always waits, because the next question begins only after this one. */
+  private Requester requester(Question question) {
+    return Requester.of(
+        () -> true,
+        why -> {
+          question.call.abort(why);
+          onAnswered();
+        });
   }
 
   private void onAnswered() {

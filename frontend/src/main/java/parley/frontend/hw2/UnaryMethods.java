@@ -55,7 +55,7 @@ final class UnaryMethods {
         .access()
         .read(
             name,
-            call::isPending,
+            call,
             privateAccount -> {
               if (services.access().admits(call.caller(), name, privateAccount)) {
                 claim(call, name, presence -> call.reply(reply(Replies.loginKnown(name))));
@@ -83,7 +83,7 @@ final class UnaryMethods {
                   if (presence == null) {
                     call.reply(reply(Replies.LOGIN_REFUSED));
                   } else if (call.isPending()) {
-                    then.accept(presence);
+                    call.guard(() -> then.accept(presence));
                   } else {
                     leaveAgain(presence);
                   }
@@ -193,9 +193,7 @@ final class UnaryMethods {
   }
 
   private void whenKnown(UnaryCall<?, ?> call, String caller, Consumer<PrivateAccount> then) {
-    services
-        .access()
-        .find(caller, call::isPending, then, () -> call.fail(Replies.unknownUser(caller)));
+    services.access().find(caller, call, then, () -> call.fail(Replies.unknownUser(caller)));
   }
 
   private static Reply reply(String text) {

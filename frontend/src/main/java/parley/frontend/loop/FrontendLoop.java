@@ -34,7 +34,8 @@ import parley.concurrent.TurnScheduler;
  * <p>{@link #offer} refuses a task if too many wait. {@link #execute} never refuses. Use it for
  * sources that limit themselves, such as streams with at most one pending signal each.
  *
- * <p>If a task throws, an invariant is broken. The loop then ends and reports the exception.
+ * <p>If a task throws, an invariant is broken. The loop then ends and reports the exception. The
+ * steps of a single call or job catch their exceptions in {@code Requester.guard}.
  */
 public final class FrontendLoop implements Executor, AutoCloseable {
   private static final int TASKS_PER_TURN = 1_024;

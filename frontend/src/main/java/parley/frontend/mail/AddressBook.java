@@ -19,6 +19,7 @@ import java.util.function.Function;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Requester;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
@@ -81,7 +82,10 @@ public final class AddressBook implements NoticeListener {
 
   /** Does the same on a blocking thread, and returns what a function reads from the book. */
   public <T> T read(HostSteps host, Function<AddressBook, T> read) {
-    return host.await(result -> whenCurrent(book -> result.complete(read.apply(book))));
+    return host.await(
+        result ->
+            whenCurrent(
+                book -> Requester.of(result).guard(() -> result.complete(read.apply(book)))));
   }
 
   /** Returns the users with this address, ordered by name. Includes suspended ones. */
@@ -125,7 +129,10 @@ public final class AddressBook implements NoticeListener {
   private void load(String afterOwner) {
     isReading = true;
     services.ask(
-        Reader.HOST, Queries.recordPage(RecordKind.EMAIL, 0, afterOwner), () -> true, this::onPage);
+        Reader.HOST,
+        Queries.recordPage(RecordKind.EMAIL, 0, afterOwner),
+        Requester.essential(),
+        this::onPage);
   }
 
   private void onPage(RecordPage page) {
@@ -151,7 +158,7 @@ public final class AddressBook implements NoticeListener {
     services.ask(
         Reader.HOST,
         Queries.records(owner, List.of(RecordKind.EMAIL), List.of()),
-        () -> true,
+        Requester.essential(),
         found -> update(owner, found));
   }
 

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
+import parley.frontend.error.Bugs;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.mail.MailQueue.Task;
 import parley.frontend.mail.MailQueue.TaskType;
@@ -93,7 +94,7 @@ record MailWorker(
     } catch (StatusRuntimeException e) {
       LOG.warn("The mail sender can't use the log, and will retry: {}", e.getMessage());
     } catch (RuntimeException | StackOverflowError e) {
-      LOG.error("A {} task of the mail sender has failed, and will be retried", task.type(), e);
+      Bugs.report("A " + task.type() + " task of the mail sender", e);
     }
     return Result.of(Status.INTERRUPTED);
   }

@@ -18,6 +18,7 @@ import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Bugs;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Queries;
 import parley.log.Deed;
@@ -203,7 +204,7 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
           } catch (ProviderException | StatusRuntimeException e) {
             host.loop().execute(() -> onFailure.accept(e.getMessage()));
           } catch (Exception | StackOverflowError e) {
-            LOG.error("A check for leavers has failed", e);
+            Bugs.report("A check for leavers", e);
             host.loop().execute(() -> onFailure.accept("see this host's frontend log"));
           }
           host.loop().execute(this::startChecks);

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Bugs;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.replicas.PictureSender;
@@ -79,8 +80,8 @@ public final class PreviewWorker implements PrimaryRole.Work, NoticeListener {
       writer.addPreview(job.post(), job.link());
     } catch (IOException | StatusRuntimeException e) {
       LOG.debug("Post {} gets no link preview: {}", job.post(), e.toString());
-    } catch (RuntimeException e) {
-      LOG.warn("The link preview of post {} has failed.", job.post(), e);
+    } catch (RuntimeException | StackOverflowError e) {
+      Bugs.report("The link preview of post " + job.post(), e);
     } finally {
       loop.execute(() -> queue.finish(job));
     }

@@ -1,10 +1,11 @@
 package parley.frontend.replicas;
 
+import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -40,6 +41,8 @@ public final class CommandLane {
 
   private boolean isAbandoned;
 
+  private Requester owner = Requester.essential();
+
   /** Says what the log learns about the caller behind a lane. */
   public interface Sender {
 
@@ -71,7 +74,7 @@ public final class CommandLane {
      * @param commands at most {@link PostReferences#POSTS_MAX}; commands other than posts and edits
      *     stay unchanged
      */
-    void find(List<Command> commands, BooleanSupplier isWanted, Consumer<Found> then);
+    void find(List<Command> commands, Requester requester, Consumer<Found> then);
   }
 
   /**
@@ -97,6 +100,12 @@ public final class CommandLane {
     this.references = references;
     this.sender = sender;
     this.listener = listener;
+  }
+
+  /** Sets who fails if the listener throws, or if references cannot be read. Returns this lane. */
+  public CommandLane ownedBy(Requester requester) {
+    owner = requester;
+    return this;
   }
 
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
@@ -160,9 +169,10 @@ public final class CommandLane {
   }
 
   private void findReferences() {
+    // The lookup may outlast the owner, because the posts of a broken stream are still committed.
     references.find(
         held.stream().limit(PostReferences.POSTS_MAX).toList(),
-        () -> !held.isEmpty(),
+        Requester.of(() -> !held.isEmpty(), this::onLookupFailed),
         found -> {
           for (Command command : found.commands()) {
             held.poll();
@@ -174,6 +184,15 @@ public final class CommandLane {
           }
           maybeRefuse();
         });
+  }
+
+  /** Refuses the post that has waited, so that the listener releases its memory. */
+  private void onLookupFailed(Status why) {
+    owner.abort(why);
+    if (!held.isEmpty()) {
+      refusal = new Found(List.of(), Optional.of(Outcome.NOT_PROVEN));
+      maybeRefuse();
+    }
   }
 
   /**
@@ -192,16 +211,16 @@ public final class CommandLane {
       findReferences();
     }
     if (why.denial().isEmpty()) {
-      listener.onOutcome(refused, why.refusal().orElseThrow(), 0);
+      owner.guard(() -> listener.onOutcome(refused, why.refusal().orElseThrow(), 0));
     } else {
-      listener.onDenied(refused, why.denial().get());
+      owner.guard(() -> listener.onDenied(refused, why.denial().get()));
     }
   }
 
   /** Passes an outcome on to the listener: see {@link OutcomeListener#onOutcome}. */
   void onOutcome(Command command, Outcome outcome, long index) {
     unanswered--;
-    listener.onOutcome(command, outcome, index);
+    owner.guard(() -> listener.onOutcome(command, outcome, index));
     maybeRefuse();
   }
 

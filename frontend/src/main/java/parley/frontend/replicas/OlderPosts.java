@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import parley.frontend.delivery.PostSource;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.error.Requester;
 import parley.log.Command;
 
 /**
@@ -19,8 +20,25 @@ public record OlderPosts(ReplicaReader replicas, EventDecoder decoder) implement
 
   @Override
   public void read(List<Long> indexes, Consumer<Map<Long, Optional<TimelineEvent.Posted>>> then) {
+    Requester fanout =
+        new Requester.Essential() {
+          @Override
+          public boolean isPending() {
+            return true;
+          }
+
+          /** Finds the damaged post and skips it, because all other boosts wait for this answer. */
+          @Override
+          public void onDataLoss(Runnable retry) {
+            if (indexes.size() > 1) {
+              read(indexes.subList(0, indexes.size() / 2), then);
+            } else {
+              then.accept(Map.of(indexes.get(0), Optional.empty()));
+            }
+          }
+        };
     replicas.ask(
-        Reader.HOST, Lookup.of(indexes), () -> true, found -> then.accept(posts(indexes, found)));
+        Reader.HOST, Lookup.of(indexes), fanout, found -> then.accept(posts(indexes, found)));
   }
 
   private Map<Long, Optional<TimelineEvent.Posted>> posts(List<Long> indexes, Lookup.Found found) {

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -96,22 +96,22 @@ public record PostReferences(
 
   /** Returns the references for one lane. */
   public CommandLane.References of(Origin origin) {
-    return (commands, isWanted, then) -> find(commands, origin, isWanted, then);
+    return (commands, requester, then) -> find(commands, origin, requester, then);
   }
 
   private void find(
       List<Command> commands,
       Origin origin,
-      BooleanSupplier isWanted,
+      Requester requester,
       Consumer<CommandLane.Found> then) {
     reads.whenCurrent(
-        isWanted,
+        requester,
         () -> {
           // Read the format only now. A frontend that has just started does not know it earlier.
           if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
             then.accept(new CommandLane.Found(commands, Optional.empty()));
           } else {
-            new Search(commands, origin, isWanted, then).start();
+            new Search(commands, origin, requester, then).start();
           }
         });
   }
@@ -120,7 +120,7 @@ public record PostReferences(
   private final class Search {
     private final List<Command> commands;
     private final Origin origin;
-    private final BooleanSupplier isWanted;
+    private final Requester requester;
     private final Consumer<CommandLane.Found> then;
     private final long asOf = timeline.appliedIndex();
 
@@ -139,11 +139,11 @@ public record PostReferences(
     Search(
         List<Command> commands,
         Origin origin,
-        BooleanSupplier isWanted,
+        Requester requester,
         Consumer<CommandLane.Found> then) {
       this.commands = commands;
       this.origin = origin;
-      this.isWanted = isWanted;
+      this.requester = requester;
       this.then = then;
     }
 
@@ -173,7 +173,7 @@ public record PostReferences(
       replicas.ask(
           readsGroups() && !origin.group().isNone() ? author.withGroups() : author,
           references,
-          isWanted,
+          requester,
           this::onAnswered);
     }
 
@@ -200,7 +200,7 @@ public record PostReferences(
     private void onAnswered(Lookup.Found found) {
       if (found.reply().getCutBehind() > 0 && commands.size() > 1) {
         // The answered posts are too large for one answer. A single one always fits.
-        find(commands.subList(0, 1), origin, isWanted, then);
+        find(commands.subList(0, 1), origin, requester, then);
       } else {
         complete(found);
       }
@@ -314,7 +314,7 @@ public record PostReferences(
       replicas.ask(
           Reader.HOST.withGroups(),
           Queries.newestPosts(post.author(), origin.group(), asOf, NEWEST),
-          isWanted,
+          requester,
           decide);
     }
 

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import parley.frontend.error.Requester;
 
 /**
  * A read from a replica, typed by its answer. {@link Queries} and {@link Lookup} create queries,
@@ -37,10 +37,10 @@ public abstract class Query<A> {
   /**
    * Returns a query that a step on the loop answers, such as a read from a cache.
    *
-   * @param step takes whether the answer is still wanted, and its receiver
+   * @param step takes the requester, and the receiver of the answer
    */
-  public static <A> Query<A> step(BiConsumer<BooleanSupplier, Consumer<A>> step) {
-    return of((asker, then) -> step.accept(asker.isWanted(), then));
+  public static <A> Query<A> step(BiConsumer<Requester, Consumer<A>> step) {
+    return of((asker, then) -> step.accept(asker.requester(), then));
   }
 
   /** Converts the answer. */

@@ -27,7 +27,8 @@ import parley.proto.store.StoreGrpc;
 /**
  * Sends the questions of one {@link QueryLane} to replicas, and bounds how many are in flight. An
  * expensive lane has one call in flight, and its callers take turns. A failed question goes to the
- * end of the queue, and then to another replica. Owned by the loop.
+ * end of the queue, and then to another replica. A replica whose data for it is damaged is not
+ * asked again. Owned by the loop.
  *
  * <p>A call costs as much as a small page, so the small questions of one turn of the loop share a
  * call. While several pages are at the replica, the next read confirmation waits, for at most 10
@@ -42,6 +43,7 @@ final class QuestionQueue {
   private static final int DEADLINE_MAX_MS = 8_000;
 
   private static final int RETRY_MS = 50;
+  private static final int DATA_LOSS_RETRY_MS = 5_000;
   private static final int PAUSE_MS_MAX = 10;
   private static final int IN_FLIGHT_MAX = 32;
 
@@ -136,6 +138,13 @@ final class QuestionQueue {
       first.retry();
       return;
     }
+    if (!first.damagedHosts.isEmpty()) {
+      hosts = hosts.stream().filter(host -> !first.damagedHosts.contains(host)).toList();
+      if (hosts.isEmpty()) {
+        first.onDataLoss();
+        return;
+      }
+    }
     int host = hosts.get(first.attempt % hosts.size());
     List<Question<?, ?>> batch = new ArrayList<>(List.of(first));
     int weight = first.weight;
@@ -192,6 +201,7 @@ final class QuestionQueue {
     private final Q request;
     private final int weight;
     private final Consumer<A> then;
+    private final List<Integer> damagedHosts = new ArrayList<>();
     private boolean mayShare;
     private int attempt;
     private int deadlineMs = DEADLINE_MS;
@@ -209,7 +219,7 @@ final class QuestionQueue {
     }
 
     boolean isWanted() {
-      return asker.isWanted().getAsBoolean();
+      return asker.requester().isPending();
     }
 
     /** Ordinary questions share one caller, and so keep their order. */
@@ -228,7 +238,7 @@ final class QuestionQueue {
     private void onAnswer(A answer) {
       if (isWanted()) {
         isAnswering = true;
-        then.accept(answer);
+        asker.requester().guard(() -> then.accept(answer));
         isAnswering = false;
       }
     }
@@ -236,7 +246,7 @@ final class QuestionQueue {
     void onFailure(Status status) {
       if (status.getCode() == Status.Code.PERMISSION_DENIED) {
         if (isWanted()) {
-          asker.reader().onRefused().run();
+          asker.requester().guard(asker.reader().onRefused());
         }
         return;
       }
@@ -245,6 +255,11 @@ final class QuestionQueue {
       }
       LOG.debug("a question was not answered: {}", status);
       retry();
+    }
+
+    void onDataLoss() {
+      damagedHosts.clear();
+      asker.requester().onDataLoss(() -> loop.after(DATA_LOSS_RETRY_MS, this::retry));
     }
 
     void retry() {
@@ -265,6 +280,7 @@ final class QuestionQueue {
     private final List<Question<?, ?>> questions;
     private final Consumer<A> then;
     private final long sentNanos = loop.nanoTime();
+    private int host;
     private A reply;
 
     Flight(List<Question<?, ?>> questions, Consumer<A> then) {
@@ -274,6 +290,7 @@ final class QuestionQueue {
     }
 
     void start(int host, MethodDescriptor<Q, A> method, Q request) {
+      this.host = host;
       inFlight.add(this);
       questions.forEach(question -> weightInFlight += question.weight);
       CallOptions options =
@@ -292,6 +309,10 @@ final class QuestionQueue {
       if (status.isOk() && reply != null) {
         then.accept(reply);
       } else {
+        // The failure of a batch does not tell which question has met the damage.
+        if (status.getCode() == Status.Code.DATA_LOSS && questions.size() == 1) {
+          questions.get(0).damagedHosts.add(host);
+        }
         questions.forEach(question -> question.onFailure(status));
       }
       loop.atEndOfTurn(flush);

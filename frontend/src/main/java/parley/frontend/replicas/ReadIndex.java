@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 
 /**
  * Makes reads of this frontend's own timeline linearizable (R14). It asks the primary for an index,
@@ -42,9 +42,9 @@ public final class ReadIndex {
   private Object pause;
 
   /** A read that waits for an up-to-date timeline. */
-  private record Read(BooleanSupplier isWanted, Runnable then) {
+  private record Read(Requester requester, Runnable then) {
     boolean isAbandoned() {
-      return !isWanted.getAsBoolean();
+      return !requester.isPending();
     }
   }
 
@@ -62,8 +62,8 @@ public final class ReadIndex {
    * Continues when this frontend has applied everything that was committed before this call, if
    * somebody still waits.
    */
-  public void whenCurrent(BooleanSupplier isWanted, Runnable then) {
-    waiting.add(new Read(isWanted, then));
+  public void whenCurrent(Requester requester, Runnable then) {
+    waiting.add(new Read(requester, then));
     maybeAsk();
   }
 
@@ -119,7 +119,7 @@ public final class ReadIndex {
           confirmed.remove(round);
           for (Read read : round) {
             if (!read.isAbandoned()) {
-              read.then.run();
+              read.requester.guard(read.then);
             }
           }
         });

@@ -7,10 +7,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import parley.common.QueryLane;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.RecordKind;
 import parley.proto.store.ReachRequest;
@@ -27,10 +27,7 @@ public final class ReplicaReader {
 
   /** The context that all questions of one query share. */
   record Asker(
-      ReplicaReader owner,
-      Reader reader,
-      BooleanSupplier isWanted,
-      Optional<Runnable> insteadOfRetry) {
+      ReplicaReader owner, Reader reader, Requester requester, Optional<Runnable> insteadOfRetry) {
     long asOf() {
       return owner.timeline.appliedIndex();
     }
@@ -45,7 +42,7 @@ public final class ReplicaReader {
     }
 
     Asker with(Reader other) {
-      return new Asker(owner, other, isWanted, insteadOfRetry);
+      return new Asker(owner, other, requester, insteadOfRetry);
     }
 
     void whenApplied(long index, Runnable then) {
@@ -55,8 +52,8 @@ public final class ReplicaReader {
         owner.timeline.whenApplied(
             index,
             () -> {
-              if (isWanted.getAsBoolean()) {
-                then.run();
+              if (requester.isPending()) {
+                requester.guard(then);
               }
             });
       }
@@ -85,19 +82,15 @@ public final class ReplicaReader {
             lane -> new QuestionQueue(lane, loop, replicas, tail::host, confirmations));
   }
 
-  /**
-   * Asks until a replica answers, or refuses the reader.
-   *
-   * @param isWanted whether somebody still waits; otherwise the query is dropped
-   */
-  public <A> void ask(Reader reader, Query<A> query, BooleanSupplier isWanted, Consumer<A> then) {
-    query.start(new Asker(this, reader, isWanted, Optional.empty()), then);
+  /** Asks until a replica answers, or refuses the reader. */
+  public <A> void ask(Reader reader, Query<A> query, Requester requester, Consumer<A> then) {
+    query.start(new Asker(this, reader, requester, Optional.empty()), then);
   }
 
   /** Implements {@link parley.frontend.delivery.NoticeRouter.Source}. */
   public void boosters(long post, long asOfIndex, Consumer<Optional<List<Integer>>> then) {
     Runnable everybody = () -> then.accept(Optional.empty());
-    new Asker(this, Reader.of("", everybody), () -> true, Optional.of(everybody))
+    new Asker(this, Reader.of("", everybody), Requester.essential(), Optional.of(everybody))
         .send(
             StoreGrpc.getReachMethod(),
             ReachRequest.newBuilder().setPost(post).setAppliedIndex(asOfIndex).build(),

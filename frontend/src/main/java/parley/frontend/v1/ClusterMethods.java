@@ -46,7 +46,7 @@ public record ClusterMethods(
   private static final int LOOK_MS = 50;
 
   void get(UnaryCall<GetClusterRequest, Cluster> call, GetClusterRequest request) {
-    watch.ask(view -> answer(call, view));
+    watch.ask(view -> call.guard(() -> answer(call, view)));
   }
 
   private void answer(UnaryCall<?, Cluster> call, ClusterWatch.View view) {
@@ -58,7 +58,7 @@ public record ClusterMethods(
     } else if (access.knowsSettings() || loop.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
       call.reply(forStrangers(message(view)));
     } else {
-      loop.after(LOOK_MS, () -> answer(call, view));
+      call.after(LOOK_MS, () -> answer(call, view));
     }
   }
 

@@ -21,6 +21,7 @@ import parley.frontend.archive.Archive;
 import parley.frontend.archive.FormerMemberArchive;
 import parley.frontend.archive.MemberArchive;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Bugs;
 import parley.frontend.i18n.Language;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
@@ -207,7 +208,7 @@ final class ArchiveRoute implements Router.Handler {
         if (failure instanceof StatusRuntimeException) {
           LOG.info("The download of an archive is aborted: {}", failure.getMessage());
         } else {
-          LOG.error("An archive could not be written.", failure);
+          Bugs.report("The download of an archive", failure);
         }
       }
       var unused =

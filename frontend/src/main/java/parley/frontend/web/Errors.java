@@ -8,14 +8,12 @@ import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Bugs;
 import parley.proto.v1.ErrorReason;
 
 /** Converts gRPC's errors into HTTP's. */
 final class Errors {
-  private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
 
   private Errors() {}
 
@@ -26,7 +24,7 @@ final class Errors {
   static Response answer(Throwable thrown) {
     Throwable why = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     if (!(why instanceof StatusRuntimeException refusal)) {
-      LOG.error("An HTTP request has failed.", why);
+      Bugs.report("An HTTP request", why);
       return answer(ErrorReason.INTERNAL_ERROR, "the frontend has failed here; see its log");
     }
     Status status = refusal.getStatus();

@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
+import io.grpc.ServerInterceptor;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ import parley.frontend.preview.PageSource;
 
 /**
  * A fake store with real frontends, and clients of theirs. All of it ends with the test, which
- * fails if a frontend had to end before.
+ * fails if a frontend had to end before, or has survived a bug.
  *
  * <p>It runs in the {@link Simulation}. {@link Loopback#cluster} creates one on sockets.
  */
@@ -73,6 +74,13 @@ public final class FakeCluster implements AutoCloseable {
   /** Does the same for several settings. */
   public static FakeCluster with(Map<String, Object> settings) {
     return new FakeCluster(new MemoryNetwork(), settings);
+  }
+
+  /** With an interceptor around the gRPC calls of clients. */
+  public static FakeCluster intercepted(ServerInterceptor interceptor) {
+    MemoryNetwork network = new MemoryNetwork();
+    network.intercept(interceptor);
+    return new FakeCluster(network, Map.of());
   }
 
   /** With link previews from this source. */
@@ -253,6 +261,7 @@ public final class FakeCluster implements AutoCloseable {
     store.close();
     deleteUploads();
     checkThatAllLive();
+    BugCheck.expect(0);
   }
 
   private static Path createUploads() {

@@ -145,6 +145,9 @@ public final class FakeStore implements AutoCloseable {
   private boolean full;
 
   private volatile UnaryOperator<LookupRequest> alterLookup = AS_SENT;
+  private volatile Optional<UnaryOperator<Object>> alterReply = Optional.empty();
+  private final SetMultimap<Integer, Long> damaged = LinkedHashMultimap.create();
+  private final List<Integer> damagedReads = new ArrayList<>();
   private Duration searchTime = Duration.ZERO;
   private Supplier<Duration> questionTime = () -> Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
@@ -385,6 +388,23 @@ public final class FakeStore implements AutoCloseable {
   /** From now on replicas get altered lookups, such as without fields that a release lacks. */
   public void alterLookups(UnaryOperator<LookupRequest> alter) {
     alterLookup = alter;
+  }
+
+  /** From now on frontends get altered replies to their queries. */
+  public void alterReplies(UnaryOperator<Object> alter) {
+    alterReply = Optional.of(alter);
+  }
+
+  /** From now on these hosts answer a lookup of this index with DATA_LOSS. */
+  public synchronized void damage(long index, int... ids) {
+    for (int host : ids) {
+      damaged.put(host, index);
+    }
+  }
+
+  /** Returns the host of each such answer. */
+  public synchronized List<Integer> damagedReads() {
+    return List.copyOf(damagedReads);
   }
 
   /** From now on each answer to a search for words takes this much simulated time. */
@@ -707,7 +727,7 @@ public final class FakeStore implements AutoCloseable {
         if (PLAYED.contains(method.getMethodDescriptor().getBareMethodName())) {
           service.addMethod(played.getMethod(method.getMethodDescriptor().getFullMethodName()));
         } else {
-          service.addMethod(directed(method));
+          service.addMethod(directed(id, method));
         }
       }
       return service.build();
@@ -857,6 +877,8 @@ public final class FakeStore implements AutoCloseable {
 
   private boolean hasFaultsOfSingleRequests() {
     return !untold.isEmpty()
+        || alterReply.isPresent()
+        || !damaged.isEmpty()
         || historyCut < Integer.MAX_VALUE
         || withholdsSettings
         || !alterLookup.equals(AS_SENT);
@@ -877,17 +899,20 @@ public final class FakeStore implements AutoCloseable {
     return known.build();
   }
 
-  private <Q, A> ServerMethodDefinition<Q, A> directed(ServerMethodDefinition<Q, A> real) {
+  private <Q, A> ServerMethodDefinition<Q, A> directed(
+      int host, ServerMethodDefinition<Q, A> real) {
     return real.withServerCallHandler(
-        (call, headers) -> new Question<>(call).passTo(real.getServerCallHandler(), headers));
+        (call, headers) -> new Question<>(host, call).passTo(real.getServerCallHandler(), headers));
   }
 
   /** One call of the real service. It runs under the store's lock, with the faults of the test. */
   private final class Question<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+    private final int host;
     private Q request;
 
-    Question(ServerCall<Q, A> call) {
+    Question(int host, ServerCall<Q, A> call) {
       super(call);
+      this.host = host;
     }
 
     ServerCall.Listener<Q> passTo(ServerCallHandler<Q, A> real, Metadata headers) {
@@ -934,6 +959,10 @@ public final class FakeStore implements AutoCloseable {
             if (request instanceof HistoryRequest history && untold.contains(history.getReader())
                 || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
+            } else if (request instanceof LookupRequest lookup
+                && lookup.getIndexesList().stream().anyMatch(damaged.get(host)::contains)) {
+              damagedReads.add(host);
+              Question.this.close(Status.DATA_LOSS, new Metadata());
             } else if (isBatch && isRelease11) {
               Question.this.close(Status.UNIMPLEMENTED, new Metadata());
             } else if (!delay.isZero()) {
@@ -952,7 +981,7 @@ public final class FakeStore implements AutoCloseable {
     @Override
     @SuppressWarnings("unchecked") // An altered reply keeps its type.
     public void sendMessage(A reply) {
-      super.sendMessage((A) altered(reply));
+      super.sendMessage((A) alterReply.orElse(UnaryOperator.identity()).apply(altered(reply)));
     }
 
     private Object altered(A reply) {

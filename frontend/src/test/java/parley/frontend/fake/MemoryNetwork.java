@@ -15,6 +15,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
@@ -23,7 +24,9 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,7 @@ public final class MemoryNetwork implements TestNetwork {
   /** With a host's id, this names the server at which the other frontends reach its present one. */
   private final String network = InProcessServerBuilder.generateName();
 
+  private final List<ServerInterceptor> interceptors = new ArrayList<>();
   private final FakePushService pushService;
   private final HTTPRequestSender provider;
   private FakeMailServer mailServer = new FakeMailServer();
@@ -84,6 +88,10 @@ public final class MemoryNetwork implements TestNetwork {
 
   void useMailServer(FakeMailServer server) {
     mailServer = server;
+  }
+
+  void intercept(ServerInterceptor interceptor) {
+    interceptors.add(interceptor);
   }
 
   void usePages(PageSource source) {
@@ -155,7 +163,9 @@ public final class MemoryNetwork implements TestNetwork {
             OwnHost.UNSEEN,
             listener);
     String name = InProcessServerBuilder.generateName();
-    Server grpc = frontend.grpcServer(server(name).addTransportFilter(new LocalClient())).start();
+    var forClients = server(name).addTransportFilter(new LocalClient());
+    interceptors.forEach(forClients::intercept);
+    Server grpc = frontend.grpcServer(forClients).start();
     Server forHosts =
         frontend.grpcServer(server(network + host).addTransportFilter(new LocalClient())).start();
     frontends.put(

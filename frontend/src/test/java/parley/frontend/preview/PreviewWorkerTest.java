@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Browser;
+import parley.frontend.fake.BugCheck;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -30,6 +31,8 @@ import parley.log.Deed;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Poll;
+import parley.proto.store.IndexedEntry;
+import parley.proto.store.LookupReply;
 import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -92,6 +95,33 @@ class PreviewWorkerTest {
     long post = ann.post("ann", TEA, "1").getIndex();
     runUntil(() -> !fetched.isEmpty());
     return post;
+  }
+
+  @Test
+  void aBugInAJobFailsOnlyThatJob() {
+    siteAnswers = CompletableFuture.failedFuture(new IllegalStateException("injected"));
+    store.post("ann", TEA);
+    advance(AMPLE);
+    BugCheck.expect(1);
+
+    siteAnswers = CompletableFuture.completedFuture(true);
+    awaitPreview(store.post("bob", COFFEE));
+  }
+
+  @Test
+  void aBugInAJobsStepOnTheLoopFailsOnlyThatJob() {
+    advance(AMPLE); // Other workers read the log when their terms begin.
+    store.alterReplies(
+        reply ->
+            reply instanceof LookupReply found
+                ? found.toBuilder().addCommands(IndexedEntry.getDefaultInstance()).build()
+                : reply);
+    store.post("ann", TEA);
+    advance(AMPLE);
+    BugCheck.expect(1);
+
+    store.alterReplies(reply -> reply);
+    awaitPreview(store.post("bob", COFFEE));
   }
 
   @Test

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
@@ -125,8 +125,7 @@ class CommandProducerTest {
   }
 
   /** Answers late, and finds that some replies answer a post that is gone. */
-  private void find(
-      List<Command> commands, BooleanSupplier isWanted, Consumer<CommandLane.Found> then) {
+  private void find(List<Command> commands, Requester requester, Consumer<CommandLane.Found> then) {
     List<Command> complete = commands.stream().takeWhile(command -> !isRefused(command)).toList();
     Optional<Outcome> refusal =
         complete.size() < commands.size() ? Optional.of(Outcome.NO_SUCH_POST) : Optional.empty();

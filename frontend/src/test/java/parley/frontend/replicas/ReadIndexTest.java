@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.error.Requester;
 
 /** Each read runs after a question of its own time, whatever the clients of other reads do. */
 class ReadIndexTest {
@@ -63,7 +64,7 @@ class ReadIndexTest {
 
   private Client read() {
     Client client = new Client();
-    reads.whenCurrent(() -> !client.hasLeft, () -> client.hasRead = true);
+    reads.whenCurrent(Requester.essential(() -> !client.hasLeft), () -> client.hasRead = true);
     return client;
   }
 

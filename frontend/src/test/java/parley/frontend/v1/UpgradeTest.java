@@ -64,6 +64,22 @@ class UpgradeTest {
         .isEqualTo("Ours");
   }
 
+  @Test
+  void invalidInputIsRefusedWhileTheFrontendLearnsOfAFormat() {
+    store.setFormat(EntryCodec.CLIP_FORMAT - 1);
+    store.limitFormatInStatus(EntryCodec.CLIP_FORMAT - 1);
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    ann.post("ann", "first", "first");
+    store.setFormat(EntryCodec.CLIP_FORMAT);
+    store.post("ann", "raises the format");
+    assertRefused(
+        Code.INVALID_ARGUMENT,
+        "page_token",
+        () ->
+            ann.call(
+                ParleyGrpc.getListPostsMethod(), "author: 'ann' only_media: true page_token: 'x'"));
+  }
+
   private static void assertTooEarly(Runnable call) {
     assertRefused(Code.FAILED_PRECONDITION, TOO_EARLY, call);
   }

@@ -269,8 +269,12 @@ public final class Passwords implements Worker {
               new PasswordQueue.Job(
                   () -> call.isPending() && mayStart.getAsBoolean(),
                   () -> {
-                    T result = work.get();
-                    return () -> then.accept(result);
+                    try {
+                      T result = work.get();
+                      return () -> then.accept(result);
+                    } catch (RuntimeException | StackOverflowError e) {
+                      return () -> call.onThrown(e);
+                    }
                   });
           if (!queue.offer(call.unary().address(), job)) {
             call.fail(OpenCalls.TOO_MANY);

@@ -15,6 +15,7 @@ import parley.common.UserHandle;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Bugs;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.Verifications;
@@ -62,6 +63,8 @@ final class PasswordResets {
       find(nameOrAddress).forEach(this::reset);
     } catch (StatusRuntimeException e) {
       LOG.warn("A password reset has failed, and must be requested again: {}", e.getMessage());
+    } catch (RuntimeException | StackOverflowError e) {
+      Bugs.report("A password reset", e);
     }
   }
 

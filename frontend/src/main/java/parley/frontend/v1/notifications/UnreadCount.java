@@ -99,7 +99,7 @@ public final class UnreadCount {
             owner.user, own, owner.withPostAlerts, owner.withTimedEvents, owner.withReportResults);
     Query<PrivateAccount> current =
         Query.step(
-            (isWanted, then) -> services.access().read(owner.user, isWanted, then, () -> {}));
+            (requester, then) -> services.access().read(owner.user, requester, then, () -> {}));
     return current
         .flatMap(
             account ->

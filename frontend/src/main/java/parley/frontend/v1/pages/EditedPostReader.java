@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
@@ -92,16 +93,23 @@ public final class EditedPostReader {
         answer -> {
           askNext(post);
           // The text may be newer than this frontend's timeline, and so than the end of a token.
-          services
-              .reads()
-              .whenCurrent(() -> isWanted(batch), () -> distribute(post, batch, answer));
+          services.reads().whenCurrent(requester(batch), () -> distribute(post, batch, answer));
         };
     // Always wanted, because the rest of the queue waits for this answer.
-    services.ask(Reader.HOST.withGroups(), lookup, () -> true, onAnswer);
+    Requester reading =
+        Requester.of(
+            () -> true,
+            why -> {
+              requester(batch).abort(why);
+              askNext(post);
+            });
+    services.ask(Reader.HOST.withGroups(), lookup, reading, onAnswer);
   }
 
-  private static boolean isWanted(List<Waiter> batch) {
-    return batch.stream().anyMatch(waiter -> waiter.call.isPending());
+  private static Requester requester(List<Waiter> batch) {
+    return Requester.of(
+        () -> batch.stream().anyMatch(waiter -> waiter.call.isPending()),
+        why -> batch.forEach(waiter -> waiter.call.abort(why)));
   }
 
   private void distribute(long index, List<Waiter> batch, Lookup.Found found) {
@@ -109,7 +117,7 @@ public final class EditedPostReader {
       Post post = PostMapping.decode(found.reply().getPage().getDetailedPosts(0));
       personal.read(
           post.getGroup().isEmpty() ? post.getAuthor() : post.getGroup(),
-          () -> isWanted(batch),
+          requester(batch),
           owner ->
               complete(
                   batch,
@@ -127,8 +135,10 @@ public final class EditedPostReader {
 
   private static void complete(List<Waiter> batch, IntFunction<Result> results) {
     for (int i = 0; i < batch.size(); i++) {
-      if (batch.get(i).call.isPending()) {
-        batch.get(i).then.accept(results.apply(i));
+      int position = i;
+      Waiter waiter = batch.get(i);
+      if (waiter.call.isPending()) {
+        waiter.call.guard(() -> waiter.then.accept(results.apply(position)));
       }
     }
   }

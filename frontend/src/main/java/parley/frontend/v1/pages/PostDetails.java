@@ -61,7 +61,7 @@ public final class PostDetails {
     request.setViewer(viewer.name()).setIsOwn(viewer.mayActAs()).setWithRelated(true);
     if (viewer.mayActAs()) {
       // Unless the rules are cached, their question shares a call with the page.
-      marks.personal().read(viewer.name(), call::isPending, rules -> {});
+      marks.personal().read(viewer.name(), call, rules -> {});
     }
   }
 

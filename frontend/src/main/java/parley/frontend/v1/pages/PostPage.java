@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
@@ -101,7 +102,9 @@ final class PostPage {
       loop.after(SEARCH_TURN_MS, () -> isTurnOver = !range.oldest());
       loop.after(
           SEARCH_TIMEOUT_MS,
-          () -> stopAt(range.oldest() ? rest.getBehindIndex() : rest.getUpToIndex()));
+          () ->
+              call.guard(
+                  () -> stopAt(range.oldest() ? rest.getBehindIndex() : rest.getUpToIndex())));
     }
     read();
   }
@@ -116,7 +119,12 @@ final class PostPage {
       rest.setFollowedByIndex(stretch.asOf());
     }
     Query<HistoryReply> next = Queries.history(rest.setLimit(asked).setOpenEnded(stretch.isOpen()));
-    call.services().ask(reader, next, () -> call.isPending() && !hasEnded, this::add);
+    call.services()
+        .ask(
+            reader,
+            next,
+            Requester.of(() -> call.isPending() && !hasEnded, call::abort),
+            this::add);
   }
 
   /**

@@ -38,7 +38,7 @@ public record Viewer(String name, int id, boolean mayActAs) {
         account ->
             then.accept(
                 new Viewer(name, account.id(), access.admits(call.caller(), name, account)));
-    access.read(name, call::isPending, found, () -> then.accept(NOBODY));
+    access.read(name, call, found, () -> then.accept(NOBODY));
   }
 
   /** Returns the user of this name, or nobody if there is no such user. */

@@ -1,16 +1,17 @@
 package parley.frontend.v1.personal;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import parley.frontend.cache.Memo;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
@@ -35,7 +36,7 @@ public final class PersonalRulesCache implements NoticeListener {
   }
 
   /** Continues with a user's rules, at once if they are cached. An unknown user has none. */
-  public void read(String user, BooleanSupplier isWanted, Consumer<PersonalRules> then) {
+  public void read(String user, Requester requester, Consumer<PersonalRules> then) {
     PersonalRules rules =
         services.knows(EntryCodec.RECORD_FORMAT) ? cached.getIfPresent(user) : PersonalRules.NONE;
     if (rules != null) {
@@ -43,7 +44,7 @@ public final class PersonalRulesCache implements NoticeListener {
       return;
     }
     Load load = loads.computeIfAbsent(user, Load::new);
-    load.waiting.add(new Waiter(isWanted, then));
+    load.waiting.add(new Waiter(requester, then));
     if (load.waiting.size() == 1) {
       load.ask();
     }
@@ -51,7 +52,7 @@ public final class PersonalRulesCache implements NoticeListener {
 
   /** Does the same as a query. */
   public Query<PersonalRules> of(String user) {
-    return Query.step((isWanted, then) -> read(user, isWanted, then));
+    return Query.step((requester, then) -> read(user, requester, then));
   }
 
   @Override
@@ -74,7 +75,7 @@ public final class PersonalRulesCache implements NoticeListener {
         .ifPresent(load -> load.changedIndex = services.timeline().appliedIndex());
   }
 
-  private record Waiter(BooleanSupplier isWanted, Consumer<PersonalRules> onAnswer) {}
+  private record Waiter(Requester requester, Consumer<PersonalRules> onAnswer) {}
 
   /** One question to a replica, for all who need the same user's rules meanwhile. */
   private final class Load {
@@ -91,12 +92,17 @@ public final class PersonalRulesCache implements NoticeListener {
       services.ask(
           Reader.HOST,
           Queries.records(user, PersonalRules.KINDS, List.of()),
-          this::keepIfWanted,
+          Requester.of(this::keepIfWanted, this::abort),
           records -> onAnswer(records, asOf));
     }
 
+    void abort(Status why) {
+      loads.remove(user, this);
+      List.copyOf(waiting).forEach(one -> one.requester().abort(why));
+    }
+
     boolean keepIfWanted() {
-      waiting.removeIf(one -> !one.isWanted().getAsBoolean());
+      waiting.removeIf(one -> !one.requester().isPending());
       if (waiting.isEmpty()) {
         loads.remove(user, this);
       }
@@ -113,8 +119,8 @@ public final class PersonalRulesCache implements NoticeListener {
                 : new PersonalRules(records, services.time()::nowMs);
         cached.put(user, rules);
         List.copyOf(waiting).stream()
-            .filter(one -> one.isWanted().getAsBoolean())
-            .forEach(one -> one.onAnswer().accept(rules));
+            .filter(one -> one.requester().isPending())
+            .forEach(one -> one.requester().guard(() -> one.onAnswer().accept(rules)));
       }
     }
   }

@@ -90,23 +90,24 @@ final class ClipUpload extends FileUpload<AddPictureRequest, Picture> {
 
   private void requireProgress() {
     long before = receivedBytes();
-    uploads.after(
-        TimeUnit.SECONDS.toMillis(PROGRESS_S),
-        () -> {
-          if (!isPending() || hasArrived()) {
-            return;
-          }
-          if (receivedBytes() - before >= PROGRESS_BYTES) {
-            requireProgress();
-          } else {
-            fail(
-                new ApiError(
-                    ErrorReason.UPLOAD_TOO_SLOW,
-                    "hardly any of the file arrived within {seconds} s; try again with a better"
-                        + " connection",
-                    PROGRESS_S));
-          }
-        });
+    client()
+        .after(
+            TimeUnit.SECONDS.toMillis(PROGRESS_S),
+            () -> {
+              if (!isPending() || hasArrived()) {
+                return;
+              }
+              if (receivedBytes() - before >= PROGRESS_BYTES) {
+                requireProgress();
+              } else {
+                fail(
+                    new ApiError(
+                        ErrorReason.UPLOAD_TOO_SLOW,
+                        "hardly any of the file arrived within {seconds} s; try again with a better"
+                            + " connection",
+                        PROGRESS_S));
+              }
+            });
   }
 
   @Override

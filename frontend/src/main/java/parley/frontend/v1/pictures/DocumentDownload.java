@@ -156,7 +156,7 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
                   if (why != null) {
                     onReadFailed(why);
                   } else if (isPending()) {
-                    then.accept(result);
+                    guard(() -> then.accept(result));
                   }
                 }));
   }

@@ -3,6 +3,7 @@ package parley.frontend.v1.pictures;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +73,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   FileUpload(UserNames userNames, PictureUploads uploads, StreamCall<Q, R> client) {
     super(userNames, client);
     this.uploads = uploads;
-    this.commands = services.commands(client.caller(), this::onOutcome);
+    this.commands = services.commands(client.caller(), this::onOutcome).ownedBy(client);
     client.request(1);
   }
 
@@ -125,7 +126,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
    * could open a thousand streams before the first one counts.
    */
   public final void begin() {
-    uploads.whenBelowLimit(this, userId, this::takeFile);
+    guard(() -> uploads.whenBelowLimit(this, userId, this::takeFile));
   }
 
   private void takeFile() {
@@ -177,8 +178,8 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
       fail(new InvalidInput("piece", ErrorReason.FIELD_EMPTY, "no file was sent"));
       return;
     }
-    isAtWork = true;
     uploads.whenDone(prepare(), this::onPrepared);
+    isAtWork = true;
   }
 
   private void onPrepared(Prepared prepared, Throwable why) {
@@ -200,20 +201,18 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
       fail(new InvalidInput("piece", unreadable.reason(), unreadable.getMessage()));
     } else if (why.getCause() instanceof ApiError error) {
       fail(error);
-    } else {
+    } else if (why.getCause() instanceof IOException) {
       LOG.error("An uploaded file could not be processed.", why);
-      onBroken(
-          new ApiError(
-                  ErrorReason.INTERNAL_ERROR,
-                  "the file can't be processed; the frontend's log has the details")
-              .status());
+      fail(ApiError.internal());
+    } else {
+      onThrown(why);
     }
   }
 
   @Override
   public void onStored() {
     if (isPending()) {
-      commands.add(new Command.AddPicture(user.name(), picture, 0));
+      guard(() -> commands.add(new Command.AddPicture(user.name(), picture, 0)));
     }
   }
 

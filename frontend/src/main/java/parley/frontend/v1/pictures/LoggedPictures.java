@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.HostPictures;
@@ -88,7 +88,9 @@ public final class LoggedPictures implements PictureSource {
     return ask(
         catchUps,
         result ->
-            services.reads().whenCurrent(isWanted(result), () -> search(name, 0, false, result)));
+            services
+                .reads()
+                .whenCurrent(Requester.of(result), () -> search(name, 0, false, result)));
   }
 
   /** Starts a step on the loop, unless too many wait. */
@@ -105,7 +107,7 @@ public final class LoggedPictures implements PictureSource {
     loop.execute(
         () -> {
           loop.after(TIMEOUT_MS, () -> expire(result));
-          step.accept(result);
+          Requester.of(result).guard(() -> step.accept(result));
         });
     return released;
   }
@@ -153,7 +155,7 @@ public final class LoggedPictures implements PictureSource {
             search(name, uses.get(USES_AT_ONCE - 1), isUploaded, result);
           }
         };
-    services.ask(Reader.HOST, oldest, isWanted(result), then);
+    services.ask(Reader.HOST, oldest, Requester.of(result), then);
   }
 
   private static boolean isUpload(Command use) {
@@ -168,9 +170,5 @@ public final class LoggedPictures implements PictureSource {
     return use instanceof Command.AddPicture add && !add.removed() && isUploaded
         ? Stream.of(add.picture())
         : Picture.shownBy(use).stream();
-  }
-
-  private static BooleanSupplier isWanted(CompletableFuture<?> result) {
-    return () -> !result.isDone();
   }
 }

@@ -104,10 +104,6 @@ public final class PictureUploads {
     return new ClipUpload(userNames, this, queue, call);
   }
 
-  void after(long ms, Runnable task) {
-    loop.after(ms, task);
-  }
-
   UploadPlaces places() {
     return places;
   }

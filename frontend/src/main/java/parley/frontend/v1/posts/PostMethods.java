@@ -191,7 +191,7 @@ public record PostMethods(
         };
     personal.read(
         bare.author(),
-        call::isPending,
+        call,
         rules -> {
           More whole = PostMapping.withDefaults(more, request, rules.defaults());
           whenPossible(

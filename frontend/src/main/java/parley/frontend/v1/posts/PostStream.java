@@ -56,7 +56,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private final FrontendLoop loop;
   private final CommandLane commands;
   private final Acknowledgements acknowledgements = new Acknowledgements();
-  private final Runnable acknowledge = this::acknowledge;
+  private final Runnable acknowledge = () -> guard(this::acknowledge);
   private String author;
   private long writer;
   private Preferences defaults = Preferences.getDefaultInstance();
@@ -78,7 +78,10 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     super(userNames, client);
     this.personal = personal;
     this.loop = loop;
-    this.commands = services.commands(client.caller(), client.host(), Destination.COMMUNITY, this);
+    this.commands =
+        services
+            .commands(client.caller(), client.host(), Destination.COMMUNITY, this)
+            .ownedBy(client);
     services.budget().addStream();
     request(1);
   }
@@ -101,7 +104,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
         () ->
             enter(
                 new NamedUser("opening.author", author),
-                account -> personal.read(author, this::isPending, this::open)));
+                account -> personal.read(author, this, this::open)));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.personal.AlertIndex;
@@ -114,13 +115,16 @@ final class Broadcasts {
     services.ask(
         Reader.HOST,
         Queries.recordOwners(RecordKind.POST_ALERT),
-        isOn,
+        Requester.essential(isOn),
         owners -> resume(owners.iterator(), Priority.AUDIENCE));
   }
 
   private void readMembers(GroupRef group, int from) {
     services.ask(
-        Reader.HOST, Queries.members(group, from, SLICE), isOn, page -> onMembers(group, page));
+        Reader.HOST,
+        Queries.members(group, from, SLICE),
+        Requester.essential(isOn),
+        page -> onMembers(group, page));
   }
 
   private void onMembers(GroupRef group, GroupMembersReply page) {

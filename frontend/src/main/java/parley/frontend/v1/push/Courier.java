@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
+import parley.frontend.error.Requester;
 import parley.frontend.push.Answer;
 import parley.frontend.push.ClusterPushKey;
 import parley.frontend.push.Endpoint;
@@ -76,20 +77,22 @@ final class Courier {
   }
 
   /** Makes one attempt, and continues when the phone has learned the answer. */
-  void send(Recipient recipient, Ring ring, Runnable then) {
-    inFlight++;
+  void send(Requester round, Recipient recipient, Ring ring, Runnable then) {
     reachability.onAttempt(service(recipient), time.nowMs());
     Runnable go =
-        () ->
-            client.send(
-                request(recipient, ring),
-                answer -> loop.execute(() -> onAnswer(recipient, ring, answer, then)));
+        () -> {
+          client.send(
+              request(recipient, ring),
+              answer ->
+                  loop.execute(() -> round.guard(() -> onAnswer(recipient, ring, answer, then))));
+          inFlight++;
+        };
     long subscribedIndex = recipient.subscribed().index();
     if (key.isPresent() && subscribedIndex <= keyReadIndex) {
       go.run();
     } else {
       readCommunity(
-          Math.max(subscribedIndex, services.timeline().appliedIndex()), view -> go.run());
+          Math.max(subscribedIndex, services.timeline().appliedIndex()), view -> round.guard(go));
     }
   }
 
@@ -107,7 +110,7 @@ final class Courier {
           view.pushKey().ifPresent(present -> remember(present, asOfIndex));
           then.accept(view);
         };
-    services.ask(Reader.HOST, Queries.community(ByteString.EMPTY), () -> true, found);
+    services.ask(Reader.HOST, Queries.community(ByteString.EMPTY), Requester.essential(), found);
   }
 
   private void remember(Command.SetPushKey present, long asOfIndex) {

@@ -240,7 +240,7 @@ final class Round implements PendingCall {
       Recipient recipient = ready.getFirst();
       Optional<Ring> next = recipient.phone().next();
       if (next.isPresent() && isReady(recipient)) {
-        tools.courier().send(recipient, next.get(), this::sendNext);
+        tools.courier().send(this, recipient, next.get(), this::sendNext);
         return;
       } else if (next.isEmpty()) {
         againMs = Math.min(againMs, recipient.phone().farewellMs());
@@ -276,7 +276,7 @@ final class Round implements PendingCall {
     return caller;
   }
 
-  /** A replica has refused the user, who was suspended or deleted during the round. */
+  /** Skips the news, for example because the user was suspended or deleted during the round. */
   @Override
   public void fail(Status status) {
     LOG.debug("the news of {} cannot be read: {}", user, status);

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import parley.frontend.background.LogReplay;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
@@ -123,7 +124,7 @@ final class Shift {
     services
         .reads()
         .whenCurrent(
-            () -> isOn,
+            Requester.essential(() -> isOn),
             () -> {
               announcedIndex = appliedIndex();
               courier.readCommunity(appliedIndex(), view -> onMark(view.reply().getPushedIndex()));
@@ -138,7 +139,8 @@ final class Shift {
   private void readSubscribers(int from) {
     UsersRequest.Builder which =
         UsersRequest.newBuilder().setWithPush(true).setFrom(from).setLimit(USERS_AT_ONCE);
-    services.ask(Reader.HOST, Queries.users(which), () -> isOn, this::onSubscribers);
+    services.ask(
+        Reader.HOST, Queries.users(which), Requester.essential(() -> isOn), this::onSubscribers);
   }
 
   private void onSubscribers(UsersReply page) {
@@ -221,7 +223,9 @@ final class Shift {
         && queue.nextPriority().filter(this::admit).isPresent()) {
       Subscriber next = queue.take();
       rounds++;
-      personal.read(next.name, () -> isOn, rules -> beginRound(next, rules));
+      Requester round =
+          Requester.of(() -> isOn, why -> onRoundEnded(next, new Round.Rest(Phone.NEVER, false)));
+      round.guard(() -> personal.read(next.name, round, rules -> beginRound(next, rules)));
     }
   }
 

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.error.Requester;
 import parley.frontend.i18n.Language;
 import parley.frontend.push.PushMessage;
 import parley.frontend.replicas.PrivateAccount;
@@ -58,7 +59,7 @@ public record UnreadNews(
   public void read(Query query, CompletableFuture<Found> result) {
     personal.read(
         query.user,
-        () -> !result.isDone(),
+        Requester.of(result),
         rules -> new Search(this, query, rules.language(), result).begin());
   }
 
@@ -186,7 +187,7 @@ public record UnreadNews(
           .withGroups();
     }
 
-    /** The member has lost access, for example by a suspension during the search. */
+    /** Finds nothing, for example because the member was suspended during the search. */
     @Override
     public void fail(Status status) {
       LOG.debug("The notifications of '{}' can't be read: {}", query.user, status);

@@ -12,6 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
+import parley.frontend.error.Bugs;
+import parley.frontend.error.Requester;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
@@ -100,8 +102,8 @@ public final class RetentionWorker implements PrimaryRole.Work {
         }
       } catch (StatusRuntimeException e) {
         LOG.warn("Retention can't use the log, and will retry: {}", e.getMessage());
-      } catch (RuntimeException e) {
-        LOG.error("Retention has failed, and will be retried", e);
+      } catch (RuntimeException | StackOverflowError e) {
+        Bugs.report("A step of retention", e);
       }
     }
 
@@ -217,7 +219,10 @@ public final class RetentionWorker implements PrimaryRole.Work {
                 }
               };
           for (Entry entry : entries) {
-            host.services().backgroundCommands(entry.group(), collect).add(entry.command());
+            host.services()
+                .backgroundCommands(entry.group(), collect)
+                .ownedBy(Requester.of(result))
+                .add(entry.command());
           }
         });
   }

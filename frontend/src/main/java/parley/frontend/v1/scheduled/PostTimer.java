@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Bugs;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 
@@ -100,8 +101,8 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
       return task.run(host);
     } catch (StatusRuntimeException e) {
       LOG.warn("The post timer can't use the log, and will retry: {}", e.getMessage());
-    } catch (RuntimeException e) {
-      LOG.error("{} has failed, and will be retried", task, e);
+    } catch (RuntimeException | StackOverflowError e) {
+      Bugs.report(task.toString(), e);
     }
     return Map.of(task, host.nowMs() + RETRY_MS);
   }

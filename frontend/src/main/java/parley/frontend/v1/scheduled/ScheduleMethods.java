@@ -187,9 +187,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
         new PostReferences.Origin(
             pending.value().getHost(), pending.destination().group(), call.caller()::proves);
     CommandLane.Found found =
-        call.await(
-            then ->
-                call.services().references().of(origin).find(List.of(post), call::isPending, then));
+        call.await(then -> call.services().references().of(origin).find(List.of(post), call, then));
     if (found.denial().isPresent()) {
       throw PostingRights.refusal("", found.denial().get());
     }

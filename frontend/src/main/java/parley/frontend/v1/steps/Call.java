@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import parley.frontend.call.Principal;
 import parley.frontend.call.Steps;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.Coroutine;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
@@ -51,7 +51,7 @@ public final class Call implements PendingCall, Steps {
   private final UnaryCall<?, ?> unary;
   private final Coroutine coroutine;
   private boolean isStarted;
-  private boolean isAborted;
+  private boolean isUnwinding;
   private int conflicts;
 
   /** The result for which the handler has last waited. */
@@ -60,7 +60,7 @@ public final class Call implements PendingCall, Steps {
   Call(UnaryCall<?, ?> unary, Consumer<Call> handler) {
     this.services = unary.services();
     this.unary = unary;
-    this.coroutine = new Coroutine(self -> run(handler));
+    this.coroutine = new Coroutine(self -> guard(() -> run(handler)));
   }
 
   void start() {
@@ -70,8 +70,8 @@ public final class Call implements PendingCall, Steps {
     }
   }
 
-  void abort() {
-    isAborted = true;
+  void unwind() {
+    isUnwinding = true;
     if (isStarted) {
       coroutine.resume();
     }
@@ -123,8 +123,8 @@ public final class Call implements PendingCall, Steps {
   }
 
   @Override
-  public <T> T step(BiConsumer<BooleanSupplier, Consumer<T>> start) {
-    return await(then -> start.accept(this::isPending, then));
+  public <T> T step(BiConsumer<Requester, Consumer<T>> start) {
+    return await(then -> start.accept(this, then));
   }
 
   @Override
@@ -391,12 +391,17 @@ public final class Call implements PendingCall, Steps {
 
   @Override
   public boolean isPending() {
-    return !isAborted && unary.isPending();
+    return !isUnwinding && unary.isPending();
   }
 
   @Override
   public Principal caller() {
     return unary.caller();
+  }
+
+  @Override
+  public void abort(Status why) {
+    unary.abort(why);
   }
 
   @Override

@@ -36,7 +36,7 @@ public final class Handlers implements AutoCloseable {
 
   /**
    * Runs a handler when its pool has a thread. Ends the call if the queue is full, or if the
-   * handler throws an {@link ApiError}.
+   * handler throws.
    */
   public void run(UnaryCall<?, ?> unary, Message request, boolean isRead, Consumer<Call> handler) {
     if (!unary.isPending()) {
@@ -58,7 +58,7 @@ public final class Handlers implements AutoCloseable {
     Runnable release =
         () -> {
           if (open.remove(call)) {
-            call.abort();
+            call.unwind();
             pool.release(task);
           }
         };
@@ -83,6 +83,6 @@ public final class Handlers implements AutoCloseable {
   /** Frees all threads. Call it after the loop has ended. */
   @Override
   public void close() {
-    open.forEach(Call::abort);
+    open.forEach(Call::unwind);
   }
 }

@@ -88,7 +88,7 @@ public abstract class OpeningStream<Q extends Message, R>
    * It must send nothing while it {@link #isInDoubt}, and gets {@link #onReady} afterwards.
    */
   protected final void endWithToken() {
-    userStream.needToken(this::onReady);
+    userStream.needToken(() -> guard(this::onReady));
   }
 
   /** See {@link AccessControl.UserStream#isInDoubt}. */
@@ -138,17 +138,9 @@ public abstract class OpeningStream<Q extends Message, R>
     become(State.FINDING_USER);
     firstNanos = services.platform().nanoTime();
     if (services.openCalls().add(this)) {
-      userNames.find(this, first, this::begin);
+      userNames.find(this, first, this::onFirst);
     } else {
       end(OpenCalls.TOO_MANY);
-    }
-  }
-
-  private void begin(Q first) {
-    try {
-      onFirst(first);
-    } catch (InvalidInput e) {
-      fail(e);
     }
   }
 
@@ -212,6 +204,11 @@ public abstract class OpeningStream<Q extends Message, R>
   @Override
   public final Principal caller() {
     return client.caller();
+  }
+
+  @Override
+  public final void abort(Status why) {
+    client.abort(why);
   }
 
   @Override

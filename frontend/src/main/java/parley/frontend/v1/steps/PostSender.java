@@ -57,7 +57,7 @@ public final class PostSender {
       return;
     }
     services.fairRateLimit().takePost(command.user(), call.address());
-    underWay++;
+
     OutcomeListener counted =
         new OutcomeListener() {
           @Override
@@ -73,7 +73,8 @@ public final class PostSender {
           }
         };
     CommandLane lane = services.commands(call.caller(), call.host(), to, 0, defaults, counted);
-    lane.add(command);
+    underWay++;
     call.onGone(() -> underWay -= call.withdraw(lane));
+    lane.ownedBy(call).add(command);
   }
 }

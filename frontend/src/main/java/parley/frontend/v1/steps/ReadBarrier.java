@@ -45,7 +45,7 @@ public final class ReadBarrier {
         .access()
         .find(
             user.name(),
-            call::isPending,
+            call,
             privateAccount -> then.run(),
             () -> call.fail(CallError.noUser(user)));
   }
@@ -64,7 +64,7 @@ public final class ReadBarrier {
         .access()
         .read(
             user.name(),
-            call::isPending,
+            call,
             privateAccount -> {
               if (call.services().access().admits(call.caller(), user.name(), privateAccount)) {
                 then.accept(privateAccount);

@@ -55,16 +55,7 @@ public final class Rpc<F> {
                   call,
                   sent,
                   request ->
-                      ReadBarrier.whenKnown(call, format, () -> answer(call, request, handler))));
-    }
-
-    private static <Q, R> void answer(
-        UnaryCall<Q, R> call, Q request, BiConsumer<UnaryCall<Q, R>, Q> handler) {
-      try {
-        handler.accept(call, request);
-      } catch (ApiError e) {
-        call.fail(e);
-      }
+                      ReadBarrier.whenKnown(call, format, () -> handler.accept(call, request))));
     }
   }
 

@@ -82,7 +82,7 @@ public record TalkReader(PersonalRulesCache personal) {
 
   /** Runs a query with the user's messages. Ends the call instead, unless it is proven. */
   <T> Query<T> ifProven(PendingCall call, NamedUser user, PrivateAccount account, Query<T> query) {
-    return Query.<Reader>step((isWanted, then) -> ifProven(call, user, account, then))
+    return Query.<Reader>step((requester, then) -> ifProven(call, user, account, then))
         .flatMap(proven -> query.as(reader -> proven));
   }
 

@@ -241,13 +241,18 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   @Override
+  public void onDeliveryFailed(RuntimeException why) {
+    onThrown(why);
+  }
+
+  @Override
   public void onUserRemoved() {
     fail(CallError.noUser(user));
   }
 
   @Override
   public void onRecordChanged(RecordKind kind, long key) {
-    filters.onRecordChanged(kind, key);
+    guard(() -> filters.onRecordChanged(kind, key));
   }
 
   /** Sends the number of unread notifications as soon as the client can take it. */
@@ -326,7 +331,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private void readFollowees(long index) {
     services.readFollowees(
         readerAs(user.name()),
-        this::isPending,
+        this,
         followees -> open(followees, index),
         () -> fail(CallError.noUser(user)));
   }
@@ -338,7 +343,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     become(State.OPEN);
     subscription = fanout().subscribeFrom(index, followees, selection, this);
     send(HomeTimelineMessages.cursor(cluster(), index));
-    unregister = openWatches.add(user.name(), fanout().blocksOf(subscription), this::tick);
+    unregister =
+        openWatches.add(user.name(), fanout().blocksOf(subscription), () -> guard(this::tick));
     if (wanted.getWithFilters()) {
       filters.start(user.name());
     }

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Pacer;
 import parley.frontend.replicas.Query;
@@ -43,7 +44,7 @@ import parley.proto.v1.Post;
  * IDLE → COUNTING → PAUSING
  *
  * IDLE      becomes COUNTING  when the first home timeline opens, or something changes
- * COUNTING  becomes PAUSING   when a replica has answered
+ * COUNTING  becomes PAUSING   when a replica has answered, or the count has failed
  * PAUSING   becomes IDLE      after a second, and COUNTING at once if something has changed
  * </pre>
  */
@@ -263,9 +264,15 @@ public final class Inboxes implements NoticeListener, AccessListener {
       state = State.COUNTING;
       counting.add(this);
       changed = false;
+      // After a failure, the streams keep their old count until the next change.
+      Requester job = Requester.of(this::isWanted, why -> pause());
+      job.guard(() -> read(job));
+    }
+
+    private void read(Requester job) {
       personal.read(
           owner.user(),
-          this::isWanted,
+          job,
           rules -> {
             if (owner.withPostAlerts()) {
               alerts.put(this, rules);
@@ -276,7 +283,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
             services.ask(
                 Reader.of(owner.user(), () -> {}),
                 UnreadCount.read(services, owner, rules).and(talks, Map::entry),
-                this::isWanted,
+                job,
                 both -> onCounted(both.getKey(), both.getValue()));
           });
     }
@@ -286,7 +293,6 @@ public final class Inboxes implements NoticeListener, AccessListener {
     }
 
     private void onCounted(UnreadCount.Unread unread, int unreadTalks) {
-      counting.remove(this);
       LongStream keys =
           unread.postings().stream()
               .flatMapToLong(
@@ -303,6 +309,11 @@ public final class Inboxes implements NoticeListener, AccessListener {
         hasReadTalk = false;
         watches.forEach(watch -> watch.deliverInbox(message));
       }
+      pause();
+    }
+
+    private void pause() {
+      counting.remove(this);
       state = State.PAUSING;
       loop.after(PAUSE_MS, this::goOn);
     }

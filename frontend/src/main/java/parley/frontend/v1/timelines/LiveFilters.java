@@ -81,7 +81,7 @@ final class LiveFilters {
   private void load() {
     if (!isLoading) {
       isLoading = true;
-      personal.read(user.orElseThrow(), watch::isPending, this::onLoaded);
+      personal.read(user.orElseThrow(), watch, this::onLoaded);
     }
   }
 
