@@ -488,9 +488,37 @@ public final class LocalCluster implements AutoCloseable {
     return kept ? Optional.of(folder.path()) : Optional.empty();
   }
 
+  /**
+   * Ends all processes.
+   *
+   * @throws IllegalStateException if a frontend has logged a bug, which thus fails each experiment
+   */
   @Override
   public void close() {
-    cleanUp();
+    try {
+      requireNoBugs();
+    } finally {
+      cleanUp();
+      removeShutdownHook();
+    }
+  }
+
+  private synchronized void requireNoBugs() {
+    if (closed) {
+      return;
+    }
+    List<String> bugs =
+        hosts()
+            .mapToObj(host -> LoggedBugs.in(log(ProcessKind.FRONTEND, host)))
+            .flatMap(List::stream)
+            .toList();
+    if (!bugs.isEmpty()) {
+      throw new IllegalStateException(
+          "frontends have logged %d bugs; the first is in %s".formatted(bugs.size(), bugs.get(0)));
+    }
+  }
+
+  private void removeShutdownHook() {
     try {
       Runtime.getRuntime().removeShutdownHook(cleanUpAtExit);
     } catch (IllegalStateException exitingAlready) {

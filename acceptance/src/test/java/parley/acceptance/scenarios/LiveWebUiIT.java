@@ -1,6 +1,7 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,9 @@ class LiveWebUiIT implements Operated {
     replace("app.js", "import './added.js';", "");
     assertThat(send(request(1, "/")).statusCode()).isEqualTo(200);
     assertThat(send(request(1, "/%2E%2E/outside.js")).statusCode()).isEqualTo(404);
+    assertThatThrownBy(hosts::close)
+        .as("the broken import is a bug")
+        .hasMessageContaining("An HTTP request has failed");
   }
 
   private void replace(String path, String pattern, String replacement) throws IOException {
