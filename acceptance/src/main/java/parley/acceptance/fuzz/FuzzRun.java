@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -13,7 +14,12 @@ import parley.acceptance.cluster.ServiceProcess;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.common.config.HostFolder;
+import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.SetStandingRequest;
+import parley.proto.v1.Standing;
 
 /**
  * Lets hostile clients loose on running hosts for a while. It finds processes that end, faults that
@@ -21,6 +27,9 @@ import parley.common.config.ProcessKind;
  */
 public final class FuzzRun {
   private static final int CALLS_PER_POST = 20;
+
+  /** Random calls soon sign an account out, or delete it. */
+  private static final int ROUNDS_PER_ACCOUNT = 10;
 
   /** More than the processes' flags allow, with some room for the JVM itself. */
   private static final long RESIDENT_KIB_MAX = 900 << 10;
@@ -30,7 +39,17 @@ public final class FuzzRun {
   private final LocalCluster hosts;
   private final long seed;
   private final List<String> faults = new ArrayList<>();
-  private String told = "";
+  private final List<String> told = new ArrayList<>();
+
+  private enum Role {
+    STRANGERS,
+    MEMBERS,
+    ADMINISTRATORS;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** Prepares a run. The same seed draws the same, but the answers of hosts may differ. */
   public FuzzRun(LocalCluster hosts, long seed) {
@@ -38,30 +57,78 @@ public final class FuzzRun {
     this.seed = seed;
   }
 
-  /** Runs while all hosts serve, and returns one line for each fault. */
+  /**
+   * Calls as strangers, members and administrators, for a third of the time each, and returns one
+   * line for each fault. Administrators may change or delete anything, so the hosts are of no use
+   * afterwards.
+   */
   public List<String> run(Duration duration) throws IOException, InterruptedException {
+    return run(List.of(Role.values()), duration);
+  }
+
+  /**
+   * Does the same without signing in, which leaves the community's settings and accounts intact.
+   */
+  public List<String> runAsStrangers(Duration duration) throws IOException, InterruptedException {
+    return run(List.of(Role.STRANGERS), duration);
+  }
+
+  private List<String> run(List<Role> roles, Duration duration)
+      throws IOException, InterruptedException {
     List<ServiceProcess> before = hosts.processes();
     String bystander = "bystander" + seed;
     String token = signUp(bystander, "a secret of " + seed);
-    try (HostileClients strangers = new HostileClients(hosts, seed)) {
-      long end = System.nanoTime() + duration.toNanos();
+    try (HostileClients clients = new HostileClients(hosts, seed)) {
       long last = 0;
-      for (int post = 0; System.nanoTime() - end < 0 && faults.isEmpty(); post++) {
-        for (int call = 0; call < CALLS_PER_POST; call++) {
-          strangers.act();
+      for (Role role : roles) {
+        long end = System.nanoTime() + duration.toNanos() / roles.size();
+        for (int round = 0; System.nanoTime() - end < 0 && faults.isEmpty(); round++) {
+          if (role != Role.STRANGERS && round % ROUNDS_PER_ACCOUNT == 0) {
+            signIn(clients, role, role.label() + round);
+          }
+          for (int call = 0; call < CALLS_PER_POST; call++) {
+            clients.act();
+          }
+          // Administrators may shut the bystander out. New accounts then show that the hosts serve.
+          if (role != Role.ADMINISTRATORS) {
+            last = post(bystander, token, 1 + round % LocalCluster.COUNT, last);
+          }
         }
-        last = post(bystander, token, 1 + post % LocalCluster.COUNT, last);
+        told.add(role.label() + ": " + clients.takeCounts());
       }
-      told = strangers.told();
-      strangers.failures().forEach((what, how) -> faults.add(what + ": " + how));
+      clients.failures().forEach((what, how) -> faults.add(what + ": " + how));
     }
     judge(before);
     return faults;
   }
 
+  /** Creates an account as the operator, which works whatever administrators have set. */
+  private void signIn(HostileClients clients, Role role, String name)
+      throws IOException, InterruptedException {
+    String key = OperatorKey.read(HostFolder.of(hosts.data(1), 1)).key();
+    String password = "a secret of " + name;
+    try (ParleyClient operator =
+        ParleyClient.connect(
+            hosts.frontend(1).toString(), ClientOptions.DEFAULT.withOperatorKey(key))) {
+      ParleyClient.await(operator.accounts().create(name, password));
+      if (role == Role.ADMINISTRATORS) {
+        ParleyClient.await(
+            operator.call(
+                ParleyGrpc.getSetStandingMethod(),
+                SetStandingRequest.newBuilder()
+                    .setName(name)
+                    .setStanding(Standing.ADMINISTRATOR)
+                    .build()));
+      }
+      clients.actAs(name, ParleyClient.await(operator.accounts().signIn(name, password, "here")));
+    } catch (ParleyException e) {
+      faults.add("%s could not sign in: %s".formatted(name, e));
+    }
+  }
+
   /** Says how many calls there were. */
   public String told() {
-    return told;
+    return String.join("; ", told);
   }
 
   /** Creates an account. Without a password, hostile clients could use the name. */

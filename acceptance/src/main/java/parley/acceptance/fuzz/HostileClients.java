@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -98,6 +98,9 @@ final class HostileClients implements AutoCloseable {
   private ZooKeeper zooKeeper;
   private long calls;
 
+  /** Empty for strangers. */
+  private String token = "";
+
   /** The seed draws everything but the answers. */
   HostileClients(LocalCluster hosts, long seed) throws IOException {
     this.hosts = hosts;
@@ -105,9 +108,17 @@ final class HostileClients implements AutoCloseable {
     this.draw = new MessageGenerator(seed);
   }
 
-  /** Says how many calls there were, and how many messages came back. */
-  String told() {
-    return "%,d calls, %,d answers".formatted(calls, answers.get());
+  /** Says how many calls and answers there were since the last time. */
+  String takeCounts() {
+    String counts = "%,d calls, %,d answers".formatted(calls, answers.getAndSet(0));
+    calls = 0;
+    return counts;
+  }
+
+  /** Sends this user's token from now on, and mostly the user's name. */
+  void actAs(String user, String newToken) {
+    token = newToken;
+    draw.actAs(user);
   }
 
   /** Returns what a host could not cope with: the last such error of each method. */
@@ -136,7 +147,7 @@ final class HostileClients implements AutoCloseable {
     if (connection != null) {
       connection.shutdownNow();
     }
-    boolean isPublic = !draw.oneIn(3);
+    boolean isPublic = !token.isEmpty() || !draw.oneIn(3);
     service = draw.any(isPublic ? PUBLIC : INTERNAL);
     ServerAddress address = any(isPublic ? hosts::frontend : hosts::timelineService);
     connection =
@@ -157,10 +168,11 @@ final class HostileClients implements AutoCloseable {
             method.toBuilder(RawBytes.AS_THEY_ARE, RawBytes.AS_THEY_ARE).build(),
             CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS));
     Metadata headers = new Metadata();
-    if (draw.oneIn(3)) {
+    if (!token.isEmpty() || draw.oneIn(3)) {
       headers.put(
           Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-          "Bearer " + draw.text().replaceAll("[^ -~]", "?"));
+          "Bearer " + (token.isEmpty() ? draw.text().replaceAll("[^ -~]", "?") : token));
+      headers.put(Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER), "groups");
     }
     call.start(
         new ClientCall.Listener<>() {
@@ -215,10 +227,10 @@ final class HostileClients implements AutoCloseable {
     return draw.oneIn(10) ? text : URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private static String fill(String template, String gap, Supplier<String> text) {
+  private static String fill(String template, String gap, UnaryOperator<String> text) {
     return Pattern.compile(gap)
         .matcher(template)
-        .replaceAll(found -> Matcher.quoteReplacement(text.get()));
+        .replaceAll(found -> Matcher.quoteReplacement(text.apply(found.group())));
   }
 
   private void speakHttp() {
@@ -235,7 +247,11 @@ final class HostileClients implements AutoCloseable {
   private byte[] request() {
     String[] route = draw.any(vocabulary.routes()).split(" ");
     String method = route.length == 1 ? "GET" : route[0];
-    String path = fill(route[route.length - 1], "\\{\\w+}", () -> escaped(draw.text()));
+    String path =
+        fill(
+            route[route.length - 1],
+            "\\{\\w+}",
+            gap -> escaped(draw.textFor(gap.substring(1, gap.length() - 1))));
     List<String> names = draw.any(vocabulary.names());
     List<String> form = new ArrayList<>();
     List<String> json = new ArrayList<>();
@@ -251,11 +267,16 @@ final class HostileClients implements AutoCloseable {
       }
     }
     for (int i = draw.below(4); i > 0; i--) {
-      headers.add(fill(draw.any(HEADERS), "\\*", draw::text));
+      headers.add(fill(draw.any(HEADERS), "\\*", gap -> draw.text()));
     }
     boolean isQuery = draw.oneIn(2);
     String fields = String.join("&", form);
     String body = isQuery ? "" : draw.oneIn(2) ? "{" + String.join(",", json) + "}" : fields;
+    if (!token.isEmpty()) {
+      headers.add("Authorization: Bearer " + token);
+      headers.add(
+          "Content-Type: application/" + (body.startsWith("{") ? "json" : "x-www-form-urlencoded"));
+    }
     byte[] content = body.getBytes(StandardCharsets.UTF_8);
     if (!draw.oneIn(10)) {
       headers.add("Content-Length: " + content.length);

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +34,14 @@ final class MessageGenerator {
               Stream.of(SHORT_TEXTS.split("[|]")), Stream.of("x".repeat(64), "é".repeat(2_100)))
           .toList();
 
+  private static final Set<String> ACTOR_FIELDS =
+      Set.of("user", "author", "follower", "viewer", "name", "username");
+
   private final Random random;
   private final List<String> learnt = new ArrayList<>(TEXTS);
+
+  /** Empty for strangers. */
+  private volatile String actor = "";
 
   MessageGenerator(long seed) {
     random = new Random(seed);
@@ -54,6 +61,20 @@ final class MessageGenerator {
 
   synchronized String text() {
     return learnt.get(random.nextInt(learnt.size()));
+  }
+
+  void actAs(String user) {
+    actor = user;
+    learn(user);
+  }
+
+  /** Draws a field's text. Most calls pass their access check only in the caller's own name. */
+  String textFor(String field) {
+    return namesActor(field) && !oneIn(5) ? actor : text();
+  }
+
+  private boolean namesActor(String field) {
+    return !actor.isEmpty() && ACTOR_FIELDS.contains(field);
   }
 
   /** Remembers the values in an answer. */
@@ -84,8 +105,10 @@ final class MessageGenerator {
 
   private Message message(Message kind, int depth) {
     Message.Builder message = kind.newBuilderForType();
+    // Among many random fields, one is nearly always invalid.
+    boolean isSparse = !actor.isEmpty() && oneIn(2);
     for (FieldDescriptor field : kind.getDescriptorForType().getFields()) {
-      if (depth == DEPTH_MAX || oneIn(4)) {
+      if (depth == DEPTH_MAX || (isSparse ? !namesActor(field.getName()) && !oneIn(3) : oneIn(4))) {
         continue;
       }
       if (field.isRepeated()) {
@@ -106,7 +129,7 @@ final class MessageGenerator {
       case BOOLEAN -> oneIn(2);
       case FLOAT -> (float) number();
       case DOUBLE -> (double) number();
-      case STRING -> text();
+      case STRING -> textFor(field.getName());
       case BYTE_STRING ->
           ByteString.copyFrom(oneIn(2) ? bytes(64) : text().getBytes(StandardCharsets.UTF_8));
       case ENUM -> any(field.getEnumType().getValues());

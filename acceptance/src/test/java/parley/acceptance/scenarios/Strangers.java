@@ -23,7 +23,7 @@ interface Strangers extends Scenario {
   default void whateverStrangersSendNothingEndsAndOthersAreServed() throws Exception {
     int seed = Integer.getInteger("seed", 1);
     System.out.println("strangers: seed " + seed);
-    assertThat(new FuzzRun(hosts(), seed).run(Duration.ofSeconds(4))).isEmpty();
+    assertThat(new FuzzRun(hosts(), seed).runAsStrangers(Duration.ofSeconds(4))).isEmpty();
     PATIENCE.await("all hosts serve", hosts()::serving);
   }
 
