@@ -92,6 +92,7 @@ $sign_in}
 In another terminal:
   scripts/parley shell alice
   scripts/parley status --watch
+  scripts/parley backup --conf ${conf#"$home"/} --data ${data#"$home"/} --host ${hosts[0]} FILE
 Ctrl-C here stops all three hosts; their data stays in $data.
 END
 # Waits for a signal without a process such as sleep: nothing ever arrives in this pipe.

@@ -24,6 +24,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import parley.common.terminal.FileProblem;
 import parley.log.EntryCodec;
 import parley.log.MalformedEntries;
 import parley.proto.store.BackupHeader;
@@ -160,6 +161,9 @@ final class BackupFile {
                     to.onSlots(slots);
                   }),
           out);
+    } catch (IOException e) {
+      throw new IOException(
+          "the backup in %s is incomplete: %s".formatted(name, FileProblem.words(e)), e);
     }
     return requireConsistent(summary.build(header));
   }

@@ -76,7 +76,7 @@ public final class LogDownload implements AutoCloseable {
       operatorKey = OperatorKey.read(folder).key();
     } catch (IOException e) {
       throw new IOException(
-          "only who operates a host may copy its data, and there is no operator's key for you in %s: call this on the host, as the user whom it runs as, and name its data folder with --data"
+          "only who operates a host may copy its data, and there is no operator's key for you in %s: call this on the host, as the user whom it runs as, and name its data folder with --data and its configuration with --conf"
               .formatted(folder.run()),
           e);
     }

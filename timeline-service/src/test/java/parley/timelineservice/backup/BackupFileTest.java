@@ -159,6 +159,13 @@ class BackupFileTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Test
+  void failedWriteToADeviceNamesIt() throws IOException {
+    BackupFile full = new BackupFile(Path.of("/dev/full"));
+    assertThatThrownBy(() -> full.write(BackupHeader.getDefaultInstance(), to -> {}))
+        .hasMessageStartingWith("the backup in /dev/full is incomplete: ");
+  }
+
   private static Picture picture(int number) {
     String name = PictureFolder.nameOf(new byte[] {(byte) number});
     return new Picture(0, ByteString.fromHex(name), 1, 1, "a cat", 1);
