@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 25;
+  public static final int FORMAT = 26;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -122,6 +122,12 @@ public final class EntryCodec {
 
   /** Adds reply, quote and message policies, closed threads, and the community's {@link Asset}s. */
   public static final int POLICY_FORMAT = 25;
+
+  /**
+   * The first format that erases each {@link SignUpPart} by itself. It changes no entry, but keeps
+   * out older hosts, which could not finish such an erasure after a crash.
+   */
+  public static final int ERASURE_FORMAT = 26;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;
@@ -314,6 +320,11 @@ public final class EntryCodec {
    */
   public static byte[] withoutTexts(byte[] bytes, TextChoice removed) {
     return ErasableText.erase(bytes, MarkedField::isErasable, removed);
+  }
+
+  /** Does the same for one part of some sign-ups. */
+  public static byte[] withoutPart(byte[] bytes, SignUpPart part, TextChoice removed) {
+    return ErasableText.erase(bytes, part::has, removed);
   }
 
   /**

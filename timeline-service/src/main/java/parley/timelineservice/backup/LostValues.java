@@ -2,6 +2,7 @@ package parley.timelineservice.backup;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.Iterables;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +68,10 @@ record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn) {
     /** Lets the deleted posts of an author share one object. */
     private final Map<Value, Value> ofAuthors = new HashMap<>();
 
+    // The erased parts of sign-ups, by user. Each has its own explanation, in any log format.
+    private final Map<String, Value> firstProfiles = new HashMap<>();
+    private final Map<String, Value> firstPasswords = new HashMap<>();
+
     Finder(SocialGraph graph) {
       this.graph = graph;
     }
@@ -79,6 +84,11 @@ record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn) {
         if (slot.results().get(at) instanceof Result.Executed executed
             && executed.index() != 0
             && !(command instanceof Command.Post || command instanceof Command.AddPicture)) {
+          if (command instanceof Command.CreateUser create) {
+            noteSignUp(create, restored);
+            continue;
+          }
+          explainSignUp(command);
           List<String> fields = EntryCodec.erasedFields(batch, bounds[at], bounds[at + 1]);
           long index = command instanceof Command.EditPost edit ? edit.index() : executed.index();
           if (fields.isEmpty()) {
@@ -92,6 +102,29 @@ record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn) {
         if (change instanceof Change.TextRemoved text) {
           unexplained.remove(text.index());
         }
+      }
+    }
+
+    private void noteSignUp(Command.CreateUser create, boolean restored) {
+      String name = create.name();
+      if (isErased(create.profile().displayName() + create.profile().about())) {
+        firstProfiles.put(name, new Value(name, SocialGraph.UNKNOWN, "profile", false));
+      }
+      if (isErased(create.password())) {
+        firstPasswords.put(name, new Value(name, SocialGraph.UNKNOWN, "password", !restored));
+      }
+    }
+
+    private static boolean isErased(String text) {
+      return !EntryCodec.unlessErased(text).equals(text);
+    }
+
+    private void explainSignUp(Command command) {
+      if (command instanceof Command.SetProfile || command instanceof Command.RemoveUser) {
+        firstProfiles.remove(command.user());
+      }
+      if (command instanceof Command.SetPassword || command instanceof Command.RemoveUser) {
+        firstPasswords.remove(command.user());
       }
     }
 
@@ -109,7 +142,6 @@ record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn) {
     private static String kindOf(Command command) {
       String name =
           switch (command.commandCase()) {
-            case CREATE_USER -> "first password and profile";
             case ADD_TOKEN -> "device name";
             case ADD_LINKS -> "invitation labels";
             case SET_ASSET -> "logo or notice";
@@ -123,7 +155,8 @@ record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn) {
     LostValues finish() {
       SortedMap<String, Set<String>> byOwner = new TreeMap<>();
       boolean isTorn = false;
-      for (Value value : unexplained.values()) {
+      for (Value value :
+          Iterables.concat(unexplained.values(), firstProfiles.values(), firstPasswords.values())) {
         if (value.author() == SocialGraph.UNKNOWN || graph.isThere(value.author())) {
           byOwner.computeIfAbsent(value.owner(), first -> new TreeSet<>()).add(value.kind());
           isTorn |= value.isTorn();

@@ -5,6 +5,7 @@ import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Outcome;
+import parley.log.SignUpPart;
 
 /**
  * One change of the state. Storage writes the changes of each applied slot (R9). At a start, a
@@ -44,6 +45,8 @@ public sealed interface Change {
     void on(PostEdited edited) throws E;
 
     void on(TextRemoved text) throws E;
+
+    void on(SignUpPartReplaced replaced) throws E;
 
     void on(PicturesHidden pictures) throws E;
 
@@ -195,6 +198,17 @@ public sealed interface Change {
    * reaction, a push subscription, a report, a reason to join, an invitation or an account.
    */
   record TextRemoved(long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /**
+   * An account keeps only the other part of the sign-up at this index, so storage erases this one.
+   * It is no element of the state: the account's indexes tell which parts are in force.
+   */
+  record SignUpPartReplaced(long index, SignUpPart part) implements Change {
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {
       handler.on(this);

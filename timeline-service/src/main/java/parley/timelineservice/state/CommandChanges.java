@@ -14,6 +14,7 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
+import parley.log.SignUpPart;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
@@ -710,12 +711,27 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (needless.contains(before.profileIndex())) {
       changes.add(new Change.PicturesHidden(before.profileIndex()));
     }
+    if (format >= EntryCodec.ERASURE_FORMAT) {
+      changes.addAll(replacedSignUpPart(before, after));
+    }
     before.tokens().stream()
         .map(given -> given.token().id())
         .distinct()
         .filter(token -> !after.hasToken(token))
         .forEach(token -> changes.addAll(unsubscribed(graph.name(user), token)));
     return changes;
+  }
+
+  /** Only a sign-up gives a profile and a password the same index. It has no picture. */
+  private static List<Change> replacedSignUpPart(Account before, Account after) {
+    long signUp = before.profileIndex();
+    boolean keepsProfile = after.profileIndex() == signUp;
+    boolean keepsPassword = after.passwordIndex() == signUp;
+    if (signUp == 0 || signUp != before.passwordIndex() || keepsProfile == keepsPassword) {
+      return List.of();
+    }
+    SignUpPart part = keepsProfile ? SignUpPart.PASSWORD : SignUpPart.PROFILE;
+    return List.of(new Change.SignUpPartReplaced(signUp, part));
   }
 
   @Override

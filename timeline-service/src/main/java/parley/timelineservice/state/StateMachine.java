@@ -371,6 +371,11 @@ public final class StateMachine implements StateSink {
     }
 
     @Override
+    public void on(Change.SignUpPartReplaced replaced) {
+      // The account has changed already, and only storage has the old texts.
+    }
+
+    @Override
     public void on(Change.PicturesHidden pictures) {
       // Only storage keeps pictures.
     }

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import parley.log.SignUpPart;
 import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
@@ -41,10 +43,19 @@ final class RecentSlots {
   }
 
   /** Erases the texts of the command at this index, if it is here. */
-  synchronized void erase(long index) {
+  void erase(long index) {
+    replace(index, slot -> slot.withoutTexts(index));
+  }
+
+  /** Does the same for one part of a sign-up. */
+  void erase(long index, SignUpPart part) {
+    replace(index, slot -> slot.withoutPart(index, part));
+  }
+
+  private synchronized void replace(long index, UnaryOperator<EffectiveSlot> erasure) {
     Long firstIndex = byFirstIndex.floorKey(index);
     if (firstIndex != null) {
-      byFirstIndex.computeIfPresent(firstIndex, (first, slot) -> slot.withoutTexts(index));
+      byFirstIndex.computeIfPresent(firstIndex, (first, slot) -> erasure.apply(slot));
     }
   }
 

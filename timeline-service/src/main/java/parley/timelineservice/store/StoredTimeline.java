@@ -462,6 +462,12 @@ public final class StoredTimeline implements TimelineReads {
   /** Must precede the transaction that stores the effects of this slot. */
   void beforeStoring(AppliedSlot slot) {
     erasingSlot = slot.slot();
+    for (Change change : slot.changes()) {
+      // No removal hides this part from readers, so memory loses it when the disk does.
+      if (change instanceof Change.SignUpPartReplaced signUp) {
+        recent.erase(signUp.index(), signUp.part());
+      }
+    }
   }
 
   @Override

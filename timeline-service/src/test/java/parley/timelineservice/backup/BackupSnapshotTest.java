@@ -235,7 +235,13 @@ class BackupSnapshotTest {
                     .contains(one.kind()));
     StringWriter report = new StringWriter();
     lost.report(new PrintWriter(report));
-    assertThat(report.toString()).contains("  user1: password\n").doesNotContain("ann");
+    assertThat(report.toString())
+        .contains(
+            "  user0: password, profile\n",
+            "  user1: password\n",
+            "  user4: password\n",
+            "  user5: profile\n")
+        .doesNotContain("ann");
     assertThat(backup.write(NEW, logOf(source)).lost().byOwner()).isEmpty();
   }
 
@@ -278,6 +284,9 @@ class BackupSnapshotTest {
   void memberWhoTypesZerosFailsNoBackup() throws IOException {
     commit("set_profile { name: 'ann' about: '\\0' }");
     commit("post { author: 'ann' text: '\\0' }");
+    commit("create_user { name: 'bob' about: '\\0' password: 'old' }");
+    commit("set_password { name: 'bob' password: 'new' }");
+    source.store();
 
     assertThat(backup.write(NEW, logOf(source)).lost().isTorn()).isFalse();
   }

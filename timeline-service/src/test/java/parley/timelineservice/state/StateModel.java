@@ -25,6 +25,7 @@ public final class StateModel {
           || change instanceof Change.OutcomeForgotten
           || change instanceof Change.WriterForgotten
           || change instanceof Change.ReactionForgotten
+          || change instanceof Change.SignUpPartReplaced
           || change instanceof Change.PicturesHidden)) {
         elements.add(change);
       }

@@ -7,8 +7,8 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
-import parley.log.EntryCodec;
 import parley.log.MalformedEntries;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.StorageFailure;
@@ -172,18 +172,18 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * Overwrites the texts of some posts. This is durable after the next {@link #force}. A crash
-   * before that may leave the extent half written. It must then be erased again, with the same
-   * posts, before anybody reads it.
+   * Overwrites some texts. This is durable after the next {@link #force}. A crash before that may
+   * leave the extent half written. It must then be erased again, in the same way, before anybody
+   * reads it.
    *
    * @param sum the checksum of the entries that will be left
    */
-  void erase(Extent extent, EntryCodec.TextChoice posts, int sum) throws IOException {
+  void erase(Extent extent, UnaryOperator<byte[]> withoutTexts, int sum) throws IOException {
     lock.writeLock().lock();
     try {
       byte[] entries = new byte[extent.length()];
       readAll(extent, 0).position(SUM).get(entries);
-      byte[] left = EntryCodec.withoutTexts(entries, posts);
+      byte[] left = withoutTexts.apply(entries);
       if (sum(left) != sum) {
         throw damage.found(extent.at());
       }

@@ -5,6 +5,7 @@ import java.util.Map;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.SignUpPart;
 
 /**
  * The commands of one slot that took effect (R13), at least one. {@code entries} is an encoded
@@ -37,6 +38,12 @@ public record EffectiveSlot(long slot, long firstIndex, int count, byte[] entrie
   /** Returns the same slot without the texts of one command. */
   public EffectiveSlot withoutTexts(long index) {
     byte[] left = EntryCodec.withoutTexts(entries, (at, user) -> firstIndex + at == index);
+    return new EffectiveSlot(slot, firstIndex, count, left);
+  }
+
+  /** Returns the same slot without one part of a sign-up. */
+  public EffectiveSlot withoutPart(long index, SignUpPart part) {
+    byte[] left = EntryCodec.withoutPart(entries, part, (at, user) -> firstIndex + at == index);
     return new EffectiveSlot(slot, firstIndex, count, left);
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.PostingKind;
@@ -127,28 +128,28 @@ final class Eraser {
    */
   void erase(List<AppliedSlot> applied, long appliedIndex) throws SQLException {
     slotByErasedIndex.clear();
-    Map<Long, Set<Integer>> positions = new TreeMap<>();
+    Map<Long, Set<Integer>> targets = new TreeMap<>();
     Set<Long> removed = new HashSet<>();
     for (AppliedSlot slot : applied) {
       if (!slot.ineffective().isEmpty()) {
-        positions.computeIfAbsent(slot.slot(), s -> new HashSet<>()).addAll(slot.ineffective());
+        targets.computeIfAbsent(slot.slot(), s -> new HashSet<>()).addAll(slot.ineffective());
       }
       List<String> hiddenPictures = new ArrayList<>();
       for (Change change : slot.changes()) {
         if (change instanceof Change.TextRemoved text) {
           putText.setLong(1, text.index());
           putText.addBatch();
-          addPosition(text.index(), positions);
+          addPosition(text.index(), targets);
           removed.add(text.index());
-          addNewestEdit(text.index(), positions, removed);
+          addNewestEdit(text.index(), targets, removed);
         } else if (change instanceof Change.PostEdited edited) {
           long post = edited.edit().index();
           hiddenPictures.addAll(pictures.leftOutBy(edited.edit()));
-          Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, positions, removed);
+          Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, targets, removed);
           edits.add(
-              edited.index(),
-              post,
-              before.isPresent() ? before.get() : addPosition(post, positions));
+              edited.index(), post, before.isPresent() ? before.get() : addPosition(post, targets));
+        } else if (change instanceof Change.SignUpPartReplaced signUp) {
+          addTarget(signUp.index(), at -> LogTable.target(at, signUp.part()), targets);
         } else if (change instanceof Change.PicturesHidden hidden) {
           hiddenPictures.addAll(pictures.at(hidden.index()));
         } else if (change instanceof Change.UserRemoved user) {
@@ -161,16 +162,16 @@ final class Eraser {
     putText.executeBatch();
     if (isUnfinished()) {
       try {
-        addSomeOfUsers(positions, appliedIndex, removed);
+        addSomeOfUsers(targets, appliedIndex, removed);
         pictures.addAsked(appliedIndex, removed);
       } catch (TimelineReads.Incomplete e) {
         // A file of the posting index is damaged. These texts are erased once it is rebuilt.
       }
     }
     for (long upload : pictures.gone().uploads()) {
-      addPosition(upload, positions);
+      addPosition(upload, targets);
     }
-    for (Map.Entry<Long, Set<Integer>> slot : positions.entrySet()) {
+    for (Map.Entry<Long, Set<Integer>> slot : targets.entrySet()) {
       if (!log.erase(slot.getKey(), slot.getValue())) {
         leaveUnerased(slot.getKey());
       }
@@ -188,8 +189,8 @@ final class Eraser {
     indexes.clear();
   }
 
-  private void addSomeOfUsers(
-      Map<Long, Set<Integer>> positions, long appliedIndex, Set<Long> removed) throws SQLException {
+  private void addSomeOfUsers(Map<Long, Set<Integer>> targets, long appliedIndex, Set<Long> removed)
+      throws SQLException {
     int more = OF_USERS_AT_ONCE;
     while (more > 0 && !unfinished.isEmpty()) {
       Unfinished user = unfinished.element();
@@ -200,7 +201,7 @@ final class Eraser {
       pictures.addUploads(uploads, appliedIndex, removed);
       unfinished.remove();
       for (long index : indexes) {
-        addPosition(index, positions);
+        addPosition(index, targets);
       }
       Unfinished left = new Unfinished(user.user(), indexes.size() < more ? 0 : indexes.get(0));
       put(left);
@@ -237,23 +238,28 @@ final class Eraser {
 
   /** Erases the text of a post's newest edit, if there is one, and returns its place. */
   private Optional<SlotsTable.EntryPosition> addNewestEdit(
-      long post, Map<Long, Set<Integer>> positions, Set<Long> removed) throws SQLException {
+      long post, Map<Long, Set<Integer>> targets, Set<Long> removed) throws SQLException {
     long edit = edits.newestIndex(post);
     if (edit == 0) {
       return Optional.empty();
     }
     removed.add(edit);
     replaced.add(edit);
-    return Optional.of(addPosition(edit, positions));
+    return Optional.of(addPosition(edit, targets));
   }
 
-  private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions)
+  private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> targets)
       throws SQLException {
+    return addTarget(index, IntUnaryOperator.identity(), targets);
+  }
+
+  private SlotsTable.EntryPosition addTarget(
+      long index, IntUnaryOperator targetAt, Map<Long, Set<Integer>> targets) throws SQLException {
     SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
     slotByErasedIndex.put(index, entryPosition.slot());
-    positions
+    targets
         .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())
-        .add(entryPosition.position());
+        .add(targetAt.applyAsInt(entryPosition.position()));
     return entryPosition;
   }
 }

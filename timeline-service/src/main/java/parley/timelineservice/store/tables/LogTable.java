@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import parley.log.EntryCodec;
+import parley.log.SignUpPart;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
@@ -35,13 +36,22 @@ final class LogTable {
   /** So many full batches take 8 MB. */
   private static final int COMMITTED_PAGE_ROWS = 32;
 
+  // Table erasures stores these flags above a position, from EntryCodec.ERASURE_FORMAT on.
+  private static final int ONLY_PROFILE = 1 << 29;
+  private static final int ONLY_PASSWORD = 1 << 30;
+
   /**
    * An extent to overwrite.
    *
-   * @param posts positions of the posts that lose their texts; null to overwrite everything
+   * @param targets the position of each command that loses all its texts, and a {@link
+   *     LogTable#target} for each that loses a part; null to overwrite everything
    * @param sum the checksum of the entries that are left
    */
-  record Erasure(BatchFile.Extent extent, Set<Integer> posts, int sum) {}
+  record Erasure(BatchFile.Extent extent, Set<Integer> targets, int sum) {
+    void eraseTexts(BatchFile file) throws IOException {
+      file.erase(extent, entries -> without(entries, targets), sum);
+    }
+  }
 
   private final Connection connection;
   private final BatchFile file;
@@ -120,22 +130,41 @@ final class LogTable {
   }
 
   /**
-   * Plans to erase the texts of these posts, if they are there. Called at most once per slot and
-   * transaction.
+   * Plans to erase the texts of these {@link Erasure#targets}, if they are there. Called at most
+   * once per slot and transaction.
    *
    * @return false if the batch is damaged, so that the texts stay
    */
-  boolean erase(long slot, Set<Integer> positions) throws SQLException {
+  boolean erase(long slot, Set<Integer> targets) throws SQLException {
     BatchFile.Extent extent = find(slot);
     byte[] entries = file.damage().skipping(() -> file.read(extent)).orElse(null);
     if (entries == null) {
       return false;
     }
-    byte[] left = EntryCodec.withoutTexts(entries, (at, author) -> positions.contains(at));
+    byte[] left = without(entries, targets);
     if (BatchFile.sum(left) != BatchFile.sum(entries)) {
-      plan(new Erasure(extent, positions, BatchFile.sum(left)));
+      plan(new Erasure(extent, targets, BatchFile.sum(left)));
     }
     return true;
+  }
+
+  /** Returns the number that stands for one part of the sign-up at a position. */
+  static int target(int position, SignUpPart part) {
+    return switch (part) {
+      case PROFILE -> position | ONLY_PROFILE;
+      case PASSWORD -> position | ONLY_PASSWORD;
+    };
+  }
+
+  private static byte[] without(byte[] entries, Set<Integer> targets) {
+    byte[] left = EntryCodec.withoutTexts(entries, (at, user) -> targets.contains(at));
+    for (SignUpPart part : SignUpPart.values()) {
+      // Most erasures have no part, and need no further pass over the batch.
+      if (targets.stream().anyMatch(one -> (one & target(0, part)) != 0)) {
+        left = EntryCodec.withoutPart(left, part, (at, user) -> targets.contains(target(at, part)));
+      }
+    }
+    return left;
   }
 
   private void plan(Erasure erasure) throws SQLException {
@@ -143,7 +172,7 @@ final class LogTable {
     putErasure.setLong(1, erasure.extent().at());
     putErasure.setInt(2, erasure.extent().length());
     putErasure.setObject(
-        3, erasure.posts() == null ? null : erasure.posts().toArray(Integer[]::new));
+        3, erasure.targets() == null ? null : erasure.targets().toArray(Integer[]::new));
     putErasure.setInt(4, erasure.sum());
     putErasure.addBatch();
   }
@@ -182,11 +211,11 @@ final class LogTable {
   /** Overwrites extents durably. The repair of a damaged batch repeats its erasures. */
   static void carryOut(List<Erasure> erasures, BatchFile file) throws IOException {
     for (Erasure erasure : erasures) {
-      if (erasure.posts() == null) {
+      if (erasure.targets() == null) {
         file.erase(erasure.extent());
       } else {
         try {
-          file.erase(erasure.extent(), (at, author) -> erasure.posts().contains(at), erasure.sum());
+          erasure.eraseTexts(file);
         } catch (StorageFailure e) {
           file.damage().requireTolerated(e);
         }

@@ -134,9 +134,8 @@ public final class Salvage {
   private void finishErasures(BatchFile entries) throws SQLException, IOException {
     for (LogTable.Erasure erasure : LogTable.pendingErasures(connection)) {
       try {
-        if (erasure.posts() != null) {
-          entries.erase(
-              erasure.extent(), (at, user) -> erasure.posts().contains(at), erasure.sum());
+        if (erasure.targets() != null) {
+          erasure.eraseTexts(entries);
         }
       } catch (RuntimeException e) {
         log.warn(

@@ -229,6 +229,11 @@ final class StateTables {
     }
 
     @Override
+    public void on(Change.SignUpPartReplaced replaced) {
+      // The eraser stores it.
+    }
+
+    @Override
     public void on(Change.PicturesHidden pictures) {
       // The eraser stores it.
     }
