@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.RecordKind;
@@ -130,6 +131,11 @@ final class HistoryQuery {
             request.getList() == 0 ? settings.tags() : Set.of(),
             sources());
     TimelineReads.Found found = reads.posts(wanted);
+    if (request.hasGroup() && found.posts().isEmpty() && Deed.isHost(request.getCaller())) {
+      // A frontend deletes a group once it finds no post. Nobody could then delete a post that a
+      // repair brings back. Any damage counts, because a rebuilt index lacks the unreadable posts.
+      reads.requireUndamaged();
+    }
     return page.flatMap(details -> details.answer(found, request.getOldest()))
         .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX));
   }

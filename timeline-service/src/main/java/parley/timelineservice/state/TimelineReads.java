@@ -190,6 +190,9 @@ public interface TimelineReads {
    */
   record SearchStatus(long lag, String notice) {}
 
+  /** Throws if {@link #posts} may have left out posts of a damaged batch. */
+  default void requireUndamaged() {}
+
   /** Returns the state of the search index. Never blocks. */
   default SearchStatus searchStatus() {
     return new SearchStatus(appliedIndex(), "");

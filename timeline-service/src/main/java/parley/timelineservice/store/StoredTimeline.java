@@ -105,6 +105,11 @@ public final class StoredTimeline implements TimelineReads {
     return database.damage();
   }
 
+  @Override
+  public void requireUndamaged() {
+    damage().requireNone();
+  }
+
   private SearchIndexer.StoredLog storedLog() {
     ReplicaRow row = database.stored();
     return new SearchIndexer.StoredLog(

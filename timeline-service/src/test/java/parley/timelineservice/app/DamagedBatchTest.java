@@ -22,10 +22,14 @@ import parley.common.config.HostFolder;
 import parley.common.config.RepairNotes;
 import parley.log.Command;
 import parley.log.DamagedBatch;
+import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Picture;
+import parley.proto.store.HistoryRequest;
 import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
@@ -141,6 +145,54 @@ class DamagedBatchTest {
       assertThatThrownBy(() -> replica.reads.posts(TimelineReads.Selection.newest(ann, fragile, 1)))
           .hasCauseInstanceOf(DamagedBatch.class);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void groupWithADamagedPostDoesNotLookEmptyToItsDeletion(boolean hasIndexes) throws IOException {
+    GroupRef group = new GroupRef(3, "choir");
+    long intact;
+    try (TestReplica replica = start()) {
+      commit(replica, new Command.CreateGroup("ann", group.name(), "", "", true, 1));
+      replica.commit(Deed.NONE, group, post("ann", "brittle"));
+      intact = replica.commit(Deed.NONE, group, post("ann", "intact")).firstIndex();
+      replica.store();
+      backup = replica.storage.committed(1, Integer.MAX_VALUE);
+    }
+    damage("brittle");
+    if (!hasIndexes) {
+      file().deleteDerived();
+    }
+    try (TestReplica replica = start()) {
+      assertThat(countPosts(replica, group, "(host 1)")).isOne();
+      replica.commit(Deed.NONE, group, new Command.RemovePost("ann", intact));
+      replica.store();
+
+      assertThat(countPosts(replica, group, "ann")).isZero();
+      assertThatThrownBy(() -> countPosts(replica, group, "(host 1)"))
+          .hasCauseInstanceOf(DamagedBatch.class);
+    }
+
+    repair();
+    try (TestReplica replica = start()) {
+      assertThat(countPosts(replica, group, "(host 1)")).isOne();
+      replica.commit(Deed.NONE, group, new Command.RemovePost("ann", intact - 1));
+      replica.store();
+      assertThat(countPosts(replica, group, "(host 1)")).isZero();
+    }
+    assertThat(Files.readString(entries(), ISO_8859_1)).doesNotContain("brittle");
+  }
+
+  private static int countPosts(TestReplica replica, GroupRef group, String caller) {
+    HistoryRequest newest =
+        HistoryRequest.newBuilder()
+            .setCaller(caller)
+            .setWithGroups(true)
+            .setGroup(group.id())
+            .setUpToIndex(replica.reads.appliedIndex())
+            .setLimit(500)
+            .build();
+    return new TimelineQueries(1, replica.reads).history(newest).getPostsCount();
   }
 
   @Test

@@ -61,6 +61,13 @@ public final class LogDamage {
     return !byOffset.isEmpty();
   }
 
+  /** Fails as a read of a damaged batch does, if any read has met one since the start. */
+  public synchronized void requireNone() {
+    if (isFound()) {
+      throw found(byOffset.keySet().iterator().next());
+    }
+  }
+
   /** Notes the batch at this offset, and returns the failure for its reader. */
   synchronized StorageFailure found(long offset) {
     String where = "%s is damaged at byte %d".formatted(BatchFile.NAME, offset);
