@@ -23,14 +23,21 @@ public final class StorageFailure extends RuntimeException {
     this(what, null);
   }
 
-  /** Reports the same damage as its cause. */
+  /** Reports the same damage as the nearest such failure among its causes. */
   public StorageFailure(String what, Throwable cause) {
-    this(cause instanceof StorageFailure known ? known.damage : Damage.NONE, what, cause);
+    this(damageOf(cause), what, cause);
   }
 
   public StorageFailure(Damage damage, String what, Throwable cause) {
     super(what, cause);
     this.damage = damage;
+  }
+
+  private static Damage damageOf(Throwable cause) {
+    if (cause == null) {
+      return Damage.NONE;
+    }
+    return cause instanceof StorageFailure known ? known.damage : damageOf(cause.getCause());
   }
 
   /** Reports {@link Damage#STATE}. The message has no advice, which depends on the cluster. */

@@ -22,7 +22,8 @@ import parley.timelineservice.store.files.Folder;
  * match, H2 reads zeros in place of the footer. It then goes back to the chunk before, which was
  * synced before this one began.
  *
- * <p>H2 reads footers only when it opens a file.
+ * <p>H2 reads footers only when it opens a file. Most chunks then hold only history, and are {@link
+ * H2DeferredChunks verified at their first use}.
  *
  * <p>A chunk may reuse space that the chunk before it has freed. So that chunk is synced first. H2
  * itself leaves this out when it writes a large transaction in parts.
@@ -62,6 +63,8 @@ final class H2ChecksumFile extends FileBaseDefault {
   /** The newest whole chunk that H2 has read. H2 looks for it when it opens the file. */
   private H2FileHeader.Named newest;
 
+  private final H2DeferredChunks deferred = new H2DeferredChunks();
+
   private boolean writing;
 
   /** Whether a chunk was written since the last sync. */
@@ -83,18 +86,25 @@ final class H2ChecksumFile extends FileBaseDefault {
   public int read(ByteBuffer into, long position) throws IOException {
     int start = into.position();
     int count = file.read(into, position);
-    if (count == FOOTER && (position + FOOTER) % BLOCK == 0) {
-      Footer footer = footer(into, into.position());
-      if (footer != null) {
-        long chunkAt = position + FOOTER - footer.length();
-        if (!isWhole(chunkAt, footer)) {
-          into.put(start, new byte[FOOTER]);
-        } else if (newest == null || newest.version() < footer.version()) {
-          newest = footer.named(chunkAt);
-        }
-      }
+    Footer footer =
+        count == FOOTER && (position + FOOTER) % BLOCK == 0 ? footer(into, into.position()) : null;
+    if (footer == null) {
+      deferred.onRead(position);
+    } else if (!accepts(position + FOOTER - footer.length(), footer)) {
+      into.put(start, new byte[FOOTER]);
     }
     return count;
+  }
+
+  private boolean accepts(long chunkAt, Footer footer) throws IOException {
+    boolean isSynced = footer.version() < header.syncedVersion();
+    if (!deferred.onFooter(chunkAt, footer.length(), isSynced, () -> isWhole(chunkAt, footer))) {
+      return false;
+    }
+    if (newest == null || newest.version() < footer.version()) {
+      newest = footer.named(chunkAt);
+    }
+    return true;
   }
 
   @Override
@@ -126,6 +136,7 @@ final class H2ChecksumFile extends FileBaseDefault {
     }
     int start = from.position();
     from.put(start + footer.sumAt(), sum(new CRC32C(), from.slice(start, length), footer.sumAt()));
+    deferred.onWrite(position, length);
     Folder.writeAll(file, from, position);
     header.name(footer.named(position));
     unsynced = true;
@@ -147,7 +158,7 @@ final class H2ChecksumFile extends FileBaseDefault {
             text.group(1), Long.parseLong(text.group(3), 16), length, length - FOOTER + text.end());
   }
 
-  /** Reads in pieces, because a start checks all chunks, and some have many megabytes. */
+  /** Reads in pieces, because some chunks have many megabytes. */
   private boolean isWhole(long position, Footer footer) throws IOException {
     if (position < 0) {
       return false;

@@ -45,8 +45,27 @@ final class H2FileHeader {
 
   private int nextCopy;
 
+  /** Negative until it is read. */
+  private long syncedVersion = -1;
+
   H2FileHeader(FileChannel file) {
     this.file = file;
+  }
+
+  /**
+   * Returns a version below which all chunks were synced when the file was opened; 0 if a copy is
+   * torn.
+   */
+  long syncedVersion() throws IOException {
+    if (syncedVersion < 0) {
+      syncedVersion = Math.min(versionIn(0), versionIn(1));
+    }
+    return syncedVersion;
+  }
+
+  private long versionIn(int copy) throws IOException {
+    TreeMap<String, String> read = read(copy);
+    return read == null ? 0 : Long.parseLong(read.getOrDefault("version", "0"), 16);
   }
 
   /**
