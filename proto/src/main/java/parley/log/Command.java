@@ -256,6 +256,11 @@ public sealed interface Command {
       this(name, profile, password, ByteString.EMPTY, List.of(), timeMs);
     }
 
+    /** Creates the command with only what an account keeps of it. */
+    public CreateUser(String name, Profile profile, String password, Identity identity) {
+      this(name, profile, password, ByteString.EMPTY, List.of(), identity, 0);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -124,8 +124,8 @@ public final class EntryCodec {
   public static final int POLICY_FORMAT = 25;
 
   /**
-   * The first format that erases each {@link SignUpPart} by itself. It changes no entry, but keeps
-   * out older hosts, which could not finish such an erasure after a crash.
+   * The first format that erases each {@link SignUpPart} by itself, and counts no outdated renewal
+   * as a removed text. Replicas pack their tables of deletions and edits from it on.
    */
   public static final int ERASURE_FORMAT = 26;
 

@@ -88,7 +88,7 @@ final class HistoryQuery {
     if (!visibility.knows(user)) {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
-    return posts(Optional.of(authors())).setHasPassword(graph.account(user).isProtected());
+    return posts(Optional.of(authors())).setHasPassword(graph.packedAccount(user).isProtected());
   }
 
   /** Only a host has a role under a user's id, which names that user's followers-only threads. */

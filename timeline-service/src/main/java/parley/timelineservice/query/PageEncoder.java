@@ -9,7 +9,7 @@ import parley.log.More;
 import parley.log.Standing;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
-import parley.timelineservice.state.Account;
+import parley.timelineservice.state.PackedAccount;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
@@ -37,7 +37,8 @@ final class PageEncoder {
   record EncodedPost(int[] authors, List<String> addressed, More more, ByteString bytes) {}
 
   private record EncodedProfile(
-      Account account,
+      long profileIndex,
+      long passwordIndex,
       int followers,
       int followees,
       int posts,
@@ -92,15 +93,16 @@ final class PageEncoder {
   ByteString profile(int id, long lastPost, Visibility visibility) {
     SocialGraph graph = reads.graph();
     SocialGraph.User user = graph.user(id);
-    Account account = graph.account(id);
-    int postCount = graph.posts(id);
+    PackedAccount account = graph.packedAccount(id);
+    int postCount = reads.postCount(id);
     Standing standing = visibility.standing(id);
     boolean staff = graph.community().isStaff(user.name());
     boolean locked = graph.community().locks().isLocked(user.name());
     long shownPost = visibility.mayRead(user.name()) ? lastPost : 0;
     EncodedProfile known = profiles.getIfPresent(id);
     if (known != null
-        && known.account == account
+        && known.profileIndex == account.profileIndex()
+        && known.passwordIndex == account.passwordIndex()
         && known.followers == user.followers()
         && known.followees == user.followees()
         && known.posts == postCount
@@ -121,7 +123,8 @@ final class PageEncoder {
     profiles.put(
         id,
         new EncodedProfile(
-            account,
+            account.profileIndex(),
+            account.passwordIndex(),
             user.followers(),
             user.followees(),
             postCount,

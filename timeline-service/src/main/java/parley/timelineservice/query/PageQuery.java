@@ -129,7 +129,7 @@ final class PageQuery {
       addProfiles(actors);
     }
     if (request.getIsOwn()) {
-      reply.setReadIndex(graph.account(graph.id(request.getViewer())).read().timeline());
+      reply.setReadIndex(graph.packedAccount(graph.id(request.getViewer())).read().timeline());
     }
     return reply.setHasDetails(true).setHasRelated(request.getWithRelated());
   }

@@ -55,8 +55,8 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
   private Profile.Builder profile(int id, int viewer) {
     SocialGraph graph = reads.graph();
     SocialGraph.User user = graph.user(id);
-    return ReplyCodec.toProto(id, user, graph.account(id))
-        .setPosts(graph.posts(id))
+    return ReplyCodec.toProto(id, user, graph.packedAccount(id))
+        .setPosts(reads.postCount(id))
         .setStaff(graph.community().isStaff(user.name()))
         .setFollowedByViewer(graph.follows(viewer, id))
         .setFollowsViewer(graph.follows(id, viewer))

@@ -17,6 +17,7 @@ import parley.proto.store.SetSecondFactors;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Invitations;
+import parley.timelineservice.state.PackedAccount;
 import parley.timelineservice.state.SecondFactors;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
@@ -81,21 +82,22 @@ final class ReplyCodec {
   }
 
   /** Converts the public facts of a user. Leaves out those that depend on a viewer. */
-  static Profile.Builder toProto(int id, SocialGraph.User user, Account account) {
+  static Profile.Builder toProto(int id, SocialGraph.User user, PackedAccount account) {
+    Command.Profile texts = account.profile();
     Profile.Builder profile =
         Profile.newBuilder()
             .setId(id)
             .setName(user.name())
-            .setDisplayName(EntryCodec.unlessErased(account.profile().displayName()))
-            .setAbout(EntryCodec.unlessErased(account.profile().about()))
-            .setDetails(account.profile().details().encode())
+            .setDisplayName(EntryCodec.unlessErased(texts.displayName()))
+            .setAbout(EntryCodec.unlessErased(texts.about()))
+            .setDetails(texts.details().encode())
             .setProfileIndex(account.profileIndex())
             .setHasPassword(account.isProtected())
             .setSingleSignOn(account.isLinked())
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
             .setFollowees(user.followees());
-    Picture picture = account.profile().picture();
+    Picture picture = texts.picture();
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }
 

@@ -305,7 +305,7 @@ public final class TimelineQueries {
     return reply
         .setUser(user)
         .setMore(count < found.ids().length)
-        .setHasPassword(graph.account(user).isProtected())
+        .setHasPassword(graph.packedAccount(user).isProtected())
         .build();
   }
 

@@ -198,7 +198,8 @@ final class UsersQuery {
       within(graph.candidates(query));
       require(
           id ->
-              query.test(graph.name(id)) || query.test(graph.account(id).profile().displayName()));
+              query.test(graph.name(id))
+                  || query.test(graph.packedAccount(id).profile().displayName()));
     }
   }
 

@@ -12,7 +12,6 @@ import java.util.function.LongConsumer;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Identity;
-import parley.log.Picture;
 import parley.log.TokenDigest;
 
 /**
@@ -41,15 +40,6 @@ public record Account(
 
   /** The most tokens of a user. One more ends another. */
   static final int TOKENS_MAX = 20;
-
-  // Approximate sizes in a JVM with compressed pointers, without the texts.
-  private static final int ACCOUNT_BYTES = 90;
-  private static final int READ_MARKS_BYTES = 40;
-  private static final int TOKEN_BYTES = 158;
-  private static final int IDENTITY_BYTES = 150;
-  private static final int SESSION_BYTES = 136;
-  private static final int PICTURE_BYTES = 120;
-  private static final int TEXT_BYTES = 44;
 
   public Account {
     tokens = List.copyOf(tokens);
@@ -130,16 +120,6 @@ public record Account(
     return withTokens(left);
   }
 
-  /** Has no stream, because every write asks. */
-  boolean hasTokenAt(long index) {
-    for (GivenToken token : tokens) {
-      if (token.index() == index) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   Optional<Command.Token> tokenAt(long index) {
     return tokens.stream().filter(it -> it.index() == index).map(GivenToken::token).findFirst();
   }
@@ -191,50 +171,7 @@ public record Account(
   /** Returns the indexes of the commands whose texts are in this account. */
   public SortedSet<Long> sources() {
     NavigableSet<Long> sources = new TreeSet<>();
-    forEachSource(sources::add);
+    PackedAccount.Header.of(this).forEachSource(sources::add);
     return sources;
-  }
-
-  /** Passes on the same indexes, in any order and perhaps twice. */
-  void forEachSource(LongConsumer source) {
-    if (profileIndex != 0) {
-      source.accept(profileIndex);
-    }
-    if (passwordIndex != 0) {
-      source.accept(passwordIndex);
-    }
-    tokens.forEach(token -> token.forEachSource(source));
-  }
-
-  boolean isNone() {
-    return passwordIndex == 0 && equals(NONE);
-  }
-
-  /** Returns about how much memory this account takes. */
-  int bytes() {
-    int bytes = ACCOUNT_BYTES + bytes(password) + bytes(profile.displayName());
-    bytes += bytes(profile.about()) + bytes(profile.picture());
-    bytes += (read.equals(ReadMarks.NONE) ? 0 : READ_MARKS_BYTES);
-    bytes += isLinked() ? IDENTITY_BYTES : 0;
-    for (GivenToken token : tokens) {
-      bytes += TOKEN_BYTES + bytes(token.token().device());
-      bytes += token.token().hasSession() ? SESSION_BYTES : 0;
-    }
-    return bytes;
-  }
-
-  private static int bytes(Picture picture) {
-    return picture.isNone() ? 0 : PICTURE_BYTES + bytes(picture.about());
-  }
-
-  private static int bytes(String text) {
-    if (text.isEmpty()) {
-      return 0;
-    }
-    boolean wide = false;
-    for (int i = 0; i < text.length() && !wide; i++) {
-      wide = text.charAt(i) > 0xFF;
-    }
-    return TEXT_BYTES + text.length() * (wide ? 2 : 1);
   }
 }

@@ -707,6 +707,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.add(new Change.AccountStands(user, after));
     SortedSet<Long> needless = before.sources();
     needless.removeAll(after.sources());
+    if (format >= EntryCodec.ERASURE_FORMAT) {
+      // A renewal has no text, and each start would have to read its removal.
+      before.tokens().forEach(given -> needless.remove(given.renewalIndex()));
+    }
     needless.forEach(source -> changes.add(new Change.TextRemoved(source)));
     if (needless.contains(before.profileIndex())) {
       changes.add(new Change.PicturesHidden(before.profileIndex()));

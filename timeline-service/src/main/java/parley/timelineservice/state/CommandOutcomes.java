@@ -412,7 +412,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   public Outcome of(Command.SetProfile set) {
     boolean isCurrent =
         set.replaces() == Command.SetProfile.ANY
-            || set.replaces() == graph.account(graph.id(set.name())).profileIndex();
+            || set.replaces() == graph.packedAccount(graph.id(set.name())).profileIndex();
     return ofUser(set.name(), isCurrent, Outcome.OUT_OF_SEQUENCE);
   }
 
@@ -426,7 +426,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       return Outcome.IDENTITY_TAKEN;
     }
     // A frontend may have verified the old password just before the account was linked.
-    if (graph.account(graph.id(set.name())).isLinked() && !set.hasLink() && !set.byOperator()) {
+    if (graph.packedAccount(graph.id(set.name())).isLinked()
+        && !set.hasLink()
+        && !set.byOperator()) {
       return Outcome.ALREADY_LINKED;
     }
     Account account = graph.account(graph.id(set.name()));
@@ -474,7 +476,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (!isProtected(set.name())) {
       return ofUser(set.name(), false, Outcome.NOT_PROVEN);
     }
-    if (graph.account(graph.id(set.name())).isLinked()) {
+    if (graph.packedAccount(graph.id(set.name())).isLinked()) {
       return Outcome.ALREADY_LINKED;
     }
     return set.replaces() == community.secondFactors().indexOf(set.name())
@@ -677,7 +679,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   private boolean isProtected(String user) {
-    return graph.account(graph.id(user)).isProtected();
+    return graph.packedAccount(graph.id(user)).isProtected();
   }
 
   /**

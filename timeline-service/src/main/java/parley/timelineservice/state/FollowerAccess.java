@@ -25,7 +25,7 @@ record FollowerAccess(SocialGraph graph) {
   }
 
   private boolean mayTakePart(int user) {
-    return graph.account(user).isProtected()
+    return graph.packedAccount(user).isProtected()
         && graph.community().standing(graph.name(user)).isMember();
   }
 

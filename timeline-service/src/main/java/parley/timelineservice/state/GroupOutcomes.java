@@ -159,7 +159,7 @@ final class GroupOutcomes {
 
   private Outcome admission(Command.SetMembership set) {
     int user = graph.id(set.member());
-    if (!graph.account(user).isProtected()
+    if (!graph.packedAccount(user).isProtected()
         || graph.community().standing(set.member()) == Standing.WAITING
         || graph.community().parts(entry.sender(), set.member())) {
       return Outcome.INVALID_USER;

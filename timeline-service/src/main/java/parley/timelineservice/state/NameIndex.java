@@ -13,8 +13,8 @@ import parley.log.TextFolding;
  * one to three characters, and one word holds the same bit of 64 filters. It may propose too many,
  * but never misses a match.
  *
- * <p>The replica's loop changes it. Readers take no lock: a change never clears a bit that the new
- * names need, and readers see all changes up to the applied index that they have read.
+ * <p>Any thread may change it. Readers take no lock: a change never clears a bit that the new names
+ * need, and readers see all changes up to the applied index that they have read.
  */
 final class NameIndex {
 
@@ -37,12 +37,12 @@ final class NameIndex {
   private volatile long[][] segments = {};
 
   /** Adds a name to those of an id. */
-  void add(int id, String name) {
+  synchronized void add(int id, String name) {
     mark(TextFolding.fold(name), segmentOf(id), id % SEGMENT_IDS / Long.SIZE, ROW_STRIDE, 1L << id);
   }
 
   /** Replaces all names of an id. */
-  void replace(int id, String name, String displayName) {
+  synchronized void replace(int id, String name, String displayName) {
     long[] filter = filter(List.of(TextFolding.fold(name), TextFolding.fold(displayName)));
     long[] segment = segmentOf(id);
     for (int bit = 0; bit < FILTER_BITS; bit++) {

@@ -31,7 +31,7 @@ final class Permissions {
     long token = entry.precondition().token();
     boolean isAuthenticated =
         entry.authenticated()
-            && (token == 0 || graph.account(graph.id(entry.sender())).hasTokenAt(token));
+            && (token == 0 || graph.packedAccount(graph.id(entry.sender())).hasTokenAt(token));
     return entry.deed().isNone()
         ? allowUser(entry, isAuthenticated, format)
         : isAuthenticated && allowDeed(entry);
@@ -57,7 +57,7 @@ final class Permissions {
             && entry.group().isNone()
             && SentBy.ACTING_USER.maySend(command)
             && !community.isClosed()
-            && !graph.account(graph.id(user)).isProtected();
+            && !graph.packedAccount(graph.id(user)).isProtected();
     return (isAuthenticated || isAnybodys) && fits(community.standing(user), command, format);
   }
 

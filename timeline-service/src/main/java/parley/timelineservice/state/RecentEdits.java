@@ -5,13 +5,15 @@ package parley.timelineservice.state;
  * newer one. Posts share a fixed number of buckets, which bounds the memory. An edit of another
  * post in the same bucket only makes the frontend read the post and send its edit again.
  */
-final class RecentEdits {
+public final class RecentEdits {
 
   /** Outcomes depend on this number, so it is a part of the log's format. */
   private static final int BUCKETS = 4_096;
 
   /** The index of the newest edit in each bucket. */
   private final long[] newest = new long[BUCKETS];
+
+  RecentEdits() {}
 
   boolean mayHaveEditAfter(long post, long index) {
     return newest[bucket(post)] > index;
@@ -22,7 +24,8 @@ final class RecentEdits {
     newest[bucket(post)] = Math.max(newest[bucket(post)], editIndex);
   }
 
-  private static int bucket(long post) {
+  /** Returns the bucket of a post. The number of a bucket is in that bucket itself. */
+  public static int bucket(long post) {
     return Math.floorMod(post, BUCKETS);
   }
 }

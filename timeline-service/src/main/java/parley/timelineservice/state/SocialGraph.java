@@ -59,6 +59,14 @@ public final class SocialGraph {
   private final Talks talks;
   private final Groups groups;
   private final BitSet groupIds = new BitSet();
+  private final Object indexingLock = new Object();
+
+  /** Fixed before another thread sees the graph. */
+  private int restoredUsers;
+
+  /** How many of them the name index has. Guarded by {@link #indexingLock}. */
+  private int indexedUsers;
+
   private long bytes;
   private long posts;
 
@@ -89,7 +97,9 @@ public final class SocialGraph {
     int follows;
 
     Mutes mutes = Mutes.NONE;
-    Account account = Account.NONE;
+
+    /** A {@link PackedAccount}. */
+    byte[] account = PackedAccount.NONE.array();
 
     Member(String name, int createdSeconds) {
       this.name = name;
@@ -151,9 +161,26 @@ public final class SocialGraph {
     return sets;
   }
 
-  /** Returns a superset of the users and groups whose name or display name matches. */
+  /**
+   * Returns a superset of the users and groups whose name or display name matches. After a start,
+   * it waits for {@link #indexNames}.
+   */
   public IdSet candidates(NameQuery query) {
+    indexNames();
     return nameIndex.candidates(query.terms());
+  }
+
+  /**
+   * Indexes the names of restored users, unless that is done. It takes seconds for a million, and
+   * does not block the loop. A name that changes meanwhile only adds a needless candidate.
+   */
+  public void indexNames() {
+    synchronized (indexingLock) {
+      for (; indexedUsers < restoredUsers; indexedUsers++) {
+        nameIndex.add(indexedUsers, name(indexedUsers));
+        nameIndex.add(indexedUsers, packedAccount(indexedUsers).profile().displayName());
+      }
+    }
   }
 
   /** Returns a view of a user's followers. */
@@ -219,9 +246,16 @@ public final class SocialGraph {
     return new User(user.name, createdMs, followerIndex().count(id), user.follows);
   }
 
-  /** Returns the user's account; {@link Account#NONE} if there is none. */
-  public synchronized Account account(int id) {
-    return id >= 0 && id < users.size() ? users.get(id).account : Account.NONE;
+  /** Decodes the user's account; {@link Account#NONE} if there is none. */
+  public Account account(int id) {
+    return packedAccount(id).unpack();
+  }
+
+  /** Returns the same account without decoding it. */
+  public synchronized PackedAccount packedAccount(int id) {
+    return id >= 0 && id < users.size()
+        ? new PackedAccount(users.get(id).account)
+        : PackedAccount.NONE;
   }
 
   /** Returns the id of the user who is linked to an identity, or {@link #UNKNOWN}. */
@@ -366,6 +400,17 @@ public final class SocialGraph {
   }
 
   synchronized void make(Change.UserCreated created) {
+    add(created);
+    nameIndex.add(created.id(), created.name());
+  }
+
+  /** Adds a user, and leaves the name to {@link #indexNames}. */
+  synchronized void restore(Change.UserCreated created) {
+    add(created);
+    restoredUsers = users.size();
+  }
+
+  private void add(Change.UserCreated created) {
     if (created.id() != users.size()) {
       throw new IllegalStateException(
           "user id " + created.id() + " given out of order after " + users.size() + " users");
@@ -373,7 +418,6 @@ public final class SocialGraph {
     String name = created.name();
     names.add(name, created.id(), created.index());
     users.add(new Member(name, created.createdSeconds()));
-    nameIndex.add(created.id(), name);
     if (isThere(created.id())) {
       sets.update(created.id(), name, community);
     }
@@ -400,31 +444,42 @@ public final class SocialGraph {
   }
 
   synchronized void make(Change.AccountStands stands) {
-    Member user = users.get(stands.user());
-    Account before = user.account;
+    int id = stands.user();
     Account after = stands.account();
-    user.account = after;
+    boolean hasNewProfile = packedAccount(id).profileIndex() != after.profileIndex();
+    setAccount(id, PackedAccount.of(after));
+    if (hasNewProfile) {
+      nameIndex.replace(id, name(id), after.profile().displayName());
+    }
+  }
+
+  /** Leaves the display name to the caller, or to {@link #indexNames}. */
+  synchronized void setAccount(int id, PackedAccount after) {
+    PackedAccount before = packedAccount(id);
+    users.get(id).account = after.array();
     if (!before.isNone()) {
-      linked.remove(before.identity());
-      before.forEachSource(sourcesOfAccounts::removeLong);
-      bytes -= before.bytes();
-      checksum.remove(new Change.AccountStands(stands.user(), before));
+      PackedAccount.Header header = before.header();
+      header.forEachSource(sourcesOfAccounts::removeLong);
+      bytes -= before.heapBytes();
+      checksum.removeAccount(id, header);
     }
     if (!after.isNone()) {
-      if (after.isLinked()) {
-        linked.put(after.identity(), stands.user());
-      }
-      after.forEachSource(sourcesOfAccounts::addLong);
-      bytes += after.bytes();
-      checksum.add(stands);
+      PackedAccount.Header header = after.header();
+      header.forEachSource(sourcesOfAccounts::addLong);
+      bytes += after.heapBytes();
+      checksum.addAccount(id, header);
     }
-    sets.update(stands.user(), before, after);
-    String displayName = after.profile().displayName();
-    if (before.profile().displayName().isEmpty()) {
-      nameIndex.add(stands.user(), displayName);
-    } else if (!before.profile().displayName().equals(displayName)) {
-      nameIndex.replace(stands.user(), user.name, displayName);
+    if (before.isLinked() || after.isLinked()) {
+      updateSignOn(id, before.unpack(), after.unpack());
     }
+  }
+
+  private void updateSignOn(int id, Account before, Account after) {
+    linked.remove(before.identity());
+    if (after.isLinked()) {
+      linked.put(after.identity(), id);
+    }
+    sets.update(id, before, after);
   }
 
   /** Returns the followers of each user, and indexes restored follows first. */

@@ -24,6 +24,14 @@ final class StateChecksum implements StateSink {
     sum -= hash(2, follower, followee, sinceIndex);
   }
 
+  void addAccount(int user, PackedAccount.Header account) {
+    sum += hash(user, account);
+  }
+
+  void removeAccount(int user, PackedAccount.Header account) {
+    sum -= hash(user, account);
+  }
+
   /** Adds an entry in force. Its index says which one it is. */
   void addInForce(long index) {
     sum += hash(16, index, 0, 0);
@@ -44,6 +52,11 @@ final class StateChecksum implements StateSink {
     } else {
       add(stored);
     }
+  }
+
+  @Override
+  public void restoreAccount(int user, PackedAccount account) {
+    addAccount(user, account.header());
   }
 
   @Override
@@ -112,7 +125,7 @@ final class StateChecksum implements StateSink {
       return hash(12, user.id(), 0, 0);
     }
     if (element instanceof Change.AccountStands stands) {
-      return hash(stands.user(), stands.account());
+      return hash(stands.user(), PackedAccount.Header.of(stands.account()));
     }
     throw new IllegalArgumentException("not an element of the state: " + element);
   }
@@ -121,11 +134,10 @@ final class StateChecksum implements StateSink {
    * Hashes an account without its texts, which may be missing in a copied log. The indexes of their
    * commands tell texts apart.
    */
-  private static long hash(int user, Account account) {
-    long hash = hash(13, user, account.profileIndex(), account.passwordIndex());
-    for (Account.GivenToken token : account.tokens()) {
-      hash = Hash64.mix(hash ^ token.index());
-      hash = token.renewalIndex() == 0 ? hash : Hash64.mix(hash ^ token.renewalIndex());
+  private static long hash(int user, PackedAccount.Header account) {
+    long hash = hash(13, user, account.profile(), account.password());
+    for (long source : account.tokens()) {
+      hash = Hash64.mix(hash ^ source);
     }
     Account.ReadMarks read = account.read();
     return hash(hash, read.timeline(), read.notifications(), read.cleared());

@@ -58,7 +58,16 @@ public final class StateMachine implements StateSink {
 
   @Override
   public void restore(Change stored) {
-    stored.passTo(maker);
+    if (stored instanceof Change.UserCreated user) {
+      graph.restore(user);
+    } else {
+      stored.passTo(maker);
+    }
+  }
+
+  @Override
+  public void restoreAccount(int user, PackedAccount account) {
+    graph.setAccount(user, account);
   }
 
   @Override

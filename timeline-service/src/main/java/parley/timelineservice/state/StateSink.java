@@ -10,6 +10,9 @@ public interface StateSink {
    */
   void restore(Change stored);
 
+  /** Restores the account of a user. */
+  void restoreAccount(int user, PackedAccount account);
+
   /** Restores some follows of a user, after those that are restored already. */
   void restoreFollows(int follower, SocialGraph.Followees followees);
 

@@ -263,6 +263,15 @@ public interface TimelineReads {
   SocialGraph graph();
 
   /**
+   * Returns how many posts a user has.
+   *
+   * @throws Incomplete if this replica is still counting them after its start
+   */
+  default int postCount(int user) {
+    return graph().posts(user);
+  }
+
+  /**
    * An applied slot as it is stored.
    *
    * @param restored whether it comes from a backup

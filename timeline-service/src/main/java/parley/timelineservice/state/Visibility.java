@@ -47,7 +47,8 @@ public final class Visibility {
     community = graph.community();
     mutes = graph.mutes(graph.id(viewer));
     isViewerOwn =
-        isOwn(viewer) || !community.isClosed() && !graph.account(graph.id(viewer)).isProtected();
+        isOwn(viewer)
+            || !community.isClosed() && !graph.packedAccount(graph.id(viewer)).isProtected();
     callerFacts = new UserFacts(caller);
     viewerFacts = isViewerOwn && !viewer.equals(caller) ? new UserFacts(viewer) : callerFacts;
   }
@@ -275,7 +276,7 @@ public final class Visibility {
   private boolean closesOwnReport(Command command) {
     return command instanceof Command.CloseReport close
         && close.reporter().equals(caller)
-        && graph.account(callerFacts.id).isProtected();
+        && graph.packedAccount(callerFacts.id).isProtected();
   }
 
   /**

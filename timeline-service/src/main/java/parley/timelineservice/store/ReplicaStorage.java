@@ -113,6 +113,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
             sizes.postings(),
             this::wakeFlushing,
             this::fail);
+    file.beginPhase("replay");
     reads = new StoredTimeline(database);
     try {
       wal = new WriteAheadLog(file.files(), sizes.walBytes());
@@ -149,7 +150,15 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
    *     reported (R17)
    */
   public static ReplicaStorage open(Path folder, Path guardFile, LongSupplier incarnations) {
-    return open(new DatabaseFile(folder, guardFile), incarnations, Sizes.USUAL);
+    return open(folder, guardFile, incarnations, phase -> {});
+  }
+
+  /** Does the same, and reports the name of each phase as it begins, in the calling thread. */
+  public static ReplicaStorage open(
+      Path folder, Path guardFile, LongSupplier incarnations, Consumer<String> onPhase) {
+    DatabaseFile file = new DatabaseFile(folder, guardFile);
+    file.onPhase(onPhase);
+    return open(file, incarnations, Sizes.USUAL);
   }
 
   /**

@@ -53,7 +53,7 @@ final class ReplyLists {
    * @param length the list's length, including deleted replies
    */
   int count(long key, int length, long upToIndex) {
-    postings.removedAuthors().update(postings.parts());
+    postings.updateRemovedAuthors();
     return length <= UNCACHED_MAX
         ? search(key, 0, upToIndex, TopIndexes.highest(length, isDeleted)).size()
         : withCached(key, upToIndex, list -> list.countPresent(upToIndex));
@@ -65,7 +65,7 @@ final class ReplyLists {
     if (length == 0) {
       return List.of();
     }
-    postings.removedAuthors().update(postings.parts());
+    postings.updateRemovedAuthors();
     boolean wantsDeleted = PostingKind.DELETED_REPLIES.has(key);
     if (length > UNCACHED_MAX) {
       return withCached(key, wanted.upToIndex(), list -> list.page(wanted, wantsDeleted));

@@ -291,7 +291,7 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private LongUnaryOperator skipToPosts(Selection wanted) {
-    if (wanted.authors().isPresent() || wanted.withBoosts() || !postings.parts().isComplete()) {
+    if (wanted.authors().isPresent() || wanted.withBoosts() || !postings.hasAllRegions()) {
       return index -> index;
     }
     boolean onlyPublic =
@@ -443,6 +443,12 @@ public final class StoredTimeline implements TimelineReads {
       throw new IllegalArgumentException(
           "index " + index + " is not applied; the applied index is " + appliedIndex);
     }
+  }
+
+  @Override
+  public int postCount(int user) {
+    postings.awaitCounts();
+    return graph.posts(user);
   }
 
   @Override

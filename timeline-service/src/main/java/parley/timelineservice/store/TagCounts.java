@@ -72,7 +72,7 @@ final class TagCounts {
   /** Implements {@link StoredTimeline#tagWeeks}. */
   List<TagWeek> weeks(
       List<String> tags, int firstDay, Set<Integer> hiddenAuthors, long appliedIndex) {
-    postings.removedAuthors().update(postings.parts());
+    postings.updateRemovedAuthors();
     List<TagWeek> weeks = new ArrayList<>();
     int budget = QueryLane.PAGE_MAX;
     for (String tag : tags) {

@@ -111,8 +111,10 @@ class StorageRepairTest {
     try (Connection connection = file().open();
         ResultSet tables = connection.createStatement().executeQuery("SHOW TABLES")) {
       while (tables.next()) {
-        // Only release 0.1 reads author_index.
-        assertThat(" author_index " + DERIVED + ESSENTIAL)
+        // Only release 0.1 reads author_index. HistoryTablesTest has the tables that no release
+        // fills.
+        assertThat(
+                " author_index removed_blocks replaced_blocks edit_buckets " + DERIVED + ESSENTIAL)
             .containsIgnoringCase(" " + tables.getString(1));
       }
     }

@@ -24,7 +24,7 @@ public final class PostRegions {
 
   /**
    * Returns the nearest index, starting with this one, that may have a post; 0 if there is none.
-   * The result is valid only if {@link PostingParts#isComplete}.
+   * The result is valid only if {@link PostingIndex#hasAllRegions}.
    *
    * @param up whether to look at higher indexes, not lower ones
    */

@@ -1,17 +1,22 @@
 package parley.timelineservice.store.postings;
 
 import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.collections.IntArrayList;
@@ -40,7 +45,8 @@ public final class PostingIndex implements AutoCloseable {
    * The sizes and times of the index.
    *
    * @param postings a file is written as soon as memory holds so many
-   * @param commandsAtStart a start waits for missing parts if they have no more commands than this
+   * @param commandsAtStart a start waits for missing parts if they have no more commands than this,
+   *     and counts posts if the files have no more postings
    * @param forgetMillis how often the files are searched for removed texts
    */
   public record Sizes(int postings, int commandsAtStart, int forgetMillis) {
@@ -98,6 +104,9 @@ public final class PostingIndex implements AutoCloseable {
    */
   private static final int PAUSE_MILLIS = 50;
 
+  /** Readers wait so long for the counts after a start, before they ask another host. */
+  private static final Duration COUNTS_TIMEOUT = Duration.ofSeconds(1);
+
   private final Folder folder;
   private final long incarnation;
   private final Sizes sizes;
@@ -116,6 +125,11 @@ public final class PostingIndex implements AutoCloseable {
   /** Parts that lack damaged commands. They get no file, so that each start tries again. */
   private final Set<PostingPart> withGaps = new HashSet<>();
 
+  /** The files whose posts are not counted yet, with the texts that were removed at the start. */
+  private final Map<PostingFile, BitSet> uncounted = new LinkedHashMap<>();
+
+  private final CountDownLatch counted = new CountDownLatch(1);
+
   /** The last part, which still grows. */
   private MemoryPostings newest;
 
@@ -130,7 +144,7 @@ public final class PostingIndex implements AutoCloseable {
   private long forgotUpToIndex;
 
   /**
-   * Opens the files, and counts the posts of all users. {@link #start} begins to write.
+   * Opens the files. {@link #start} begins to write, and to count the posts of a large index.
    *
    * @param timeline the state as stored
    * @param replaced as stored; the caller adds further ones
@@ -161,21 +175,21 @@ public final class PostingIndex implements AutoCloseable {
     List<PostingPart> found = new ArrayList<>();
     long next = 1;
     for (PostingFile file : PostingFile.openAll(folder, incarnation, storedIndex)) {
-      try {
-        countPosts(file, removals.texts(file.firstIndex(), file.lastIndex()));
-        found.addAll(missing(next, file.firstIndex() - 1, false));
-        found.add(file);
-        next = file.lastIndex() + 1;
-      } catch (TimelineReads.Incomplete e) {
-        file.close();
-        file.delete();
-      }
+      found.addAll(missing(next, file.firstIndex() - 1, removals::texts));
+      found.add(file);
+      uncounted.put(file, removals.texts(file.firstIndex(), file.lastIndex()));
+      next = file.lastIndex() + 1;
     }
-    found.addAll(missing(next, storedIndex, false));
+    found.addAll(missing(next, storedIndex, removals::texts));
     newest = new MemoryPostings(storedIndex + 1);
     found.add(newest);
     parts = new PostingParts(found);
-    long missing = found.stream().filter(Missing.class::isInstance).count() * sizes.postings();
+    if (uncounted.keySet().stream().mapToLong(PostingFile::postings).sum()
+        <= sizes.commandsAtStart()) {
+      while (countFile()) {}
+    }
+    long missing =
+        parts.all().stream().filter(Missing.class::isInstance).count() * sizes.postings();
     if (missing > sizes.commandsAtStart()) {
       log.info("The posting index is made anew; other hosts answer some questions until then");
     } else {
@@ -213,6 +227,32 @@ public final class PostingIndex implements AutoCloseable {
    */
   public ChangeJournal journal() {
     return journal;
+  }
+
+  /**
+   * Waits until the posts in the files are counted, and those of removed users are known.
+   *
+   * @throws TimelineReads.Incomplete if that takes too long
+   */
+  public void awaitCounts() {
+    if (counted.getCount() > 0 && !Uninterruptibles.awaitUninterruptibly(counted, COUNTS_TIMEOUT)) {
+      throw new TimelineReads.Incomplete();
+    }
+  }
+
+  /**
+   * Brings {@link #removedAuthors} up to date.
+   *
+   * @throws TimelineReads.Incomplete if this replica cannot find their posts now
+   */
+  public void updateRemovedAuthors() {
+    awaitCounts();
+    removedAuthors.update(parts);
+  }
+
+  /** Returns whether {@link #postRegions} knows all posts. */
+  public boolean hasAllRegions() {
+    return counted.getCount() == 0 && parts.isComplete();
   }
 
   public PostRegions postRegions() {
@@ -274,11 +314,28 @@ public final class PostingIndex implements AutoCloseable {
   /** Does the most urgent work. Returns false if there is none. */
   private boolean doNext() throws IOException, InterruptedException {
     try {
-      return writeMemory() || dropDamaged() || merge() || makeAnew() || forget();
+      return countFile() || writeMemory() || dropDamaged() || merge() || makeAnew() || forget();
     } catch (TimelineReads.Incomplete e) {
       // A merge has met a damaged file, which is dropped next.
       return true;
     }
+  }
+
+  /** Counts the posts of one more file that the start has found. */
+  private boolean countFile() throws IOException {
+    if (uncounted.isEmpty()) {
+      counted.countDown();
+      return false;
+    }
+    PostingFile file = uncounted.keySet().iterator().next();
+    BitSet removed = uncounted.remove(file);
+    try {
+      countPosts(file, removed);
+    } catch (TimelineReads.Incomplete e) {
+      long first = file.firstIndex();
+      drop(file, (from, to) -> removed.get((int) (from - first), (int) (to - first + 1)));
+    }
+    return true;
   }
 
   /** Writes the oldest part in memory that no longer grows. */
@@ -298,13 +355,17 @@ public final class PostingIndex implements AutoCloseable {
   private boolean dropDamaged() throws IOException {
     for (PostingPart part : parts.all()) {
       if (part instanceof PostingFile file && !file.isWhole()) {
-        log.warn("{} is damaged, and is made anew", file);
-        parts.replace(List.of(file), missing(file.firstIndex(), file.lastIndex(), true));
-        file.delete();
+        drop(file, (from, to) -> null);
         return true;
       }
     }
     return false;
+  }
+
+  private void drop(PostingFile file, BiFunction<Long, Long, BitSet> removed) throws IOException {
+    log.warn("{} is damaged, and is made anew", file);
+    parts.replace(List.of(file), missing(file.firstIndex(), file.lastIndex(), removed));
+    file.delete();
   }
 
   /** Merges neighbouring files, so that a search needs few of them. */
@@ -407,11 +468,12 @@ public final class PostingIndex implements AutoCloseable {
 
   // ------------------------------------------------------------------ rebuilding
 
-  private List<Missing> missing(long firstIndex, long lastIndex, boolean isCounted) {
+  private List<Missing> missing(
+      long firstIndex, long lastIndex, BiFunction<Long, Long, BitSet> removed) {
     List<Missing> missing = new ArrayList<>();
     for (long from = firstIndex; from <= lastIndex; from += sizes.postings()) {
       long to = Math.min(lastIndex, from + sizes.postings() - 1);
-      missing.add(new Missing(from, to, isCounted ? null : removals.texts(from, to)));
+      missing.add(new Missing(from, to, removed.apply(from, to)));
     }
     return missing;
   }

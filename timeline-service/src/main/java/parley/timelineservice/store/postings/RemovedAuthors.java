@@ -63,7 +63,7 @@ public final class RemovedAuthors {
    *
    * @throws TimelineReads.Incomplete if this replica cannot find them now
    */
-  public void update(PostingParts postings) {
+  void update(PostingParts postings) {
     if (!unread.isEmpty()) {
       readAll(postings);
     }

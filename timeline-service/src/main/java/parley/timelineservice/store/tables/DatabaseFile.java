@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
@@ -70,6 +71,7 @@ public final class DatabaseFile {
   private final String fileSystem;
   private final String options;
   private boolean toleratesDamage;
+  private Consumer<String> onPhase = phase -> {};
 
   /**
    * @param folder the folder of the file; it need not exist yet
@@ -129,6 +131,16 @@ public final class DatabaseFile {
         new DatabaseFile(folder, files, guardFolder, guardName, fileSystem, options);
     same.toleratesDamage = true;
     return same;
+  }
+
+  /** Sets the listener that hears each phase of a start as it begins, in the opening thread. */
+  public void onPhase(Consumer<String> listener) {
+    onPhase = listener;
+  }
+
+  /** Tells that listener. */
+  public void beginPhase(String name) {
+    onPhase.accept(name);
   }
 
   boolean toleratesDamage() {
@@ -440,7 +452,7 @@ public final class DatabaseFile {
     return false;
   }
 
-  private static String firstLine(Throwable e) {
+  static String firstLine(Throwable e) {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }
 }

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,6 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
-import parley.timelineservice.state.Removals;
-import parley.timelineservice.store.postings.ReplacedTexts;
 
 /**
  * Finds the text of an edited post, by table {@code edits}. The log has that text only once, in the
@@ -63,25 +60,6 @@ public final class EditedTexts {
       put.setInt(4, lost.position());
       put.executeUpdate();
     }
-  }
-
-  /** Returns all edited posts, and all edits that no longer count. */
-  ReplacedTexts replaced(Removals removals) throws SQLException {
-    ReplacedTexts replaced = new ReplacedTexts();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery("SELECT idx, edit_idx FROM edits ORDER BY idx, edit_idx DESC")) {
-      long before = 0;
-      while (rows.next()) {
-        long post = rows.getLong(1);
-        replaced.add(post);
-        if (post == before || removals.hasText(post)) {
-          replaced.add(rows.getLong(2));
-        }
-        before = post;
-      }
-    }
-    return replaced;
   }
 
   /** Returns the index of a post's newest edit; 0 for none. */

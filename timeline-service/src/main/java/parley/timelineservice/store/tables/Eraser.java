@@ -35,7 +35,7 @@ import parley.timelineservice.store.postings.ReplacedTexts;
  * those that accounts no longer have, and those of commands without effect. A command without
  * effect may be a copy of one with effect. When that one's text is removed, no copy may be left.
  * When the last text that shows a picture is erased, all descriptions of the picture go, too. This
- * class also writes the tables {@code removed_texts}, {@code removed_users} and {@code edits}.
+ * class also writes the {@link HistoryTables}, {@code removed_users} and {@code edits}.
  *
  * <p>The thread that writes the tables uses it in its transactions. A removed user may have many
  * posts and pictures. So each transaction erases only some of them.
@@ -55,7 +55,7 @@ final class Eraser {
   private final ReplacedTexts replaced;
   private final EditedTexts edits;
   private final UnusedPictures pictures;
-  private final PreparedStatement putText;
+  private final HistoryTables history;
   private final PreparedStatement putUser;
   private final Deque<Unfinished> unfinished = new ArrayDeque<>();
   private final NavigableMap<Long, Long> slotByErasedIndex = new TreeMap<>();
@@ -65,6 +65,7 @@ final class Eraser {
       LogTable log,
       PostingIndex index,
       EditedTexts edits,
+      HistoryTables history,
       UnusedPictures pictures)
       throws SQLException {
     this.connection = connection;
@@ -73,7 +74,7 @@ final class Eraser {
     replaced = index.replacedTexts();
     this.edits = edits;
     this.pictures = pictures;
-    putText = connection.prepareStatement("INSERT INTO removed_texts VALUES(?)");
+    this.history = history;
     putUser = connection.prepareStatement("MERGE INTO removed_users KEY(id) VALUES(?, ?)");
     unfinished.addAll(readUnfinished(connection));
   }
@@ -131,14 +132,14 @@ final class Eraser {
     Map<Long, Set<Integer>> targets = new TreeMap<>();
     Set<Long> removed = new HashSet<>();
     for (AppliedSlot slot : applied) {
+      history.advanceTo(slot.format());
       if (!slot.ineffective().isEmpty()) {
         targets.computeIfAbsent(slot.slot(), s -> new HashSet<>()).addAll(slot.ineffective());
       }
       List<String> hiddenPictures = new ArrayList<>();
       for (Change change : slot.changes()) {
         if (change instanceof Change.TextRemoved text) {
-          putText.setLong(1, text.index());
-          putText.addBatch();
+          history.addRemoved(text.index());
           addPosition(text.index(), targets);
           removed.add(text.index());
           addNewestEdit(text.index(), targets, removed);
@@ -146,6 +147,7 @@ final class Eraser {
           long post = edited.edit().index();
           hiddenPictures.addAll(pictures.leftOutBy(edited.edit()));
           Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, targets, removed);
+          history.addEdit(post, edited.index());
           edits.add(
               edited.index(), post, before.isPresent() ? before.get() : addPosition(post, targets));
         } else if (change instanceof Change.SignUpPartReplaced signUp) {
@@ -159,7 +161,7 @@ final class Eraser {
       }
       pictures.addHidden(hiddenPictures, slot.lastIndex(), removed);
     }
-    putText.executeBatch();
+    history.flush();
     if (isUnfinished()) {
       try {
         addSomeOfUsers(targets, appliedIndex, removed);
@@ -245,6 +247,7 @@ final class Eraser {
     }
     removed.add(edit);
     replaced.add(edit);
+    history.addReplaced(edit);
     return Optional.of(addPosition(edit, targets));
   }
 

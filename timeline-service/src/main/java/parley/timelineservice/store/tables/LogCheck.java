@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +21,9 @@ import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Compares the log with the tables that point into it, which the state hash does not cover: {@code
- * slots} and {@code edits}. It verifies each batch's checksum, recomputes the running hash that
- * replicas compare (R17), and checks that removed texts are erased. One instance makes one pass.
+ * slots}, {@code edits} and the {@link HistoryTables}. It verifies each batch's checksum,
+ * recomputes the running hash that replicas compare (R17), and checks that removed texts are
+ * erased. One instance makes one pass.
  */
 final class LogCheck {
 
@@ -34,6 +34,9 @@ final class LogCheck {
 
   private final Connection connection;
   private final BatchFile entries;
+
+  /** Those of the present snapshot. */
+  private HistoryTables history;
 
   private long slot;
   private long index;
@@ -53,6 +56,7 @@ final class LogCheck {
    */
   boolean checkNext(ReplicaRow replica) throws SQLException {
     AppliedState applied = replica.progress();
+    history = new HistoryTables(connection, applied.logFormat());
     if (slot < applied.appliedSlot()) {
       check(
           LogTable.committedPage(connection, entries, slot + 1, applied.appliedSlot()),
@@ -65,6 +69,7 @@ final class LogCheck {
         index == applied.appliedIndex() && digest == applied.digest() && slotRows(1).isEmpty(),
         "slots");
     require(editRows(index, Long.MAX_VALUE).isEmpty(), "edits");
+    require(history.hasOnlyRealEdits(), "edit_buckets");
     return false;
   }
 
@@ -76,13 +81,8 @@ final class LogCheck {
     long indexBefore = index;
     Deque<SlotRow> rows = new ArrayDeque<>(slotRows(page.size()));
     Set<Long> removed =
-        new HashSet<>(
-            Sql.list(
-                connection,
-                "SELECT idx FROM removed_texts WHERE idx > ? AND idx <= ?",
-                row -> row.getLong(1),
-                index,
-                index + page.stream().mapToLong(row -> row.batch().count()).sum()));
+        history.removedBetween(
+            index, index + page.stream().mapToLong(row -> row.batch().count()).sum());
     Map<Long, Map<Integer, Long>> edited =
         new EditedTexts(connection, entries).places(slot + 1, slot + page.size());
     List<EditRow> edits = new ArrayList<>();
@@ -92,12 +92,13 @@ final class LogCheck {
       List<Entry> batch = EntryCodec.decode(bytes);
       require(batch.size() == stored.batch().count() && !stored.epoch().above(promised), "log");
       BitSet erased = new BitSet();
+      Set<Integer> withLaterEdit = edited.getOrDefault(slot, Map.of()).keySet();
       if (!rows.isEmpty() && rows.peek().slot() == slot) {
-        checkEffects(rows.remove(), batch, removed, erased, edits);
+        checkEffects(rows.remove(), batch, removed, withLaterEdit, erased, edits);
       } else {
         erased.set(0, batch.size());
       }
-      edited.getOrDefault(slot, Map.of()).keySet().forEach(erased::set);
+      withLaterEdit.forEach(erased::set);
       // Releases up to 1.0 did not erase a push key that had no effect.
       IntStream.range(0, batch.size())
           .filter(at -> batch.get(at).command() instanceof Command.SetPushKey)
@@ -112,7 +113,12 @@ final class LogCheck {
 
   /** Advances over one slot. Collects the positions that must be erased, and the expected edits. */
   private void checkEffects(
-      SlotRow row, List<Entry> batch, Set<Long> removed, BitSet erased, List<EditRow> edits)
+      SlotRow row,
+      List<Entry> batch,
+      Set<Long> removed,
+      Set<Integer> withLaterEdit,
+      BitSet erased,
+      List<EditRow> edits)
       throws SQLException {
     require(
         row.firstIndex() == index + 1 && row.count() + row.ineffective().size() == batch.size(),
@@ -121,6 +127,9 @@ final class LogCheck {
     for (int at = erased.nextClearBit(0); at < batch.size(); at = erased.nextClearBit(at + 1)) {
       digest = StateMachine.digestAfter(digest, batch.get(at));
       erased.set(at, removed.contains(++index));
+      require(
+          history.agreesWith(index, batch.get(at).command(), withLaterEdit.contains(at)),
+          "replaced_blocks or edit_buckets");
       if (batch.get(at).command() instanceof Command.EditPost edit) {
         edits.add(expectedEdit(edit.index()));
       }

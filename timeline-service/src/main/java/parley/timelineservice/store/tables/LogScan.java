@@ -1,14 +1,11 @@
 package parley.timelineservice.store.tables;
 
-import com.google.common.collect.Lists;
-import com.google.common.primitives.Ints;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -28,6 +25,35 @@ final class LogScan {
     Shortcut NONE = (indexes, from) -> new byte[0];
 
     byte[] read(long[] indexes, int from);
+  }
+
+  /** Encoded entries, in the order in which they were asked for. */
+  static final class Encoded {
+    private final List<byte[]> runs = new ArrayList<>();
+
+    /** For each entry: its run, its offset there, and its length. */
+    private final int[] places;
+
+    private int position;
+
+    private Encoded(int count) {
+      places = new int[3 * count];
+    }
+
+    /** Returns so many further entries as one batch. */
+    byte[] next(int count) {
+      int end = position + 3 * count;
+      int length = 0;
+      for (int i = position; i < end; i += 3) {
+        length += places[i + 2];
+      }
+      byte[] batch = new byte[length];
+      for (int at = 0; position < end; at += places[position + 2], position += 3) {
+        System.arraycopy(
+            runs.get(places[position]), places[position + 1], batch, at, places[position + 2]);
+      }
+      return batch;
+    }
   }
 
   private final Slots slots;
@@ -55,28 +81,43 @@ final class LogScan {
   void read(long[] indexes, ObjIntConsumer<Entry> to) throws SQLException {
     int done = 0;
     while (done < indexes.length) {
-      byte[] found = shortcut.read(indexes, done);
-      for (Entry entry : EntryCodec.decode(found.length > 0 ? found : fromSlot(indexes, done))) {
+      for (Entry entry : EntryCodec.decode(run(indexes, done))) {
         to.accept(entry, done++);
       }
     }
   }
 
-  /** Converts the entries at indexes in any order, and returns the results in that order. */
-  <T> List<T> readAll(long[] indexes, Function<Entry, T> convert) throws SQLException {
+  /** Reads the entries at indexes in any order. */
+  Encoded readEncoded(long[] indexes) throws SQLException {
     // Each position is sorted along with its index, which saves a search for it afterwards.
     int bits = Integer.SIZE - Integer.numberOfLeadingZeros(indexes.length);
     long[] sorted = new long[indexes.length];
     Arrays.setAll(sorted, i -> indexes[i] << bits | i);
     Arrays.sort(sorted);
-    int[] ranks = new int[sorted.length];
+    int[] positions = new int[sorted.length];
     for (int rank = 0; rank < sorted.length; rank++) {
-      ranks[(int) (sorted[rank] & (1L << bits) - 1)] = rank;
+      positions[rank] = (int) (sorted[rank] & (1L << bits) - 1);
       sorted[rank] >>>= bits;
     }
-    List<T> results = new ArrayList<>(sorted.length);
-    read(sorted, (entry, rank) -> results.add(convert.apply(entry)));
-    return Lists.transform(Ints.asList(ranks), results::get);
+    Encoded found = new Encoded(sorted.length);
+    for (int rank = 0; rank < sorted.length; ) {
+      byte[] run = run(sorted, rank);
+      int[] bounds = EntryCodec.bounds(run);
+      for (int i = 0; i < bounds.length - 1; i++) {
+        int at = 3 * positions[rank++];
+        found.places[at] = found.runs.size();
+        found.places[at + 1] = bounds[i];
+        found.places[at + 2] = bounds[i + 1] - bounds[i];
+      }
+      found.runs.add(run);
+    }
+    return found;
+  }
+
+  /** Returns the entries at some of the ascending indexes, at least one. */
+  private byte[] run(long[] indexes, int from) throws SQLException {
+    byte[] found = shortcut.read(indexes, from);
+    return found.length > 0 ? found : fromSlot(indexes, from);
   }
 
   private byte[] fromSlot(long[] indexes, int from) throws SQLException {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.StorageFailure;
 
@@ -32,7 +33,13 @@ final class ReadConnections implements AutoCloseable {
   private final ConcurrentLinkedQueue<Connection> idle = new ConcurrentLinkedQueue<>();
   private final Semaphore available = new Semaphore(CONNECTIONS, true);
 
-  ReadConnections(Source source) throws SQLException {
+  private final Consumer<Throwable> onDamage;
+
+  /**
+   * @param onDamage hears that a query has met a damaged part of the database
+   */
+  ReadConnections(Source source, Consumer<Throwable> onDamage) throws SQLException {
+    this.onDamage = onDamage;
     for (int i = 0; i < CONNECTIONS; i++) {
       Connection connection = source.open();
       all.add(connection);
@@ -48,7 +55,12 @@ final class ReadConnections implements AutoCloseable {
       Folder.refuseInterrupted();
       return query.run(connection);
     } catch (SQLException e) {
-      throw new StorageFailure("the timeline cannot be read: " + e.getMessage(), e);
+      StorageFailure failure =
+          new StorageFailure("the timeline cannot be read: " + DatabaseFile.firstLine(e), e);
+      if (failure.damage() == StorageFailure.Damage.STATE) {
+        onDamage.accept(failure);
+      }
+      throw failure;
     } finally {
       idle.add(connection);
       available.release();

@@ -125,29 +125,35 @@ public final class ReplicaDatabase implements AutoCloseable {
             ? sums.get().state()
             : UpgradeCheck.replay(connection, file.files(), entries, stored);
     timeline = stored.progress().newStateMachine();
-    readConnections = new ReadConnections(file::connect);
+    readConnections = new ReadConnections(file::connect, onFailure);
     checkConnection = connectForSnapshots(file);
     exportConnection = connectForSnapshots(file);
     commands = new CommandFile(file.files(), entries, connection, stored);
     StateReader.restore(
-        checkConnection, new LogScan(checkConnection, entries, commands::read), timeline);
+        checkConnection,
+        new LogScan(checkConnection, entries, commands::read),
+        timeline,
+        file::beginPhase);
     checkConnection.commit();
     Checksums.requireState(timeline, stateHash);
+    file.beginPhase("followers");
     timeline.finishRestore();
+    file.beginPhase("post index");
     EditedTexts edits = new EditedTexts(connection, entries);
+    HistoryTables history = new HistoryTables(connection, stored.progress().logFormat());
     postings =
         new PostingIndex(
             file.files(),
             stored.incarnation(),
             postingSizes,
             timeline,
-            edits.replaced(timeline.removals()),
+            history.readReplaced(timeline.removals()),
             this::commandsFrom,
             onPostingsComplete,
             onFailure);
 
     unusedPictures = new UnusedPictures(connection, entries, postings.parts());
-    eraser = new Eraser(connection, logTable, postings, edits, unusedPictures);
+    eraser = new Eraser(connection, logTable, postings, edits, history, unusedPictures);
     if (sums.isEmpty()) {
       writeChecksums(stored);
       commit();
@@ -169,7 +175,8 @@ public final class ReplicaDatabase implements AutoCloseable {
    *
    * @param incarnations draws a new data folder's incarnation at random; not 0
    * @param onPostingsComplete called when {@link #hasBackgroundWork} may have changed by itself
-   * @param onFailure hears why the posting index can no longer be written; the process must halt
+   * @param onFailure hears why the posting index can no longer be written, or that a reader has
+   *     found the database damaged; the process must halt
    * @throws StorageFailure with one line for people: damaged, locked, disk full, ...
    */
   public static ReplicaDatabase open(
@@ -179,6 +186,7 @@ public final class ReplicaDatabase implements AutoCloseable {
       PostingIndex.Sizes postingSizes,
       Runnable onPostingsComplete,
       Consumer<Throwable> onFailure) {
+    file.beginPhase("database");
     Connection connection =
         file.openOrCreate(empty -> Schema.create(empty, incarnations, file.heldData(), 0));
     try {

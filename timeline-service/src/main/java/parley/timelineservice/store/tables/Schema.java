@@ -134,6 +134,10 @@ final class Schema {
     """,
     "CREATE INDEX IF NOT EXISTS edits_by_post ON edits(idx, edit_idx DESC)",
     "CREATE INDEX IF NOT EXISTS edits_by_slot ON edits(slot)",
+    // See HistoryTables.
+    "CREATE TABLE IF NOT EXISTS removed_blocks(block BIGINT PRIMARY KEY, gaps VARBINARY NOT NULL)",
+    "CREATE TABLE IF NOT EXISTS replaced_blocks(block BIGINT PRIMARY KEY, gaps VARBINARY NOT NULL)",
+    "CREATE TABLE IF NOT EXISTS edit_buckets(bucket INT PRIMARY KEY, edit_idx BIGINT NOT NULL)",
     // Belongs to table accounts.
     """
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,

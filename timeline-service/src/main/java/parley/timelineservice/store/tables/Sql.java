@@ -15,7 +15,21 @@ final class Sql {
     T map(ResultSet row) throws SQLException;
   }
 
+  /** Takes the current row. */
+  interface Visitor {
+    void visit(ResultSet row) throws SQLException;
+  }
+
   private Sql() {}
+
+  static void forEach(Connection connection, String sql, Visitor visitor) throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(sql);
+        ResultSet rows = select.executeQuery()) {
+      while (rows.next()) {
+        visitor.visit(rows);
+      }
+    }
+  }
 
   static <T> List<T> list(Connection connection, String sql, Mapper<T> mapper, long... parameters)
       throws SQLException {

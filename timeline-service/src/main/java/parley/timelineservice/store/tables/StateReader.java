@@ -1,16 +1,14 @@
 package parley.timelineservice.store.tables;
 
-import com.google.common.primitives.Longs;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
@@ -32,11 +30,11 @@ final class StateReader implements AutoCloseable {
     default void onEnd() throws SQLException {}
   }
 
-  private record Scan(String query, RowHandler handler) {}
+  private record Scan(String phase, String query, RowHandler handler) {}
 
   /** Restores the collected rows of a table whose texts are in the log. */
-  private interface Join<R> {
-    void restore(List<R> rows, LogScan log) throws SQLException;
+  private interface Join {
+    void restore(LogScan log) throws SQLException;
   }
 
   /** Stands in for any entry in force in the state hash, which covers only their indexes. */
@@ -50,6 +48,9 @@ final class StateReader implements AutoCloseable {
   /** The cursor of the first scan; null until that begins. */
   private ResultSet rows;
 
+  /** Names the scans that are planned next. */
+  private String plannedPhase;
+
   private StateReader(Connection connection, Optional<LogScan> log, StateSink sink)
       throws SQLException {
     statement = connection.createStatement();
@@ -57,12 +58,18 @@ final class StateReader implements AutoCloseable {
     this.sink = sink;
     planUsers();
     planCommands();
+    planHistory(new ReplicaTable(connection).read().progress().logFormat());
   }
 
-  /** Restores the whole state, with the texts that only the log has. */
-  static void restore(Connection connection, LogScan log, StateSink sink) throws SQLException {
+  /**
+   * Restores the whole state, with the texts that only the log has.
+   *
+   * @param onPhase hears the name of each group of tables, before they are read
+   */
+  static void restore(Connection connection, LogScan log, StateSink sink, Consumer<String> onPhase)
+      throws SQLException {
     try (StateReader reader = new StateReader(connection, Optional.of(log), sink)) {
-      H2ScanCache.during(connection, () -> reader.read(Long.MAX_VALUE));
+      H2ScanCache.during(connection, () -> reader.readAll(onPhase));
     }
   }
 
@@ -71,6 +78,15 @@ final class StateReader implements AutoCloseable {
    */
   static StateReader hashing(Connection connection, StateMachine state) throws SQLException {
     return new StateReader(connection, Optional.empty(), state.hashOnly());
+  }
+
+  private void readAll(Consumer<String> onPhase) throws SQLException {
+    for (String phase = ""; !scans.isEmpty(); read(1)) {
+      if (!phase.equals(scans.element().phase())) {
+        phase = scans.element().phase();
+        onPhase.accept(phase);
+      }
+    }
   }
 
   /** Reads at most this many further rows. Returns false once all tables are read. */
@@ -92,17 +108,22 @@ final class StateReader implements AutoCloseable {
   }
 
   private void planUsers() {
+    plannedPhase = "users";
     plan(
         "SELECT * FROM users ORDER BY id",
         row ->
             new Change.UserCreated(row.getInt(1), row.getString(2), row.getLong(3), row.getInt(4)));
+    plannedPhase = "accounts";
+    AccountLoader accounts = new AccountLoader();
     planJoin(
         AccountsTable.ALL,
-        AccountsTable::row,
-        AccountsTable.Row::withoutTexts,
-        (accounts, texts) -> AccountsTable.addTexts(accounts, texts, sink::restore));
-    scans.add(new Scan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, sink)));
-    scans.add(new Scan(MutesTable.ALL, new MutesTable.Reader(sink)));
+        row ->
+            sink.restoreAccount(row.getInt(1), AccountsTable.row(row).header().withoutCommands()),
+        row -> accounts.add(AccountsTable.row(row)),
+        texts -> accounts.load(texts, sink::restoreAccount));
+    plannedPhase = "follows";
+    planScan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, sink));
+    planScan(MutesTable.ALL, new MutesTable.Reader(sink));
     plan(
         "SELECT * FROM seats",
         row -> new Change.SeatStands(row.getInt(1), row.getLong(2), row.getLong(3)));
@@ -111,15 +132,13 @@ final class StateReader implements AutoCloseable {
   }
 
   private void planCommands() {
+    plannedPhase = "records";
+    LongArrayList inForce = new LongArrayList();
     planJoin(
         "SELECT idx FROM community ORDER BY idx",
-        row -> row.getLong(1),
-        index -> new Change.CameIntoForce(index, BLANK),
-        this::restoreInForce);
-    scans.add(
-        new Scan(
-            "SELECT idx, edit_idx FROM edits",
-            row -> sink.restoreEdit(row.getLong(1), row.getLong(2))));
+        row -> sink.restore(new Change.CameIntoForce(row.getLong(1), BLANK)),
+        row -> inForce.addLong(row.getLong(1)),
+        texts -> restoreInForce(inForce.toLongArray(), texts));
     plan(
         "SELECT * FROM clients",
         row ->
@@ -140,40 +159,54 @@ final class StateReader implements AutoCloseable {
     plan(
         "SELECT * FROM reaction_keys ORDER BY idx",
         row -> new Change.ReactionBegun(row.getInt(2), row.getLong(3), row.getLong(1)));
-    plan("SELECT idx FROM removed_texts", row -> new Change.TextRemoved(row.getLong(1)));
+  }
+
+  private void planHistory(int format) {
+    plannedPhase = "deletions";
+    RowHandler edits = row -> sink.restoreEdit(row.getLong(1), row.getLong(2));
+    if (HistoryTables.isPacked(format)) {
+      planScan("SELECT * FROM edit_buckets", edits);
+      planScan(
+          "SELECT * FROM removed_blocks",
+          row -> IndexSetTable.forEach(row, index -> sink.restore(new Change.TextRemoved(index))));
+    } else {
+      planScan("SELECT idx, edit_idx FROM edits", edits);
+      plan("SELECT idx FROM removed_texts", row -> new Change.TextRemoved(row.getLong(1)));
+    }
     plan("SELECT id FROM removed_users", row -> new Change.UserRemoved(row.getInt(1)));
   }
 
   private void plan(String query, Sql.Mapper<Change> change) {
-    scans.add(new Scan(query, row -> sink.restore(change.map(row))));
+    planScan(query, row -> sink.restore(change.map(row)));
   }
 
-  private void restoreInForce(List<Long> indexes, LogScan texts) throws SQLException {
-    texts.read(
-        Longs.toArray(indexes),
-        (entry, i) -> sink.restore(new Change.CameIntoForce(indexes.get(i), entry)));
+  private void planScan(String query, RowHandler handler) {
+    scans.add(new Scan(plannedPhase, query, handler));
   }
 
-  private <R> void planJoin(
-      String query, Sql.Mapper<R> mapper, Function<R, Change> withoutTexts, Join<R> withTexts) {
+  private void restoreInForce(long[] indexes, LogScan texts) throws SQLException {
+    texts.read(indexes, (entry, i) -> sink.restore(new Change.CameIntoForce(indexes[i], entry)));
+  }
+
+  private void planJoin(
+      String query, RowHandler withoutTexts, RowHandler collector, Join withTexts) {
     if (log.isEmpty()) {
-      plan(query, row -> withoutTexts.apply(mapper.map(row)));
+      planScan(query, withoutTexts);
       return;
     }
-    List<R> collected = new ArrayList<>();
     RowHandler joining =
         new RowHandler() {
           @Override
           public void onRow(ResultSet row) throws SQLException {
-            collected.add(mapper.map(row));
+            collector.onRow(row);
           }
 
           @Override
           public void onEnd() throws SQLException {
-            withTexts.restore(collected, log.orElseThrow());
+            withTexts.restore(log.orElseThrow());
           }
         };
-    scans.add(new Scan(query, joining));
+    planScan(query, joining);
   }
 
   @Override

@@ -85,7 +85,8 @@ public final class UpgradeCheck {
     }
     requireWholeRows(connection, replica);
     StateMachine state = replica.progress().newStateMachine();
-    StateReader.restore(connection, new LogScan(connection, entries, LogScan.Shortcut.NONE), state);
+    StateReader.restore(
+        connection, new LogScan(connection, entries, LogScan.Shortcut.NONE), state, phase -> {});
     Checksums.of(
             connection,
             replica,

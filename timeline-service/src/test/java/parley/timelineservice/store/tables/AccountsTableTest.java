@@ -14,6 +14,7 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.timelineservice.state.Account;
+import parley.timelineservice.state.PackedAccount;
 
 /** Accounts get their texts from a log with passwords at odd indexes, and tokens at even ones. */
 class AccountsTableTest {
@@ -40,25 +41,27 @@ class AccountsTableTest {
   }
 
   private static AccountsTable.Row row(long password, long... tokens) {
-    return new AccountsTable.Row(0, 0, password, tokens, Account.ReadMarks.NONE);
+    return new AccountsTable.Row(
+        0, new PackedAccount.Header(0, password, tokens, Account.ReadMarks.NONE));
   }
 
   private void assertTexts(List<AccountsTable.Row> rows) throws SQLException {
     List<Account> accounts = new ArrayList<>();
-    AccountsTable.addTexts(
-        rows,
+    AccountLoader loader = new AccountLoader();
+    rows.forEach(loader::add);
+    loader.load(
         new LogScan(this::slotContaining, LogScan.Shortcut.NONE),
-        stands -> accounts.add(stands.account()));
+        (user, account) -> accounts.add(account.unpack()));
     assertThat(accounts)
         .zipSatisfy(
             rows,
             (account, row) -> {
-              assertThat(account.password()).isEqualTo("hash" + row.password());
+              assertThat(account.password()).isEqualTo("hash" + row.header().password());
               assertThat(
                       account.tokens().stream()
                           .mapToLong(given -> given.token().expiresMs())
                           .toArray())
-                  .isEqualTo(row.tokens());
+                  .isEqualTo(row.header().tokens());
             });
   }
 

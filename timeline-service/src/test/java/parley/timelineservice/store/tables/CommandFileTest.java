@@ -158,11 +158,10 @@ class CommandFileTest {
             bySql.add(index);
             return SlotsTable.read(connection, entries, index, true, 0).get(0);
           };
-      assertThat(
-              new LogScan(slots, commands::read)
-                  .readAll(
-                      Longs.toArray(texts.keySet()),
-                      entry -> ((Command.Post) entry.command()).text()))
+      LogScan.Encoded found =
+          new LogScan(slots, commands::read).readEncoded(Longs.toArray(texts.keySet()));
+      assertThat(EntryCodec.decode(found.next(texts.size())))
+          .map(entry -> ((Command.Post) entry.command()).text())
           .containsExactlyElementsOf(texts.values());
       assertThat(bySql).containsExactly(SECOND_OF_ANN);
     } finally {
