@@ -35,7 +35,8 @@ final class CommunityLog {
   private static final String PASSWORD = "$2a$10$" + ".".repeat(53);
   private static final long TOKEN_EXPIRES_MS = 4_102_444_800_000L; // the year 2100
   private static final long HISTORY_MS = Duration.ofDays(30).toMillis();
-  private static final long COMMANDS_PER_MEMBER_MAX = 26;
+  static final long COMMANDS_PER_MEMBER_MAX = 26;
+  private static final int COMMANDS_PER_VISIT = 4;
   private static final int TEXT_CHARS = 97;
   private static final int POINT_BYTES = 65;
 
@@ -45,15 +46,22 @@ final class CommunityLog {
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final List<String> words = IntStream.range(0, 20_000).mapToObj(Population::word).toList();
   private final String[] names;
+  private final long[] tokens;
+  private final long commands;
   private final GroupRef group;
 
   /** Makes a post a reply to the newest ordinary one. */
   private More replyToLast = More.NONE;
 
-  CommunityLog(Population population, LogWriter log, long nowMs) {
+  /**
+   * @param commands the greatest length of the log
+   */
+  CommunityLog(Population population, LogWriter log, long commands, long nowMs) {
     this.population = population;
     this.log = log;
+    this.commands = commands;
     this.nowMs = nowMs;
+    tokens = new long[population.people()];
     names =
         IntStream.range(0, population.people()).mapToObj(Population::name).toArray(String[]::new);
     group = new GroupRef(names.length, Population.GROUP);
@@ -80,10 +88,43 @@ final class CommunityLog {
     return new Manifest(viralPost, log.lastIndex());
   }
 
+  /**
+   * Writes the community without push and mail, and fills the rest of the log with visits. The
+   * state in force has the same size after any number of them, once each member has visited.
+   */
+  Manifest writeAged(Progress progress) {
+    accounts();
+    group();
+    follows();
+    posts(population.posts());
+    long viralPost = viralPost();
+    long visits = (commands - log.lastIndex() - 1) / COMMANDS_PER_VISIT;
+    progress.say("writing %,d visits", visits);
+    long[] lastPosts = new long[names.length];
+    for (long left = visits; left > 0; left--) {
+      int member = FIRST_POPULAR + (int) (left % (names.length - FIRST_POPULAR));
+      lastPosts[member] = visit(member, lastPosts[member], TOKEN_EXPIRES_MS + HISTORY_MS - left);
+    }
+    log.add(new Command.MarkPushed(log.lastIndex()));
+    log.flush();
+    return new Manifest(viralPost, log.lastIndex());
+  }
+
+  /** Renews a token, deletes the previous visit's post, and returns a new, edited one. */
+  private long visit(int member, long previousPost, long expiresMs) {
+    String name = names[member];
+    log.add(new Command.RenewToken(name, tokens[member], expiresMs, timeMs()));
+    if (previousPost != 0) {
+      log.add(new Command.RemovePost(name, previousPost));
+    }
+    long post = log.add(post(name, word(), More.NONE));
+    log.add(
+        new Command.EditPost(name, post, text(word()), ByteString.EMPTY, false, timeMs(), post));
+    return post;
+  }
+
   private long timeMs() {
-    return nowMs
-        - HISTORY_MS
-        + HISTORY_MS * log.lastIndex() / (COMMANDS_PER_MEMBER_MAX * names.length);
+    return nowMs - HISTORY_MS + HISTORY_MS * log.lastIndex() / commands;
   }
 
   private void accounts() {
@@ -95,7 +136,7 @@ final class CommunityLog {
     for (int i = 0; i < names.length; i++) {
       int member = Population.shuffled(i, names.length);
       Command.Token token = new Command.Token(digest(member), "Phone", timeMs(), TOKEN_EXPIRES_MS);
-      log.add(new Command.AddToken(names[member], token));
+      tokens[member] = log.add(new Command.AddToken(names[member], token));
     }
     log.add(
         new Deed(Deed.host(1), 0, timeMs()),
@@ -186,12 +227,16 @@ final class CommunityLog {
     return names[2 * Population.shuffled(n, population.starFollowers()) + 1];
   }
 
-  private Command post(String author, String beginning, More more) {
+  private String text(String beginning) {
     StringBuilder text = new StringBuilder(beginning);
     while (text.length() < TEXT_CHARS) {
       text.append(' ').append(word());
     }
-    return new Command.Post(author, text.toString(), 0, 0, false)
+    return text.toString();
+  }
+
+  private Command post(String author, String beginning, More more) {
+    return new Command.Post(author, text(beginning), 0, 0, false)
         .with(more)
         .withParent(more.replyTo())
         .at(timeMs());

@@ -11,13 +11,22 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.common.config.HostFolder;
+import parley.log.EntryCodec;
 import parley.timelineservice.paxos.Lineage;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;
 
-/** {@code GeneratorMain FOLDER PEOPLE} fills a new folder with the data of three hosts. */
+/**
+ * {@code GeneratorMain FOLDER PEOPLE} fills a new folder with the data of three hosts. {@code
+ * GeneratorMain FOLDER PEOPLE SLOTS} writes an old community instead: one host without a search
+ * index, with about so many slots of one command each.
+ */
 public final class GeneratorMain {
+  /** The format of release 1.0, which can thus be the baseline. */
+  private static final int BASELINE_FORMAT = EntryCodec.PROTECTED_FORMAT;
+
+  private static final int SLOT_ENTRIES = 50;
   private static final long BACKUP = 1;
   static final Map<Integer, Long> INCARNATIONS = Map.of(1, 101L, 2, 103L, 3, 105L);
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofMinutes(10));
@@ -43,21 +52,41 @@ public final class GeneratorMain {
   private GeneratorMain() {}
 
   public static void main(String[] args)
-      throws IOException, GeneralSecurityException, SQLException {
-    generate(Path.of(args[0]), new Population(Integer.parseInt(args[1])));
+      throws IOException, GeneralSecurityException, SQLException, ReflectiveOperationException {
+    Path folder = Path.of(args[0]);
+    Population population = new Population(Integer.parseInt(args[1]));
+    if (args.length > 2) {
+      generateAged(folder, population, Long.parseLong(args[2]));
+    } else {
+      generate(folder, population);
+    }
+  }
+
+  static void generateAged(Path folder, Population population, long slots)
+      throws IOException, ReflectiveOperationException {
+    Progress progress = new Progress();
+    // The compiler would inline the constant of this release.
+    int format = EntryCodec.class.getField("FORMAT").getInt(null);
+    Manifest manifest;
+    try (ReplicaStorage storage = create(HostFolder.of(folder, 1))) {
+      LogWriter log = new LogWriter(storage, format, 1);
+      manifest =
+          new CommunityLog(population, log, slots, System.currentTimeMillis()).writeAged(progress);
+    }
+    manifest.write(folder);
+    progress.say("generated %s in log format %d", folder, format);
   }
 
   static void generate(Path folder, Population population)
       throws IOException, GeneralSecurityException, SQLException {
     Progress progress = new Progress();
     HostFolder first = HostFolder.of(folder, 1);
-    Files.createDirectories(first.path());
     Manifest manifest;
-    try (ReplicaStorage storage =
-        ReplicaStorage.restore(
-            first.timeline(), first.acknowledged(), BACKUP, () -> INCARNATIONS.get(1))) {
+    try (ReplicaStorage storage = create(first)) {
+      LogWriter log = new LogWriter(storage, BASELINE_FORMAT, SLOT_ENTRIES);
+      long commands = CommunityLog.COMMANDS_PER_MEMBER_MAX * population.people();
       manifest =
-          new CommunityLog(population, new LogWriter(storage), System.currentTimeMillis())
+          new CommunityLog(population, log, commands, System.currentTimeMillis())
               .write(Lineage.history(INCARNATIONS), progress);
       progress.say("indexing %s", manifest);
       index(storage, first);
@@ -70,6 +99,12 @@ public final class GeneratorMain {
     progress.say(
         "generated %s in %d s of processor time",
         folder, ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds());
+  }
+
+  private static ReplicaStorage create(HostFolder host) throws IOException {
+    Files.createDirectories(host.path());
+    return ReplicaStorage.restore(
+        host.timeline(), host.acknowledged(), BACKUP, () -> INCARNATIONS.get(1));
   }
 
   private static void index(ReplicaStorage storage, HostFolder host) throws IOException {

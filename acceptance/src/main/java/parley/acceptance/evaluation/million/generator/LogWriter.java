@@ -18,23 +18,21 @@ import parley.timelineservice.store.ReplicaStorage;
  * no effect. For one thread.
  */
 final class LogWriter {
-  /** The format of release 1.0, which can thus be the baseline. */
-  private static final int FORMAT = EntryCodec.PROTECTED_FORMAT;
-
   private static final Epoch EPOCH = new Epoch(1, 1, 0);
   private static final long PRODUCER = 1;
-  private static final int SLOT_ENTRIES = 50;
-  private static final int SLOTS_PER_WRITE = 400;
+  private static final int ENTRIES_PER_WRITE = 20_000;
 
   private final ReplicaStorage storage;
+  private final int slotEntries;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Write> writes = new ArrayList<>();
   private final List<AppliedSlot> applied = new ArrayList<>();
   private long lastIndex;
 
-  LogWriter(ReplicaStorage storage) {
+  LogWriter(ReplicaStorage storage, int format, int slotEntries) {
     this.storage = storage;
-    entries.add(new Entry(0, 0, new Command.RaiseFormat(FORMAT)));
+    this.slotEntries = slotEntries;
+    entries.add(new Entry(0, 0, new Command.RaiseFormat(format)));
     entries.add(new Entry(PRODUCER, 0, new Command.Register(1, 0)));
     endSlot();
   }
@@ -50,7 +48,7 @@ final class LogWriter {
 
   long add(Deed deed, GroupRef group, Command command) {
     entries.add(new Entry(PRODUCER, ++lastIndex, true, deed, group, command));
-    if (entries.size() == SLOT_ENTRIES) {
+    if (entries.size() == slotEntries) {
       endSlot();
     }
     return lastIndex;
@@ -77,7 +75,7 @@ final class LogWriter {
     writes.add(new Write.Copied(number, EPOCH, batch));
     applied.add(slot);
     entries.clear();
-    if (writes.size() == SLOTS_PER_WRITE) {
+    if (writes.size() * slotEntries >= ENTRIES_PER_WRITE) {
       write();
     }
   }
