@@ -194,10 +194,10 @@ final class EvaluationMain implements Callable<Integer> {
       readingPlan(); // Refuses wrong options before any experiment runs.
     }
     if (chosen.contains(MILLION)) {
-      millionPlan(MILLION_PEOPLE);
+      millionPlan(MILLION_PEOPLE, cells());
     }
     if (chosen.contains(REQUESTS)) {
-      millionPlan(REQUESTS_PEOPLE);
+      millionPlan(REQUESTS_PEOPLE, List.of());
       if (baseline == null) {
         throw new CommandLine.ParameterException(
             spec.commandLine(), "requests compares two builds: name the other with --baseline");
@@ -217,7 +217,9 @@ final class EvaluationMain implements Callable<Integer> {
       }
       if (name.equals(REQUESTS)) {
         report.add(
-            REQUESTS, millionPlan(REQUESTS_PEOPLE).compare(home, baseline, report.progress()));
+            REQUESTS,
+            millionPlan(REQUESTS_PEOPLE, List.of())
+                .compare(home, baseline, cells(), report.progress()));
         continue;
       }
       if (name.equals(FAULTS)) {
@@ -249,13 +251,13 @@ final class EvaluationMain implements Callable<Integer> {
     }
   }
 
-  private Million millionPlan(int defaultPeople) {
+  private List<String> cells() {
+    return spec.findOption("--cells").getValue();
+  }
+
+  private Million millionPlan(int defaultPeople, List<String> rows) {
     try {
-      return new Million(
-          communities,
-          people == null ? defaultPeople : people,
-          spec.findOption("--cells").getValue(),
-          seconds);
+      return new Million(communities, people == null ? defaultPeople : people, rows, seconds);
     } catch (IllegalArgumentException e) {
       throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
     }
@@ -263,12 +265,12 @@ final class EvaluationMain implements Callable<Integer> {
 
   /** Returns whether all rows were measured and right. Those of the baseline need not be. */
   private boolean million(Report report) throws IOException, InterruptedException {
-    Million.Result result = millionPlan(MILLION_PEOPLE).run(home, report.progress());
+    Million.Result result = millionPlan(MILLION_PEOPLE, cells()).run(home, report.progress());
     report.add(MILLION, result.table());
     if (baseline != null) {
       report.add(
           MILLION + "-baseline",
-          millionPlan(MILLION_PEOPLE).run(baseline, report.progress()).table());
+          millionPlan(MILLION_PEOPLE, cells()).run(baseline, report.progress()).table());
     }
     return result.isComplete();
   }

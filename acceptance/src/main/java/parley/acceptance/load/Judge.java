@@ -81,7 +81,8 @@ public final class Judge {
     return new HistoryCheck(SHOWN_MAX).check(HistoryFile.read(historyFile), logs);
   }
 
-  private List<Post> listedPosts(int host, List<String> authors)
+  /** Returns the posts that a host's frontend lists for these authors, oldest first. */
+  public List<Post> listedPosts(int host, List<String> authors)
       throws IOException, InterruptedException {
     List<Post> posts = new ArrayList<>();
     try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {

@@ -51,8 +51,8 @@ public final class FaultCosts {
       defaultValue = "*",
       paramLabel = "CELL",
       description =
-          "Only these faults, named as in --list; STOP* means all that begin so. For million, only"
-              + " these rows.")
+          "Only these faults, named as in --list; STOP* means all that begin so. For million and"
+              + " requests, only these rows.")
   private List<String> chosen;
 
   @Option(

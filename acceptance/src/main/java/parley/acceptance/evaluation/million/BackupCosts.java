@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.LocalCluster;
-import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.evaluation.reading.ProcessorTime;
 import parley.acceptance.evaluation.reading.Workspace;
 import parley.common.config.HostFolder;
@@ -25,8 +24,9 @@ import parley.common.config.ProcessKind;
  * needs a host to itself, because a restore ends the cluster. For one thread.
  *
  * @param hosts stopped, with the community's data on host 1
+ * @param prefix begins the name of each figure
  */
-record BackupCosts(LocalCluster hosts, Figures figures) {
+record BackupCosts(LocalCluster hosts, Figures figures, String prefix) {
   private static final Duration TIMEOUT = Duration.ofHours(2);
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -34,7 +34,7 @@ record BackupCosts(LocalCluster hosts, Figures figures) {
   private static final String TIMED = "TIMEFORMAT='%U %S'; time \"$@\"";
 
   void measure() throws IOException, InterruptedException {
-    start();
+    Testbed.startAlone(hosts, figures);
     try (Workspace scratch = Workspace.create()) {
       double gzipSeconds = gzip();
       Path folder = scratch.path().resolve("backups");
@@ -45,29 +45,17 @@ record BackupCosts(LocalCluster hosts, Figures figures) {
             ProcessorTime.of(hosts)
                     .msSince(before, each -> each.processKind() == ProcessKind.TIMELINE_SERVICE)
                 / 1_000;
-        figures.note(name + ", CPU s of the timeline service", service);
-        figures.note(name + ", CPU time of both over gzip's", (command + service) / gzipSeconds);
+        figures.note(prefix + name + ", CPU s of the timeline service", service);
+        figures.note(
+            prefix + name + ", CPU time of both over gzip's", (command + service) / gzipSeconds);
       }
       hosts.stop(1).orThrow();
       try (DirectoryStream<Path> backups = Files.newDirectoryStream(folder, "*.backup")) {
         Path backup = backups.iterator().next();
-        figures.note("backup, MB", Files.size(backup) >> 20);
+        figures.note(prefix + "backup, MB", Files.size(backup) >> 20);
         run("restore", scratch, "restore", "--yes", backup.toString());
       }
     }
-  }
-
-  private void start() throws InterruptedException {
-    try {
-      hosts.startSingleHost();
-    } catch (IOException e) {
-      // A large host may load for longer than its script waits.
-      figures.note(
-          "the start script gave up waiting", e.getMessage().lines().findFirst().orElse(""));
-    }
-    new ProgressWait(Duration.ofMinutes(4))
-        .lookingEvery(Duration.ofSeconds(1))
-        .awaitPresent("host 1 is the primary", hosts::primary);
   }
 
   /** Reads, compresses and checksums the log as a backup does, and returns the CPU seconds. */
@@ -81,9 +69,9 @@ record BackupCosts(LocalCluster hosts, Figures figures) {
       in.transferTo(out);
     }
     double cpuSeconds = (threads.getCurrentThreadCpuTime() - cpuStart) / 1e9;
-    figures.note("log, MB", Files.size(log) >> 20);
-    figures.note("gzip of the log, s", Testbed.secondsSince(start));
-    figures.note("gzip of the log, CPU s", cpuSeconds);
+    figures.note(prefix + "log, MB", Files.size(log) >> 20);
+    figures.note(prefix + "gzip of the log, s", Testbed.secondsSince(start));
+    figures.note(prefix + "gzip of the log, CPU s", cpuSeconds);
     return cpuSeconds;
   }
 
@@ -104,8 +92,8 @@ record BackupCosts(LocalCluster hosts, Figures figures) {
             .toList();
     String[] times = errors.get(errors.size() - 1).replace(',', '.').split(" ");
     double cpuSeconds = Double.parseDouble(times[0]) + Double.parseDouble(times[1]);
-    figures.note(name + ", s", Testbed.secondsSince(start));
-    figures.note(name + ", CPU s of the command", cpuSeconds);
+    figures.note(prefix + name + ", s", Testbed.secondsSince(start));
+    figures.note(prefix + name + ", CPU s of the command", cpuSeconds);
     return cpuSeconds;
   }
 }

@@ -1,5 +1,6 @@
 package parley.acceptance.evaluation.million;
 
+import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,9 +58,9 @@ final class CostComparison {
     population = build.population();
   }
 
-  Table run() throws IOException, InterruptedException {
+  Table run(List<String> names) throws IOException, InterruptedException {
     Table table = new Table("CPU time per request, ms", "baseline", "this build", "ratio");
-    for (Map.Entry<String, Request> row : requests().entrySet()) {
+    for (Map.Entry<String, Request> row : chosen(names).entrySet()) {
       Request request = row.getValue();
       for (Side side : List.of(baseline, build)) {
         double round = WarmUp.ROUND_SECONDS / side.testbed.unitSeconds();
@@ -81,6 +82,18 @@ final class CostComparison {
       build.testbed.figures().note(row.getKey() + " ÷ baseline", new Table.Spread(ratios));
     }
     return table;
+  }
+
+  private Map<String, Request> chosen(List<String> names) throws IOException {
+    Map<String, Request> all = requests();
+    if (names.contains("*")) {
+      return all;
+    }
+    if (!all.keySet().containsAll(names)) {
+      throw new IllegalArgumentException(
+          "--cells is %s, but the rows of requests are %s".formatted(names, all.keySet()));
+    }
+    return Maps.filterKeys(all, names::contains);
   }
 
   /** Posts come last, because they change the pages. */

@@ -13,18 +13,23 @@ import parley.acceptance.evaluation.reading.Workspace;
 import parley.common.config.HostFolder;
 
 /**
- * The generated data of three hosts, which no run changes.
+ * The generated data of a community, which no run changes.
  *
  * @param build the Parley whose libraries write the data
  */
 record KeptCommunity(Path folder, Path build) {
   Manifest generateIfMissing(Population population) throws IOException, InterruptedException {
+    return generateIfMissing(List.of(Integer.toString(population.people())));
+  }
+
+  private Manifest generateIfMissing(List<String> arguments)
+      throws IOException, InterruptedException {
     if (!Manifest.existsIn(folder)) {
       if (Files.exists(folder)) {
         throw new IOException(
             folder + " is incomplete: delete it, unless another run is generating it");
       }
-      run("GeneratorMain", List.of(Integer.toString(population.people())));
+      run("GeneratorMain", arguments);
     }
     return Manifest.read(folder);
   }
@@ -45,9 +50,18 @@ record KeptCommunity(Path folder, Path build) {
     }
   }
 
+  /** Gives host 1 an old community, which is generated first if it is missing. */
+  void copyAgedTo(LocalCluster hosts, long slots) throws IOException, InterruptedException {
+    generateIfMissing(List.of(Integer.toString(Population.PEOPLE_MIN), Long.toString(slots)));
+    try (Workspace tools = Workspace.create()) {
+      tools.run("cp -a", HostFolder.of(folder, 1).path(), hosts.data(1));
+      tools.run("sync -f .");
+    }
+  }
+
   /** Keeps the hosts' logs of the latest run, which explain its failed rows. */
-  void saveLogs(LocalCluster hosts) throws IOException, InterruptedException {
-    Path logs = folder.resolve("logs");
+  void saveLogs(LocalCluster hosts, String subfolder) throws IOException, InterruptedException {
+    Path logs = folder.resolve(subfolder);
     Workspace.delete(logs);
     Files.createDirectory(logs);
     try (Workspace tools = Workspace.create()) {

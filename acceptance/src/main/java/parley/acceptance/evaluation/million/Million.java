@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
@@ -22,23 +25,27 @@ import parley.acceptance.evaluation.million.generator.Population;
 public final class Million {
   private static final String C1 = "jvm.compiler=c1";
 
-  /** In the order in which they run. The last four leave the hosts busy for minutes. */
+  /** In the order in which they run. DELETION to REJOIN leave their hosts busy for minutes. */
   private enum Row {
     BACKUP,
+    AGE,
+    AGE_BACKUP,
     EXACT,
     PAGES,
     MEMORY,
     ISOLATION,
     FAILOVER,
     STREAMS,
-    PEAK,
     DELETION,
     ANNOUNCEMENT,
     SEARCH,
-    REJOIN;
+    REJOIN,
+    RESTART,
+    KILLS,
+    PEAK;
 
     String label() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -55,11 +62,22 @@ public final class Million {
   /**
    * @param isBrief whether the measurements are too short for the compiler C2
    */
-  private record Setup(MockPushService push, MockMailServer mail, boolean isBrief) {}
+  private record Setup(MockPushService push, MockMailServer mail, boolean isBrief) {
+    String compiler() {
+      return isBrief ? "c1" : "c2";
+    }
+  }
 
   private interface Use {
     void of(Subject subject) throws IOException, InterruptedException;
   }
+
+  private static final Set<Row> ON_ONE_HOST = Set.of(Row.BACKUP, Row.AGE, Row.AGE_BACKUP);
+
+  /**
+   * These get hosts of their own, with an installation's compilers and no yardstick beside them.
+   */
+  private static final Set<Row> AS_INSTALLED = Set.of(Row.RESTART, Row.KILLS, Row.PEAK);
 
   private static final Set<Row> WITH_YARDSTICK = Set.of(Row.PAGES, Row.MEMORY, Row.FAILOVER);
   private static final Set<Row> REPEATED = Set.of(Row.PAGES, Row.ISOLATION, Row.FAILOVER, Row.PEAK);
@@ -98,8 +116,15 @@ public final class Million {
     if (rows.contains(Row.BACKUP)) {
       whole.attempt(Row.BACKUP.label(), () -> measureBackups(build, whole));
     }
-    if (!rows.equals(List.of(Row.BACKUP))) {
-      whole.attempt("starting", () -> measureOnThreeHosts(build, whole, yardstick));
+    AgeCosts age = new AgeCosts(communities, build, AgeCosts.slotsFor(population), whole, seconds);
+    if (rows.contains(Row.AGE)) {
+      whole.attempt(Row.AGE.label(), age::starts);
+    }
+    if (rows.contains(Row.AGE_BACKUP)) {
+      whole.attempt(Row.AGE_BACKUP.label(), age::backups);
+    }
+    for (List<Row> chosen : rowsByCluster()) {
+      whole.attempt("starting", () -> measureOnThreeHosts(build, chosen, whole, yardstick));
     }
     return new Result(whole.against(yardstick), whole.isComplete() && yardstick.isComplete());
   }
@@ -107,8 +132,10 @@ public final class Million {
   /**
    * Compares the costs of common requests in two builds, with an installation's compilers. The
    * baseline generates the community, unless an earlier run has kept it.
+   *
+   * @param requests the names of the table's rows, or "*" for all
    */
-  public Table compare(Path build, Path baseline, Progress progress)
+  public Table compare(Path build, Path baseline, List<String> requests, Progress progress)
       throws IOException, InterruptedException {
     Figures figures = new Figures(population.people(), progress);
     List<Table> result = new ArrayList<>();
@@ -126,18 +153,33 @@ public final class Million {
                   population,
                   figures,
                   setup,
-                  newer -> result.add(new CostComparison(older.testbed, newer.testbed).run())));
+                  newer ->
+                      result.add(new CostComparison(older.testbed, newer.testbed).run(requests))));
     }
     return result.get(0);
   }
 
-  private void measureOnThreeHosts(Path build, Figures whole, Figures yardstick)
+  /** Groups the rows that share three hosts. MEMORY is not worth a start of its own. */
+  private Collection<List<Row>> rowsByCluster() {
+    List<Row> all = rows.stream().filter(row -> !ON_ONE_HOST.contains(row)).toList();
+    boolean needsOne =
+        all.stream().allMatch(row -> row == Row.MEMORY || AS_INSTALLED.contains(row));
+    return all.stream()
+        .collect(
+            Collectors.groupingBy(
+                row -> needsOne || AS_INSTALLED.contains(row), TreeMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private void measureOnThreeHosts(Path build, List<Row> chosen, Figures whole, Figures yardstick)
       throws IOException, InterruptedException {
     Population small = population.yardstick();
-    boolean compares = !small.equals(population) && !Collections.disjoint(rows, WITH_YARDSTICK);
+    boolean isBrief = Collections.disjoint(chosen, AS_INSTALLED);
+    boolean compares =
+        isBrief && !small.equals(population) && !Collections.disjoint(chosen, WITH_YARDSTICK);
     try (MockPushService push = new MockPushService();
         MockMailServer mail = new MockMailServer()) {
-      Setup setup = new Setup(push, mail, true);
+      Setup setup = new Setup(push, mail, isBrief);
       withHosts(
           build,
           population,
@@ -146,9 +188,13 @@ public final class Million {
           large -> {
             if (compares) {
               withHosts(
-                  build, small, yardstick, setup, other -> inTurn(large, List.of(other, large)));
+                  build,
+                  small,
+                  yardstick,
+                  setup,
+                  other -> inTurn(chosen, large, List.of(other, large)));
             } else {
-              inTurn(large, List.of(large));
+              inTurn(chosen, large, List.of(large));
             }
           });
     }
@@ -164,17 +210,18 @@ public final class Million {
       configure(hosts, setup.mail, setup.isBrief);
       Testbed testbed = new Testbed(hosts, size, manifest, members, figures, seconds);
       try {
-        testbed.start();
+        testbed.start(setup.compiler());
         use.of(new Subject(testbed, new Disruptions(testbed, setup.push, setup.mail)));
       } finally {
-        kept.saveLogs(hosts);
+        kept.saveLogs(hosts, "logs-" + setup.compiler());
       }
     }
   }
 
   /** The sizes alternate, because a shared machine's speed drifts by more than they differ. */
-  private void inTurn(Subject large, List<Subject> allSizes) throws InterruptedException {
-    for (Row row : rows) {
+  private static void inTurn(List<Row> chosen, Subject large, List<Subject> allSizes)
+      throws InterruptedException {
+    for (Row row : chosen) {
       for (int turn = 0; turn < (REPEATED.contains(row) ? REPETITIONS : 1); turn++) {
         for (Subject subject : WITH_YARDSTICK.contains(row) ? allSizes : List.of(large)) {
           subject.testbed.figures().attempt(row.label(), () -> measure(row, subject));
@@ -191,7 +238,7 @@ public final class Million {
         LocalCluster hosts = LocalCluster.create(build)) {
       kept.copyTo(hosts, 1);
       configure(hosts, mail, true);
-      new BackupCosts(hosts, figures).measure();
+      new BackupCosts(hosts, figures, "").measure();
     }
   }
 
@@ -204,13 +251,16 @@ public final class Million {
     Disruptions disruptions = subject.disruptions;
     testbed.awaitServing();
     switch (row) {
-      case BACKUP -> {} // It has run on a host of its own.
+      case BACKUP, AGE, AGE_BACKUP ->
+          throw new IllegalArgumentException(row + " needs a single host");
       case EXACT -> new ExactAnswers(testbed).check();
       case PAGES -> new ReadCosts(testbed).pages();
       case MEMORY -> testbed.noteMemory();
       case ISOLATION -> new ReadCosts(testbed).isolation();
       case STREAMS -> new StreamCosts(testbed).measure();
       case FAILOVER -> disruptions.failover();
+      case RESTART -> new Restarts(testbed).ofStandbys();
+      case KILLS -> new Restarts(testbed).inSeries();
       case PEAK -> new Peak(testbed).run();
       case DELETION -> disruptions.deletion();
       case ANNOUNCEMENT -> disruptions.announcement();

@@ -3,6 +3,8 @@ package parley.acceptance.evaluation.million;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +23,7 @@ import parley.acceptance.load.UserPlans;
 
 /**
  * Offers the manual's peak for a million members, 700 pages and 83 writes a second, at any size.
- * Kills the primary halfway, and checks every delivery and like.
+ * Warms the hosts up first, kills the primary halfway, and checks every delivery and like.
  */
 record Peak(Testbed testbed) {
   private static final int PAGES_PER_SECOND = 700;
@@ -34,6 +36,13 @@ record Peak(Testbed testbed) {
   private static final int PAGE_CLIENTS = 48;
   private static final int LIKE_CLIENTS = 48;
   private static final int HALF_UNITS = 4;
+  private static final int WARM_UP_ROUND_SECONDS = 15;
+  private static final int WARM_UP_ROUNDS_MAX = 8;
+
+  /** The rate is level after so many rounds in a row without a notable gain over the best. */
+  private static final int LEVEL_ROUNDS = 2;
+
+  private static final double NOTABLE_GAIN = 1.03;
 
   void run() throws IOException, InterruptedException {
     testbed.settle();
@@ -71,10 +80,7 @@ record Peak(Testbed testbed) {
 
   private void offer(Load load) throws IOException, InterruptedException {
     Figures figures = testbed.figures();
-    try (Clients warmUp = Clients.repeating(PAGE_CLIENTS, n -> page(Integer.MAX_VALUE - n))) {
-      testbed.pass(1);
-      warmUp.stop().requireSuccess();
-    }
+    warmUp();
     String post = "/api/v1/statuses/" + testbed.members().post(1);
     Set<Integer> likers = ConcurrentHashMap.newKeySet();
     try (Clients pages = Clients.paced(PAGE_CLIENTS, PAGES_PER_SECOND, this::page);
@@ -97,6 +103,31 @@ record Peak(Testbed testbed) {
       pages.requireSuccess();
       likes.requireSuccess();
     }
+  }
+
+  /** Reads pages as fast as possible beside the peak's writes, until the rate levels off. */
+  private void warmUp() throws IOException, InterruptedException {
+    String post = "/api/v1/statuses/" + testbed.members().post(1);
+    List<Long> rates = new ArrayList<>();
+    try (Clients pages = Clients.repeating(PAGE_CLIENTS, n -> page(Integer.MAX_VALUE - n));
+        Clients likes = Clients.paced(LIKE_CLIENTS, LIKES_PER_SECOND, n -> like(post, n))) {
+      while (rates.size() < WARM_UP_ROUNDS_MAX && !isLevel(rates)) {
+        long start = System.nanoTime();
+        long before = pages.successes();
+        testbed.pass(testbed.shortenedInTrials(WARM_UP_ROUND_SECONDS) / testbed.unitSeconds());
+        rates.add(Math.round((double) (pages.successes() - before) / Testbed.secondsSince(start)));
+      }
+      testbed.figures().note("peak: warm-up, pages/s by round", rates);
+      pages.stop().requireSuccess();
+      likes.stop().requireSuccess();
+    }
+  }
+
+  /** Compares the last rounds with earlier ones. The first few may all be equally cold. */
+  private static boolean isLevel(List<Long> rates) {
+    int earlier = rates.size() - LEVEL_ROUNDS;
+    return earlier >= LEVEL_ROUNDS
+        && Collections.max(rates) < NOTABLE_GAIN * Collections.max(rates.subList(0, earlier));
   }
 
   private void half(String name, Load load, Clients pages) throws InterruptedException {

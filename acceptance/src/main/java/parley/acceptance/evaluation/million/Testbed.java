@@ -30,20 +30,22 @@ record Testbed(
       new ProgressWait(Duration.ofMinutes(4)).lookingEvery(Duration.ofMillis(250));
   private static final int STATUS_NOT_SERVING = 4;
   private static final double IDLE_CORES = 0.25;
-  private static final int SETTLING_UNITS_MAX = 8;
+  static final int SETTLING_UNITS_MAX = 8;
+  private static final double TRIAL_BELOW_SECONDS = 3;
   private static final int BYSTANDER_THREADS = 32;
   private static final int BYSTANDER_POSTS_PER_SECOND = 50;
 
-  void start() throws IOException, InterruptedException {
+  void start(String compiler) throws IOException, InterruptedException {
     long start = System.nanoTime();
     runStartScripts();
     awaitServing();
-    figures.note("starting three hosts at once, s", secondsSince(start));
+    figures.note("starting three hosts at once with " + compiler + ", s", secondsSince(start));
     try (Clients warmUp = Clients.repeating(4, n -> members.post(1 + n % LocalCluster.COUNT))) {
       pass(1);
       warmUp.stop().requireSuccess();
     }
-    figures.note("background work of three hosts after the start, cores", settle());
+    figures.note(
+        "background work of three hosts after the start with " + compiler + ", cores", settle());
   }
 
   /** Three large hosts on one machine may load for longer than their scripts wait. */
@@ -53,7 +55,7 @@ record Testbed(
       scripts.add(hosts.beginStart(host));
     }
     for (CommandRun script : scripts) {
-      CommandRun.Result result = script.await(Duration.ofMinutes(5));
+      CommandRun.Result result = script.await(Duration.ofMinutes(10));
       if (result.status() == STATUS_NOT_SERVING) {
         figures.note(
             "a start script gave up waiting", result.errors().lines().findFirst().orElse(""));
@@ -63,12 +65,30 @@ record Testbed(
     }
   }
 
+  /** Starts host 1 as a cluster of its own. */
+  static void startAlone(LocalCluster hosts, Figures figures) throws InterruptedException {
+    try {
+      hosts.startSingleHost();
+    } catch (IOException e) {
+      // A large host may load for longer than its script waits.
+      figures.note(
+          "the start script gave up waiting", e.getMessage().lines().findFirst().orElse(""));
+    }
+    new ProgressWait(Duration.ofMinutes(4))
+        .lookingEvery(Duration.ofSeconds(1))
+        .awaitPresent("host 1 is the primary", hosts::primary);
+  }
+
   void awaitServing() {
     PATIENCE.await("all hosts serve", hosts::serving);
   }
 
   /** Waits a limited time for background work to end, and returns the cores that it still uses. */
   double settle() throws InterruptedException {
+    return settle(hosts, SETTLING_UNITS_MAX * unitSeconds);
+  }
+
+  static double settle(LocalCluster hosts, double secondsMax) throws InterruptedException {
     long start = System.nanoTime();
     while (true) {
       ProcessorTime before = ProcessorTime.of(hosts);
@@ -77,7 +97,7 @@ record Testbed(
       double cores = after.msSince(before, process -> true) / after.secondsSince(before) / 1_000;
       boolean isIdle =
           cores < IDLE_CORES && hosts.startedProcesses().size() == hosts.processes().size();
-      if (isIdle || secondsSince(start) > SETTLING_UNITS_MAX * unitSeconds) {
+      if (isIdle || secondsSince(start) > secondsMax) {
         return cores;
       }
     }
@@ -86,6 +106,11 @@ record Testbed(
   /** Lets a measurement run for so many time units. */
   void pass(double units) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(Math.round(units * unitSeconds * 1_000));
+  }
+
+  /** Returns a time that the requirements fix. Only a trial run's very short unit scales it. */
+  double shortenedInTrials(double seconds) {
+    return seconds * Math.min(1, unitSeconds / TRIAL_BELOW_SECONDS);
   }
 
   /** Starts the steady posts of a member whom nothing else concerns. */

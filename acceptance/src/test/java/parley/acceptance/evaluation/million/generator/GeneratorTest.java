@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.config.HostFolder;
+import parley.log.EntryCodec;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.search.Machine;
@@ -45,6 +48,24 @@ class GeneratorTest {
       assertThat(graph.user(Population.BYSTANDER).followers()).isZero();
       assertThat(graph.posts()).as("3,000 posts, less those in the group").isEqualTo(2_996);
       assertThat(graph.groups().find(Population.GROUP).orElseThrow().members()).isEqualTo(50);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30_000, 40_000})
+  void oldCommunityHasTheSameStateInForceAtEveryAge(int slots, @TempDir Path folder)
+      throws Exception {
+    GeneratorMain.generateAged(folder, new Population(1_000), slots);
+
+    try (ReplicaStorage storage =
+        ReplicaStorage.open(HostFolder.of(folder, 1).timeline(), () -> 1)) {
+      assertThat(storage.timeline().format()).isEqualTo(EntryCodec.FORMAT);
+      assertThat(storage.timeline().appliedSlot()).isBetween(slots - 1_000L, (long) slots);
+      SocialGraph graph = storage.timeline().graph();
+      assertThat(IntStream.range(0, 1_000).map(id -> graph.user(id).followees()).sum())
+          .isEqualTo(20_000);
+      assertThat(IntStream.range(0, 1_000)).allMatch(id -> graph.account(id).tokens().size() == 1);
+      assertThat(graph.posts()).as("3,018 early posts, and one of each visitor").isEqualTo(4_015);
     }
   }
 }
