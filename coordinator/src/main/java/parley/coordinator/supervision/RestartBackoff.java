@@ -34,8 +34,11 @@ final class RestartBackoff {
    * @param starts how often it was started since the machine was
    */
   record RestartRecord(long startedMs, int deathsInARow, long restartMs, int starts) {
-    /** A process that lives so long has shown that it can live, however slow its start was. */
-    static final Duration LONG = Duration.ofSeconds(30);
+    /**
+     * A process that lives so long has shown that it can live, however slow its start was. A
+     * process that is killed every 30 s lives a little less than that, and must get no pause.
+     */
+    static final Duration LONG = Duration.ofSeconds(20);
 
     private static final long ALIVE = 0;
     private static final Pattern FORM =

@@ -27,6 +27,13 @@ class RestartBackoffTest {
   }
 
   @Test
+  void processThatIsKilledEveryThirtySecondsIsRestartedAtOnce() {
+    for (int death = 1; death < 10; death++) {
+      assertThat(deathAfter(watcher(), Duration.ofSeconds(29))).isZero();
+    }
+  }
+
+  @Test
   void whatHasLivedIsRestartedAtOnce() {
     RestartBackoff restartBackoff = watcher();
     for (int death = 1; death < 10; death++) {
