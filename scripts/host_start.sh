@@ -8,11 +8,15 @@ source "${BASH_SOURCE[0]%/*}/process.sh"
 
 roles=(coordinator timeline-service frontend)
 deaths_max=3 # A process that repairs its data ends once.
+patience_seconds=60 # without progress
+loading_seconds_max=300 # Later progress does not count, because systemd ends a start after ten minutes.
+quiet_seconds=10 # A shorter start shows no progress.
 run="" # the host's run folder
 address=""
 plan=()
 declare -A last_pids=() # by lock; the process may have ended
 declare -A shown=() # by role: its line in the report
+declare -A phases=() # by the answer of a loading process: seen, or shown
 declare -A troubles=() # by role: why it does not serve, as a sentence
 
 set_deadline() {
@@ -185,12 +189,40 @@ note_trouble() {
   fi
 }
 
+# Renews the deadline if the answer of the role $1 names a new phase, and shows it. A process that crashes while it loads
+# repeats its phases, which is no progress. $2: when the waiting began.
+note_loading() {
+  local seconds
+  look_at_clock
+  seconds=$(((now - $2) / 100))
+  if [[ -z ${phases[$answer]:-} ]]; then
+    phases[$answer]=seen
+    ((seconds > loading_seconds_max)) || set_deadline "$patience_seconds"
+  fi
+  if [[ ${phases[$answer]} == seen ]] && ((seconds >= quiet_seconds)); then
+    phases[$answer]=shown
+    echo "after $seconds s, the $1 is $answer"
+  fi
+}
+
+# Tells whether the role $1 serves, or says what it waits for. $2: when the waiting began.
+has_started() {
+  ask "$1" s || return
+  case $answer in
+    "" | starting) ;;
+    loading:*) note_loading "$@" ;;
+    *) return 0 ;;
+  esac
+  return 1
+}
+
 # Waits until each process says that it serves, or what it waits for, or until it has a trouble.
 await_host() {
-  local role
-  set_deadline 60
+  local role begun
+  set_deadline "$patience_seconds"
+  begun=$now
   for role in "${roles[@]}"; do
-    until ask "$role" s && [[ -n $answer && $answer != starting ]]; do
+    until has_started "$role" "$begun"; do
       [[ -z ${troubles[$role]:-} ]] || continue 2
       note_trouble "$role"
       sleep 0.1

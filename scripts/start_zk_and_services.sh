@@ -2,6 +2,7 @@
 # Starts this host: coordinator (with its ZooKeeper peer), timeline-service and frontend, in the
 # background. Returns when all three serve, or say what they wait for. A host that starts
 # alone waits for the others. You can call this at any time: it starts only processes that do not run.
+# While a large host loads its data, this shows each phase. It stops waiting after a minute without progress.
 #
 #   start_zk_and_services.sh [--conf DIR] [--host N] [--data DIR]
 #

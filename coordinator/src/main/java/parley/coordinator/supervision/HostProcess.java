@@ -196,6 +196,14 @@ public final class HostProcess implements Closeable {
     tell("waiting for " + forWhat);
   }
 
+  /**
+   * Tells people which part of its data this process loads. The start script and {@code parley
+   * status} recognize the first word.
+   */
+  public void loading(String phase) {
+    state = "loading: " + phase;
+  }
+
   /** Tells people how far this process is with copying the data. Logs each tenth of the way. */
   public void joining(JoinProgress progress) {
     int tenth = JoinProgress.parse(state).map(before -> before.percent() / 10).orElse(-1);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,36 @@ class HostStartTest {
           .isFalse();
       Files.writeString(conf.resolve("parley.conf"), "colour=blue\n");
       assertThat(host.isConfirmedRunning(options)).as("an unknown setting").isFalse();
+    }
+  }
+
+  @Test
+  void scriptWaitsAndShowsThePhasesWhileALoadMakesProgress() throws Exception {
+    try (HostUnderTest host = new HostUnderTest(folder, 1)) {
+      Report report =
+          host.awaitAnswers("loading: users", "loading: users", "loading: post index", "serving");
+
+      assertThat(report.status()).isZero();
+      assertThat(report.output().lines())
+          .startsWith(
+              "after 40 s, the timeline-service is loading: users",
+              "after 120 s, the timeline-service is loading: post index");
+    }
+  }
+
+  @Test
+  void scriptStopsWaitingForALoadThatRepeatsItselfOrTakesTooLong() throws Exception {
+    try (HostUnderTest host = new HostUnderTest(folder, 1)) {
+      for (int phases : List.of(2, 20)) {
+        Report report =
+            host.awaitAnswers(
+                IntStream.range(0, 20)
+                    .mapToObj(i -> "loading: " + i % phases)
+                    .toArray(String[]::new));
+
+        assertThat(report.status()).isEqualTo(4);
+        assertThat(report.errors()).contains("the timeline-service does not serve yet");
+      }
     }
   }
 }

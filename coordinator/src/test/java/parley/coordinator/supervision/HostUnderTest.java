@@ -97,6 +97,24 @@ final class HostUnderTest implements AutoCloseable {
         "exec 7>&1; mapfile -d '' plan; follow_plan; await_host; report_host", plan, List.of());
   }
 
+  /**
+   * Runs the start script's waiting without processes. The timeline service gives these answers,
+   * and takes 40 s of a simulated clock for each. The other two serve.
+   */
+  Report awaitAnswers(String... answers) throws IOException {
+    return runSteps(
+        """
+        answers=("$@") asked=0 pid=1 run=host1/run
+        look_at_clock() { now=$((4000 * asked)); }
+        is_running() { :; }
+        sleep() { :; }
+        ask() { answer=serving; [[ $1 != timeline-service ]] || answer=${answers[asked++]}; }
+        await_host; report_host
+        """,
+        "",
+        List.of(answers));
+  }
+
   /** Returns whether the start script would do without a JVM if it got these options. */
   boolean isConfirmedRunning(List<String> options) throws IOException {
     Report report = runSteps("confirm_running_or_lock \"$@\"", "", options);

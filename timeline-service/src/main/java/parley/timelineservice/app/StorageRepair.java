@@ -64,13 +64,18 @@ final class StorageRepair {
     notes = new RepairNotes(folder.timeline());
   }
 
+  ReplicaStorage open() throws IOException {
+    return open(phase -> {});
+  }
+
   /**
    * Opens the storage, after a repair if it needs one. That may take minutes.
    *
+   * @param onPhase takes the name of each phase as it begins
    * @throws StorageFailure with the reason and what to do, in one line
    */
-  ReplicaStorage open() throws IOException {
-    ReplicaStorage storage = openOrRepair();
+  ReplicaStorage open(Consumer<String> onPhase) throws IOException {
+    ReplicaStorage storage = openOrRepair(onPhase);
     LogDamage damage = storage.reads().damage();
     if (onlyVoter.isPresent()) {
       damage.tolerate();
@@ -89,14 +94,15 @@ final class StorageRepair {
     }
   }
 
-  private ReplicaStorage openOrRepair() throws IOException {
+  private ReplicaStorage openOrRepair(Consumer<String> onPhase) throws IOException {
     if (notes.damage().isEmpty()) {
       try {
-        return openAsItIs();
+        return openAsItIs(onPhase);
       } catch (StorageFailure e) {
         notes.damaged(requireDamage(e).getMessage(), !isBatchOfOnlyCopy(e));
       }
     }
+    onPhase.accept("repair");
     log.warn("Repairing this host's data, because {}", notes.damage().orElseThrow());
 
     try {
@@ -106,22 +112,23 @@ final class StorageRepair {
     } catch (StorageFailure e) {
       log.warn("The tables cannot be rebuilt: {}", e.getMessage());
       if (e.damage() == StorageFailure.Damage.NONE && !notes.blocksServing()) {
-        return openDamaged(); // The disk may have space for serving, but not for a rebuild.
+        return openDamaged(onPhase); // The disk may have space for serving, but not for a rebuild.
       }
       requireDamage(e);
-      return othersVote.getAsBoolean() ? rejoin() : tolerate(e);
+      return othersVote.getAsBoolean() ? rejoin(onPhase) : tolerate(e, onPhase);
     }
   }
 
-  private ReplicaStorage openAsItIs() {
+  private ReplicaStorage openAsItIs(Consumer<String> onPhase) {
     if (file.isVacant()) {
+      onPhase.accept("state copy");
       stateCopy.accept(file);
     }
-    return ReplicaStorage.open(folder.timeline(), folder.acknowledged(), incarnations);
+    return ReplicaStorage.open(folder.timeline(), folder.acknowledged(), incarnations, onPhase);
   }
 
-  private ReplicaStorage openDamaged() {
-    return onlyVoter.isPresent() ? TableRebuild.open(file.toleratingDamage()) : openAsItIs();
+  private ReplicaStorage openDamaged(Consumer<String> onPhase) {
+    return onlyVoter.isPresent() ? TableRebuild.open(file.toleratingDamage()) : openAsItIs(onPhase);
   }
 
   private boolean isBatchOfOnlyCopy(StorageFailure failure) {
@@ -135,11 +142,11 @@ final class StorageRepair {
     return e;
   }
 
-  private ReplicaStorage rejoin() throws IOException {
+  private ReplicaStorage rejoin(Consumer<String> onPhase) throws IOException {
     file.moveAside();
     // Before the copy, so that a crash during it is not taken for damage.
     noteRepair("This host copies the data from the others, and votes again afterwards");
-    return openAsItIs();
+    return openAsItIs(onPhase);
   }
 
   private void noteRepair(String how) throws IOException {
@@ -155,14 +162,14 @@ final class StorageRepair {
     log.warn(how);
   }
 
-  private ReplicaStorage tolerate(StorageFailure failure) {
+  private ReplicaStorage tolerate(StorageFailure failure, Consumer<String> onPhase) {
     StorageFailure reason = failure;
     try {
       if (failure.damage() == StorageFailure.Damage.LOG
           && ((onlyVoter.isPresent() && UpgradeCheck.trustTables(file))
               || !notes.blocksServing())) {
         notes.tolerate(toleratedNote(failure));
-        return openDamaged();
+        return openDamaged(onPhase);
       }
     } catch (StorageFailure e) {
       reason = requireDamage(e);

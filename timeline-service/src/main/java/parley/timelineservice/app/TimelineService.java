@@ -126,6 +126,8 @@ final class TimelineService {
 
   /** Starts everything. Returns when calls are served. */
   static void start(HostProcess process) throws ConfigException, IOException, StartFailure {
+    StartPhases phases = new StartPhases();
+    phases.begin("setup");
     ClusterConfig config = process.config();
     Settings settings = config.settings();
     Host self = config.host(process.arguments().hostId());
@@ -137,7 +139,8 @@ final class TimelineService {
     BooleanSupplier othersVote = othersVote(process, access);
     new RescuedCopy(process.folder()).admit(othersVote);
     StorageRepair repair = storageRepair(process, access, othersVote, random);
-    ReplicaStorage storage = openStorage(repair);
+    ReplicaStorage storage = openStorage(repair, process, phases);
+    phases.begin("network");
     FileWatch files =
         new FileWatch(
             process.folder(),
@@ -233,6 +236,8 @@ final class TimelineService {
         clock,
         access);
     loop.start(rpcThreads.io());
+    phases.begin("peers");
+    phases.logWhenVoting(loop::status);
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
@@ -371,9 +376,15 @@ final class TimelineService {
         process::joining);
   }
 
-  private static ReplicaStorage openStorage(StorageRepair repair) throws StartFailure, IOException {
+  private static ReplicaStorage openStorage(
+      StorageRepair repair, HostProcess process, StartPhases phases)
+      throws StartFailure, IOException {
     try {
-      return repair.open();
+      return repair.open(
+          phase -> {
+            phases.begin(phase);
+            process.loading(phase);
+          });
     } catch (StorageFailure e) {
       log.debug("The data folder cannot be used", e);
       throw new StartFailure(StartFailure.FAILED, e.getMessage());

@@ -49,8 +49,8 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
   }
 
   /**
-   * Starts the host unless it runs. The script waits for only a minute, after which a slow host
-   * continues by itself.
+   * Starts the host unless it runs. The script waits for only a minute without progress, after
+   * which a slow host continues by itself.
    *
    * @return why the host does not serve yet, if the script has stopped waiting
    */

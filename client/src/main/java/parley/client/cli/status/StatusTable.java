@@ -32,6 +32,7 @@ final class StatusTable {
           "zookeeper",
           "version");
   private static final String NO_ANSWER = "no answer";
+  private static final String LOADING = "the timeline-service is loading: ";
   private static final String NOTHING = "-";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
@@ -133,9 +134,7 @@ final class StatusTable {
     return List.of(
         host.id() == 0 ? NOTHING : Integer.toString(host.id()),
         host.frontend().host(),
-        host.replica()
-            .map(Replica::role)
-            .orElse(host.joining().isPresent() ? "joining" : NO_ANSWER),
+        host.replica().map(Replica::role).orElse(roleBeforeServing(host)),
         cluster.lag(host).map(lag -> Long.toString(lag)).orElse(NOTHING),
         cell(replica, its -> its.memoryPercent() + "%"),
         cell(replica, its -> size(its.dataBytes())),
@@ -145,6 +144,13 @@ final class StatusTable {
             its -> String.format(Locale.ROOT, "%.1f ms", its.syncMicros() / 1_000.0)),
         host.zooKeeper().isEmpty() ? NOTHING : host.zooKeeper(),
         cell(replica, Replica::version));
+  }
+
+  private static String roleBeforeServing(Host host) {
+    if (host.joining().isPresent()) {
+      return "joining";
+    }
+    return host.problem().contains(LOADING) ? "loading" : NO_ANSWER;
   }
 
   private static String cell(Optional<Replica> replica, Function<Replica, String> text) {

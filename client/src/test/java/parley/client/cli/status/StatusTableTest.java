@@ -34,6 +34,15 @@ class StatusTableTest {
           Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")));
 
   @Test
+  void loadingHostShowsItsPhaseAndDoesNotLookDown() {
+    var hosts = List.of(host(1, "the timeline-service is loading: follows", "leader", 1, null));
+
+    assertThat(new StatusTable(Style.PLAIN).of(new ClusterStatus(hosts, 1, 1, Optional.empty())))
+        .contains("127.0.0.1  loading", "host 1: the timeline-service is loading: follows")
+        .doesNotContain("no answer");
+  }
+
+  @Test
   void backupsShowTheirAgeAndRetention() {
     var backups = new ClusterStatus.Backups(1, 7, Optional.of(Duration.ofMinutes(185)), false);
     ClusterStatus single =
