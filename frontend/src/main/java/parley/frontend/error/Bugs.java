@@ -1,5 +1,7 @@
 package parley.frontend.error;
 
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +24,20 @@ public final class Bugs {
   public static void report(String work, Throwable bug) {
     COUNT.incrementAndGet();
     LOG.error("{} has failed unexpectedly. Please report this with `parley report`.", work, bug);
+  }
+
+  /**
+   * Reports the failure of a future, unless it is the error status of a call.
+   *
+   * @return whether it was a bug
+   */
+  public static boolean maybeReport(String work, Throwable failure) {
+    Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (why instanceof StatusRuntimeException) {
+      return false;
+    }
+    report(work, why);
+    return true;
   }
 
   /** Returns the number of reports since the process started. */

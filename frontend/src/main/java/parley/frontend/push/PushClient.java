@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import parley.frontend.error.Bugs;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.OutboundClient;
 import parley.frontend.outbound.PublicAddresses;
@@ -108,7 +109,10 @@ public final class PushClient implements PushTransport {
       return new Answer(Answer.Kind.UNSENT, e.getMessage());
     } catch (IOException e) {
       return new Answer(Answer.Kind.SILENCE, e.toString());
-    } catch (GeneralSecurityException | RuntimeException e) {
+    } catch (GeneralSecurityException e) {
+      return new Answer(Answer.Kind.UNSENT, e.toString());
+    } catch (RuntimeException | StackOverflowError e) {
+      Bugs.report("A push notification", e);
       return new Answer(Answer.Kind.UNSENT, e.toString());
     }
   }

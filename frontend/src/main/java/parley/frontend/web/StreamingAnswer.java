@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import parley.frontend.error.Bugs;
 
 /**
  * Passes a stream's messages on to an HTTP client. It requests the next one when the client can
@@ -55,7 +56,8 @@ class StreamingAnswer<R> extends ClientCall.Listener<R> {
   @Override
   public final void onMessage(R message) {
     sent =
-        text.apply(message)
+        CompletableFuture.completedStage(message)
+            .thenCompose(text)
             .thenCompose(
                 words -> {
                   begin();
@@ -63,6 +65,7 @@ class StreamingAnswer<R> extends ClientCall.Listener<R> {
                 });
     sent.exceptionally(
         why -> {
+          Bugs.maybeReport("A live stream", why);
           call.cancel("a message cannot be handed on", why);
           return null;
         });

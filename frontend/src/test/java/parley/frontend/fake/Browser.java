@@ -66,4 +66,9 @@ public record Browser(HttpClient client, int port) {
   public static String fields(HttpResponse<String> answer, String... paths) {
     return fields(JsonParser.parseString(answer.body()), paths);
   }
+
+  /** Injects a bug into the frontend's next write to each connection. Only in a simulation. */
+  public void failNextWrites() {
+    ((MemoryHttpClient) client()).failNextWrites();
+  }
 }

@@ -1,5 +1,7 @@
 package parley.frontend.fake;
 
+import com.google.common.reflect.Reflection;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -28,6 +30,20 @@ final class MemoryConnection implements BooleanSupplier {
   MemoryConnection(Frontend frontend) {
     frontend.serveHttp(server);
     platform.addActor(this);
+  }
+
+  /** Throws at the frontend's next request for a buffer. */
+  void failNextWrite() {
+    ByteBufAllocator intact = server.alloc();
+    server
+        .config()
+        .setAllocator(
+            Reflection.newProxy(
+                ByteBufAllocator.class,
+                (proxy, method, arguments) -> {
+                  server.config().setAllocator(intact);
+                  throw new IllegalStateException("injected");
+                }));
   }
 
   Channel client() {

@@ -40,6 +40,10 @@ final class MemoryHttpClient extends HttpClient {
     all.forEach(MemoryConnection::close);
   }
 
+  void failNextWrites() {
+    all.forEach(MemoryConnection::failNextWrite);
+  }
+
   @Override
   public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler) {
     return Simulation.finished(sendAsync(request, handler)).join();

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.BugCheck;
 import parley.frontend.fake.PemFiles;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
@@ -154,6 +155,18 @@ class PushClientTest {
       assertThat(further.get().kind()).isEqualTo(Kind.LATER);
       assertThat(taken).extracting(answer -> answer.join().kind()).containsOnly(Kind.SILENCE);
     }
+  }
+
+  @Test
+  void aBugFailsOneMessageAndIsReported() throws Exception {
+    names =
+        name -> {
+          throw new IllegalStateException("injected");
+        };
+    try (PushClient client = client(PATIENT_MS)) {
+      assertThat(send(client, "http://" + own + "/a").get().kind()).isEqualTo(Kind.UNSENT);
+    }
+    BugCheck.expect(1);
   }
 
   @Test

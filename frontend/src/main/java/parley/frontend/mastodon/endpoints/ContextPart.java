@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.error.Bugs;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.web.Response;
 
@@ -69,7 +70,9 @@ record ContextPart(
 
     /** Leaves the JSON unfinished, so that the app shows an error and not a part of the thread. */
     private Void abort(Throwable why) {
-      LOG.debug("A context ends early, because its next part could not be read", why);
+      if (!Bugs.maybeReport("A part of a context", why)) {
+        LOG.debug("A context ends early, because its next part could not be read", why);
+      }
       client.end();
       return null;
     }

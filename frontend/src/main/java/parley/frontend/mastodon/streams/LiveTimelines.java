@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import parley.frontend.error.AppErrors;
+import parley.frontend.error.Bugs;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.MessageEntities;
@@ -463,7 +464,15 @@ final class LiveTimelines {
                     if (publicStreams.containsKey(name)) {
                       tell("update", post, name);
                     }
-                  }));
+                  },
+                  this::endIfBug));
+    }
+  }
+
+  /** The next event repeats a failed read, and would meet the same bug again. */
+  private void endIfBug(Throwable why) {
+    if (Bugs.maybeReport("A live stream", why)) {
+      client.end();
     }
   }
 
@@ -496,7 +505,9 @@ final class LiveTimelines {
               readingNotifications = false;
               if (why == null) {
                 tellNotifications(); // further ones may have come meanwhile
-              } // after a failure, the next event reads the same ones again
+              } else {
+                endIfBug(why);
+              }
             });
   }
 

@@ -70,8 +70,9 @@ final class PublicStream {
    * Reads new posts. The first time, it only notes the newest ones, which the app may have loaded.
    *
    * @param then takes the posts, the oldest first
+   * @param onFailure takes the failure, after which the next call reads the same posts again
    */
-  void read(Consumer<JsonText> then) {
+  void read(Consumer<JsonText> then, Consumer<Throwable> onFailure) {
     if (!reading.isDone()) {
       return;
     }
@@ -90,8 +91,11 @@ final class PublicStream {
                                 then.accept(statuses.get(i));
                               }
                             }))
-            // After a failure, the next call reads the same posts again.
-            .handle((done, why) -> null)
+            .exceptionally(
+                why -> {
+                  onFailure.accept(why);
+                  return null;
+                })
             .toCompletableFuture();
   }
 
