@@ -93,6 +93,7 @@ final class HostileClients implements AutoCloseable {
   private final MessageGenerator draw;
   private final Map<String, String> failures = new ConcurrentHashMap<>();
   private final AtomicLong answers = new AtomicLong();
+  private final List<ClientCall<?, ?>> callsOfConnection = new ArrayList<>();
   private ManagedChannel connection;
   private ServiceDescriptor service;
   private ZooKeeper zooKeeper;
@@ -143,10 +144,17 @@ final class HostileClients implements AutoCloseable {
     return port.apply(1 + draw.below(LocalCluster.COUNT));
   }
 
-  private void reconnect() {
+  private void disconnect() {
+    // Once a host has ended a call, gRPC releases its unread answers only by delivering them.
+    callsOfConnection.forEach(call -> call.request(Integer.MAX_VALUE));
+    callsOfConnection.clear();
     if (connection != null) {
       connection.shutdownNow();
     }
+  }
+
+  private void reconnect() {
+    disconnect();
     boolean isPublic = !token.isEmpty() || !draw.oneIn(3);
     service = draw.any(isPublic ? PUBLIC : INTERNAL);
     ServerAddress address = any(isPublic ? hosts::frontend : hosts::timelineService);
@@ -192,6 +200,7 @@ final class HostileClients implements AutoCloseable {
           }
         },
         headers);
+    callsOfConnection.add(call);
     call.request(draw.oneIn(5) ? 1 : 1_000);
     int messages = method.getType().clientSendsOneMessage() && !draw.oneIn(30) ? 1 : draw.below(40);
     for (int i = 0; i < messages; i++) {
@@ -358,9 +367,7 @@ final class HostileClients implements AutoCloseable {
 
   @Override
   public void close() {
-    if (connection != null) {
-      connection.shutdownNow();
-    }
+    disconnect();
     try {
       if (zooKeeper != null) {
         zooKeeper.close();

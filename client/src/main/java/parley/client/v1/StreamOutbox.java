@@ -275,6 +275,8 @@ final class StreamOutbox extends ResumableCall implements Outbox {
 
     void abandon() {
       abandoned = true;
+      // After a connection has broken, gRPC releases its buffered messages only by delivering them.
+      call.request(Integer.MAX_VALUE);
       if (frontendConnection.isOpen()) {
         call.cancel("continues at another frontend", null);
       }

@@ -82,15 +82,18 @@ final class LiveAnswer implements Response.Outlet {
       finish(frame);
       return;
     }
-    // A client that does not read gets no answers.
-    if (context.channel().isWritable()) {
-      if (frame instanceof PingWebSocketFrame) {
-        context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
-      } else if (frame instanceof TextWebSocketFrame message) {
-        add(reply.apply(message.text()));
+    try {
+      // A client that does not read gets no answers.
+      if (context.channel().isWritable()) {
+        if (frame instanceof PingWebSocketFrame) {
+          context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+        } else if (frame instanceof TextWebSocketFrame message) {
+          add(reply.apply(message.text()));
+        }
       }
+    } finally {
+      frame.release();
     }
-    frame.release();
   }
 
   void sendHeartbeat() {
