@@ -132,6 +132,13 @@ test('an unknown cursor is reported once', async () => {
   assert.deepEqual(seen, ['lost']);
 });
 
+test('a cursor before damaged data is reported once', async () => {
+  const { browser, seen, stream } = await watch();
+  await stream.emit('event: lost\ndata: {}\n\n');
+  await browser.assertSilent();
+  assert.deepEqual(seen, ['lost']);
+});
+
 test('a stopped stream delivers nothing more, and does not reconnect', async () => {
   const { browser, seen, stop, stream } = await watch();
   await stream.emit(event(2, 'two'));

@@ -52,7 +52,12 @@ public final class LogReplay {
     lastIndex = timeline.appliedIndex();
     isCut = lastIndex - afterIndex > ENTRIES_MAX;
     reader =
-        timeline.backlog().open(Math.max(afterIndex, lastIndex - ENTRIES_MAX) + 1, this::onRun);
+        timeline
+            .backlog()
+            .open(
+                Math.max(afterIndex, lastIndex - ENTRIES_MAX) + 1,
+                this::onRun,
+                () -> finish(false));
   }
 
   /** Reads from after an index up to the applied index, and calls back once. */

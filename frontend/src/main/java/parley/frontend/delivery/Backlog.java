@@ -6,12 +6,14 @@ import java.util.function.Consumer;
 public interface Backlog {
 
   /**
-   * Starts a reading. It never ends by itself: if a replica fails, it continues at another one.
+   * Starts a reading. If a replica fails, it continues at another one.
    *
    * @param fromIndex the index of the first event; later runs follow without gaps
    * @param onRun takes one run for each {@link Reader#next}, on the loop
+   * @param onDataLoss runs instead if the next run is damaged at each living replica. The caller
+   *     must still close the reading
    */
-  Reader open(long fromIndex, Consumer<AppliedRun> onRun);
+  Reader open(long fromIndex, Consumer<AppliedRun> onRun, Runnable onDataLoss);
 
   /** One reading. */
   interface Reader {

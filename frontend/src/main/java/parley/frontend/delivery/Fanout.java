@@ -723,7 +723,8 @@ public final class Fanout {
               run -> {
                 backlogRead.run = run;
                 onReady(subscription);
-              });
+              },
+              subscription.subscriber::onBacklogDamaged);
       backlogRead.reader.next();
     } else {
       waitingForReader.add(subscription);

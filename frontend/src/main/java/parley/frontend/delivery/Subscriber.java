@@ -88,4 +88,7 @@ public interface Subscriber {
   default void onDeliveryFailed(RuntimeException why) {
     throw why;
   }
+
+  /** Ends the subscription, in a later task, because no replica can read its next events. */
+  void onBacklogDamaged();
 }

@@ -13,6 +13,11 @@ import java.util.function.Consumer;
  * halts the frontend. Owned by the loop.
  */
 public interface Requester {
+  /** The error for data that is damaged at each replica that answers. */
+  Status DATA_LOSS =
+      Status.DATA_LOSS.withDescription(
+          "this can't be read, because stored data is damaged; ask an operator to repair it");
+
   /** Returns whether it still waits. Otherwise its queries are dropped. */
   boolean isPending();
 
@@ -44,9 +49,7 @@ public interface Requester {
    * @param retry repeats the query later, for a requester that cannot do without it
    */
   default void onDataLoss(Runnable retry) {
-    abort(
-        Status.DATA_LOSS.withDescription(
-            "this can't be read, because stored data is damaged; ask an operator to repair it"));
+    abort(DATA_LOSS);
   }
 
   /** Returns a requester that waits while the condition holds, and until it is aborted. */

@@ -189,6 +189,11 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener,
   }
 
   @Override
+  public void onBacklogDamaged() {
+    abort(DATA_LOSS);
+  }
+
+  @Override
   public void onDeliveryFailed(RuntimeException why) {
     onThrown(why);
   }

@@ -1,5 +1,9 @@
 package parley.frontend.replicas;
 
+import io.grpc.Status;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,21 +31,27 @@ public final class TailBacklog implements Backlog {
   }
 
   @Override
-  public Reader open(long fromIndex, Consumer<AppliedRun> onRun) {
-    return new LogReader(fromIndex, onRun);
+  public Reader open(long fromIndex, Consumer<AppliedRun> onRun, Runnable onDataLoss) {
+    return new LogReader(fromIndex, onRun, onDataLoss);
   }
 
   private final class LogReader implements Reader {
     private final Consumer<AppliedRun> onRun;
+    private final Runnable onDataLoss;
+
+    /** The hosts that cannot read the run at {@link #nextIndex}. */
+    private final Set<Integer> damagedHosts = new HashSet<>();
+
     private TailStream stream;
     private long nextIndex;
     private boolean wanted;
     private boolean closed;
     private int attempt;
 
-    LogReader(long fromIndex, Consumer<AppliedRun> onRun) {
+    LogReader(long fromIndex, Consumer<AppliedRun> onRun, Runnable onDataLoss) {
       this.nextIndex = fromIndex;
       this.onRun = onRun;
+      this.onDataLoss = onDataLoss;
     }
 
     @Override
@@ -63,28 +73,31 @@ public final class TailBacklog implements Backlog {
     }
 
     private void open() {
-      int host = hostForAttempt();
+      // This host's own replica comes first, then the others in turn.
+      List<Integer> alive = replicas.hosts().stream().filter(replicas::isAlive).toList();
+      List<Integer> intact = alive.stream().filter(host -> !damagedHosts.contains(host)).toList();
+      if (intact.isEmpty() && !alive.isEmpty()) {
+        wanted = false;
+        onDataLoss.run();
+        return;
+      }
+      int host = intact.isEmpty() ? replicas.ownHost() : intact.get(attempt % intact.size());
       stream = new TailStream(loop, host, nextIndex, 1, decoder, this::onRun, this::onBroken);
       stream.open(replicas);
     }
 
-    /**
-     * Returns this host's own replica first, then the others in turn. Leaves out silent ones if
-     * possible.
-     */
-    private int hostForAttempt() {
-      int[] alive = replicas.hosts().stream().mapToInt(h -> h).filter(replicas::isAlive).toArray();
-      return alive.length == 0 ? replicas.ownHost() : alive[attempt % alive.length];
-    }
-
     private void onRun(AppliedRun run) {
       wanted = false;
+      damagedHosts.clear();
       nextIndex += run.events().size();
       onRun.accept(run);
     }
 
-    private void onBroken(String why) {
+    private void onBroken(Status why) {
       LOG.debug("reading the log from index {} on failed: {}", nextIndex, why);
+      if (why.getCode() == Status.Code.DATA_LOSS) {
+        damagedHosts.add(stream.host());
+      }
       stream = null;
       attempt++;
       loop.after(

@@ -2,7 +2,6 @@ package parley.frontend.replicas;
 
 import io.grpc.Status;
 import java.util.function.Consumer;
-import parley.common.StatusWords;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.EntryCodec;
@@ -17,7 +16,7 @@ import parley.proto.store.StoreGrpc;
 final class TailStream extends LoopCall<FollowRequest, Applied> {
   private final EventDecoder decoder;
   private final Consumer<AppliedRun> onRun;
-  private final Consumer<String> onBroken;
+  private final Consumer<Status> onBroken;
   private final int host;
   private long nextIndex;
 
@@ -32,7 +31,7 @@ final class TailStream extends LoopCall<FollowRequest, Applied> {
       int credits,
       EventDecoder decoder,
       Consumer<AppliedRun> onRun,
-      Consumer<String> onBroken) {
+      Consumer<Status> onBroken) {
     super(loop, credits);
     this.host = host;
     this.nextIndex = fromIndex;
@@ -66,7 +65,7 @@ final class TailStream extends LoopCall<FollowRequest, Applied> {
 
   @Override
   void onEnd(Status status) {
-    onBroken.accept(StatusWords.of(status));
+    onBroken.accept(status);
   }
 
   private void onRun(AppliedRun run) {
@@ -80,6 +79,6 @@ final class TailStream extends LoopCall<FollowRequest, Applied> {
 
   private void reject(String why) {
     cancel(why);
-    onBroken.accept(why);
+    onBroken.accept(Status.INTERNAL.withDescription(why));
   }
 }

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.StatusWords;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.NoticeListener;
@@ -150,7 +151,7 @@ public final class TimelineTail {
             CREDITS,
             decoder,
             this::onRun,
-            why -> onBroken(host, why));
+            why -> onBroken(host, StatusWords.of(why)));
     stream.open(replicas);
   }
 

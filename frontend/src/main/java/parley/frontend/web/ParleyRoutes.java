@@ -5,6 +5,9 @@ import com.google.common.primitives.Longs;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,7 +121,16 @@ final class ParleyRoutes {
         ParleyGrpc.getWatchHomeTimelineMethod(),
         last.isEmpty() ? question : question.toBuilder().setCursor(last).build(),
         "text/event-stream",
-        message -> CompletableFuture.completedStage(sharedEvent(message, latest)));
+        message -> CompletableFuture.completedStage(sharedEvent(message, latest)),
+        ParleyRoutes::lastEvent);
+  }
+
+  /** Tells of damage, because each new stream from the same cursor would open and end again. */
+  private static String lastEvent(StatusRuntimeException why) {
+    return why.getStatus().getCode() == Status.Code.DATA_LOSS
+        ? "event: lost\ndata: %s\n\n"
+            .formatted(new String(Errors.answer(why).body(), StandardCharsets.UTF_8))
+        : "";
   }
 
   private record Event(WatchHomeTimelineResponse message, String text) {}

@@ -13,6 +13,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
@@ -373,8 +374,24 @@ public final class Request {
       Q question,
       String type,
       Function<R, CompletionStage<String>> text) {
+    return stream(method, question, type, text, why -> "");
+  }
+
+  /** Does the same, with a last text for an error: see {@link StreamingAnswer#farewell}. */
+  <Q, R> CompletionStage<Response> stream(
+      MethodDescriptor<Q, R> method,
+      Q question,
+      String type,
+      Function<R, CompletionStage<String>> text,
+      Function<StatusRuntimeException, String> lastText) {
     ClientCall<Q, R> call = parley.newCall(method, CallOptions.DEFAULT);
-    StreamingAnswer<R> live = new StreamingAnswer<>(call, type, text);
+    StreamingAnswer<R> live =
+        new StreamingAnswer<>(call, type, text) {
+          @Override
+          String farewell(StatusRuntimeException why) {
+            return lastText.apply(why);
+          }
+        };
     call.start(live, new Metadata());
     call.request(1);
     call.sendMessage(question);

@@ -34,7 +34,7 @@ function receive(news) {
 }
 
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */
-export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
+export function listen(cursor, { event = () => {}, lost = () => cursor && listen() } = {}) {
   let hasBegun = false;
   const withHiddenGroups = hasGroups; // older hosts refuse this parameter
   onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });

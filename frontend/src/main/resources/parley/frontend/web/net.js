@@ -410,7 +410,7 @@ addEventListener('pagehide', () => {
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
  *
- * `lost` is called if the cluster does not know the cursor. A reader whose token has ended must sign in again.
+ * `lost` is called if the cluster cannot resume at the cursor. A reader whose token has ended must sign in again.
  * `optional` has further parameters, which are left out at a host that does not know them.
  */
 export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost, optional }) {
@@ -456,6 +456,10 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     for await (const event of eventsOf(response, abort)) {
       if (stopped) {
         return;
+      }
+      if (event.event === 'lost') {
+        stopped = true;
+        return lost();
       }
       report('live');
       dropPrefetched();

@@ -757,6 +757,11 @@ class FanoutTest {
     }
 
     @Override
+    public void onBacklogDamaged() {
+      throw new AssertionError("this log has no damage");
+    }
+
+    @Override
     public void onUserRemoved() {
       throw new AssertionError("nobody with a session is removed here");
     }
@@ -797,7 +802,7 @@ class FanoutTest {
     int everOpened;
 
     @Override
-    public Reader open(long fromIndex, Consumer<AppliedRun> onRun) {
+    public Reader open(long fromIndex, Consumer<AppliedRun> onRun, Runnable onDataLoss) {
       LogReader reader = new LogReader(fromIndex, onRun);
       open.add(reader);
       everOpened++;

@@ -395,7 +395,7 @@ public final class FakeStore implements AutoCloseable {
     alterReply = Optional.of(alter);
   }
 
-  /** From now on these hosts answer a lookup of this index with DATA_LOSS. */
+  /** From now on these hosts answer a lookup of this index, or a tail across it, with DATA_LOSS. */
   public synchronized void damage(long index, int... ids) {
     for (int host : ids) {
       damaged.put(host, index);
@@ -765,7 +765,7 @@ public final class FakeStore implements AutoCloseable {
       }
       tails.removeIf(tail -> tail.out.isCancelled());
       if (!isStuck) {
-        tails.forEach(tail -> tail.pump(reads));
+        tails.removeIf(tail -> !tail.pump(reads, damaged.get(id)));
       }
     }
 
@@ -1006,9 +1006,14 @@ public final class FakeStore implements AutoCloseable {
       this.out = out;
     }
 
-    void pump(TimelineReads reads) {
+    /** Returns whether the stream is still open. */
+    boolean pump(TimelineReads reads, Set<Long> damaged) {
       while (next <= reads.appliedIndex() && out.isReady()) {
         TimelineReads.Run run = reads.run(next, RUN_BYTES);
+        if (damaged.stream().anyMatch(index -> index >= next && index < next + run.count())) {
+          out.onError(Status.DATA_LOSS.asRuntimeException());
+          return false;
+        }
         out.onNext(
             Applied.newBuilder()
                 .setFirstIndex(next)
@@ -1018,6 +1023,7 @@ public final class FakeStore implements AutoCloseable {
                 .build());
         next += run.count();
       }
+      return true;
     }
   }
 

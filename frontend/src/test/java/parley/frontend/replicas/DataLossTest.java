@@ -7,6 +7,7 @@ import static parley.frontend.fake.Simulation.finished;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,41 @@ class DataLossTest {
 
     Simulation.runUntil(() -> watch.received().toString().contains("intact"));
     assertThat(store.damagedReads()).hasSize(3);
+  }
+
+  @Test
+  void aStreamCatchesUpAtAnotherReplica() {
+    String cursor = cursorBeforeDamageAt(1, 2);
+    var watch = cluster.parleyClient(2).watch("eve", cursor);
+    Simulation.runUntil(watch::texts, List.of("missed")::equals);
+  }
+
+  @Test
+  void streamsThatCannotCatchUpEndAndFreeTheirReadings() {
+    String cursor = cursorBeforeDamageAt(1, 2, 3);
+    ParleyClient later = cluster.parleyClient(2);
+    // There are four readings.
+    var watches = Stream.generate(() -> later.watch("eve", cursor)).limit(5).toList();
+    assertThat(watches).extracting(watch -> watch.end().getCode()).containsOnly(Code.DATA_LOSS);
+  }
+
+  @Test
+  void anEventStreamEndsWithTheCause() throws Exception {
+    String cursor = cursorBeforeDamageAt(1, 2, 3);
+    assertThat(cluster.browser(2).get("/v1/users/eve/home/events?cursor=" + cursor).body())
+        .containsPattern("event: lost\ndata: .*DATA_LOSS.*\n\n$");
+  }
+
+  /** The frontend of host 2 has not started yet, so it will find the post only in the log. */
+  private String cursorBeforeDamageAt(int... hosts) {
+    store.follow("eve", "ann");
+    var watch = client.watch("eve", "");
+    Simulation.runUntil(() -> !watch.received().isEmpty());
+    String cursor = watch.cursor();
+    long missed = store.post("ann", "missed");
+    Simulation.runUntil(watch::texts, List.of("missed")::equals);
+    store.damage(missed, hosts);
+    return cursor;
   }
 
   private String read(long index) {

@@ -72,7 +72,7 @@ class TailBacklogTest {
     Backlog.Reader[] reader = new Backlog.Reader[1];
     loop.execute(
         () -> {
-          reader[0] = backlog.open(2, runs::add);
+          reader[0] = backlog.open(2, runs::add, () -> broken.add(new AssertionError("data loss")));
           reader[0].next();
         });
     runUntil(() -> runs.size() == 1);

@@ -241,6 +241,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   @Override
+  public void onBacklogDamaged() {
+    abort(DATA_LOSS);
+  }
+
+  @Override
   public void onDeliveryFailed(RuntimeException why) {
     onThrown(why);
   }
