@@ -9,6 +9,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
@@ -23,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -30,7 +33,7 @@ import java.util.function.LongConsumer;
 
 /** Listens on the public ports for gRPC and HTTP. */
 final class PublicServer implements AutoCloseable {
-  /** After this time and {@link #answerMs}, gRPC notices a client with a pulled cable. */
+  /** After this time and {@link #answerNanos}, gRPC notices a client with a pulled cable. */
   private static final int KEEP_ALIVE_S = 10;
 
   /** A client that connects and sends nothing is disconnected after this time. */
@@ -47,13 +50,9 @@ final class PublicServer implements AutoCloseable {
    * These threads serve clients only. Links to timeline services have others, so clients cannot
    * stop them.
    */
-  private final EventLoopGroup threads =
-      new MultiThreadIoEventLoopGroup(
-          Runtime.getRuntime().availableProcessors(),
-          new DefaultThreadFactory("client-io", true),
-          EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  private final EventLoopGroup threads;
 
-  private final int answerMs;
+  private final long answerNanos;
   private final ClientMemory clients;
 
   private final List<Server> servers = new ArrayList<>();
@@ -73,9 +72,23 @@ final class PublicServer implements AutoCloseable {
   PublicServer(
       int answerMs, ClientMemory clients, GrpcServices services, Consumer<Channel> onListener) {
     this.onListener = onListener;
-    this.answerMs = answerMs;
+    // The odd nanosecond lets ClientEventLoop tell this timeout from other timers.
+    answerNanos = TimeUnit.MILLISECONDS.toNanos(answerMs) + 1;
+    threads = newThreads(answerNanos);
     this.clients = clients;
     this.services = services;
+  }
+
+  private static EventLoopGroup newThreads(long timeoutNanos) {
+    return new MultiThreadIoEventLoopGroup(
+        Runtime.getRuntime().availableProcessors(),
+        new DefaultThreadFactory("client-io", true),
+        EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()) {
+      @Override
+      protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... unused) {
+        return new ClientEventLoop(this, executor, io, timeoutNanos);
+      }
+    };
   }
 
   /**
@@ -96,8 +109,10 @@ final class PublicServer implements AutoCloseable {
             .flowControlWindow(WINDOW_BYTES)
             .handshakeTimeout(HANDSHAKE_S, TimeUnit.SECONDS)
             .keepAliveTime(KEEP_ALIVE_S, TimeUnit.SECONDS)
-            .keepAliveTimeout(answerMs, TimeUnit.MILLISECONDS)
-            .permitKeepAliveTime(KEEP_ALIVE_S / 2, TimeUnit.SECONDS)
+            .keepAliveTimeout(answerNanos, TimeUnit.NANOSECONDS)
+            // gRPC times pings when it reads them, so after a late read the next one looks early.
+            // Three of those would end a quiet stream, even if they were days apart.
+            .permitKeepAliveTime(0, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true);
     Server server = services.build(transport);
     servers.add(server);
