@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
 import parley.common.config.RepairNotes;
 import parley.log.DamagedBatch;
+import parley.timelineservice.replica.Halt;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.files.StorageFailure;
@@ -207,6 +208,23 @@ final class StorageRepair {
     }
     notes.tolerate(toleratedNote(failure));
     return othersVote.getAsBoolean();
+  }
+
+  /**
+   * Returns a halt that first notes damaged tables. Otherwise the next start would miss them,
+   * because it reads no history.
+   */
+  Halt notingDamage(Halt halt) {
+    return (why, cause) -> {
+      try {
+        if (cause instanceof StorageFailure failure
+            && failure.damage() == StorageFailure.Damage.STATE) {
+          onDamage(failure);
+        }
+      } finally {
+        halt.halt(why, cause);
+      }
+    };
   }
 
   /** Deletes the damaged files. Call it only while this replica is no newcomer. */

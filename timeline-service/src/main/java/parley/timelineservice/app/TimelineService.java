@@ -72,6 +72,7 @@ import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.PeerCheckStorage.LogFingerprint;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.search.Machine;
@@ -147,7 +148,7 @@ final class TimelineService {
             storage,
             Optional.of(othersVote).filter(any -> !config.voters().equals(Set.of(self.id()))),
             (why, cause) -> halt(process, why, cause));
-    Halt halt = files;
+    Halt halt = repair.notingDamage(files);
     long incarnation = storage.durableState().incarnation();
     FoundingGuard founding = new FoundingGuard(config, self.id(), process.folder());
     DurableState admitted = founding.admit(storage.durableState());
@@ -241,7 +242,8 @@ final class TimelineService {
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
-    new BackgroundCheck(storage::newCheck, repair, () -> loop.status().isNewcomer(), halt).start();
+    new BackgroundCheck(storage::newCheck, repair, () -> loop.status().isNewcomer(), files).start();
+    indexNames(storage.timeline().graph());
     files.start(loop::suspend);
     process.probedBy(files.probe(loop::turn));
     new ServiceRegistry(zooKeeper)
@@ -267,6 +269,13 @@ final class TimelineService {
         core.promised(),
         loop.status().committedSlot(),
         loop.status().appliedIndex());
+  }
+
+  /** Builds the name index, so that the first search need not wait for it. */
+  private static void indexNames(SocialGraph graph) {
+    Thread indexing = new Thread(graph::indexNames, "names");
+    indexing.setDaemon(true);
+    indexing.start();
   }
 
   /** Keeps the log's format until the {@link UpgradeBackup} is made, if this host makes backups. */

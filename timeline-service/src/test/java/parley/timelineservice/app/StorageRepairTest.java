@@ -34,6 +34,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.StoreDescription;
+import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.tables.DatabaseFile;
 import parley.timelineservice.store.tables.ReplicaDatabase;
@@ -257,6 +258,19 @@ class StorageRepairTest {
     try (ReplicaStorage storage = repair().open()) {
       assertThat(storage.durableState().voter()).isFalse();
     }
+  }
+
+  @Test
+  void haltForDamagedTablesLeadsToARepair() throws IOException {
+    List<String> halts = new ArrayList<>();
+    var halt = repair().notingDamage((why, cause) -> halts.add(why));
+    halt.halt("full", new StorageFailure("no space is left"));
+    assertThat(notes().damage()).isEmpty();
+
+    halt.halt("damaged", StorageFailure.damagedState("a chunk differs from its checksum"));
+
+    assertThat(halts).containsExactly("full", "damaged");
+    assertRebuilt();
   }
 
   @Test
