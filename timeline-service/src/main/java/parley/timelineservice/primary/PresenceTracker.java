@@ -181,7 +181,12 @@ final class PresenceTracker {
 
   /** Returns how many names are held. A name counts once for each frontend that holds it. */
   long onlineNames() {
-    return streams.values().stream().mapToLong(stream -> stream.held.size()).sum();
+    // No stream, because each turn of the replica's loop asks.
+    long count = 0;
+    for (OpenStream stream : streams.values()) {
+      count += stream.held.size();
+    }
+    return count;
   }
 
   private void maybeBeginJudging() {

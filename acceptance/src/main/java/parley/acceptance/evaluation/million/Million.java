@@ -80,7 +80,7 @@ public final class Million {
   private static final Set<Row> AS_INSTALLED = Set.of(Row.RESTART, Row.KILLS, Row.PEAK);
 
   private static final Set<Row> WITH_YARDSTICK = Set.of(Row.PAGES, Row.MEMORY, Row.FAILOVER);
-  private static final Set<Row> REPEATED = Set.of(Row.PAGES, Row.ISOLATION, Row.FAILOVER, Row.PEAK);
+  private static final Set<Row> REPEATED = Set.of(Row.PAGES, Row.ISOLATION, Row.FAILOVER);
   private static final int REPETITIONS = 3;
 
   private final Path communities;

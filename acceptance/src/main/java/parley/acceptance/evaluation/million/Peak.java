@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +22,7 @@ import parley.acceptance.load.UserPlans;
 
 /**
  * Offers the manual's peak for a million members, 700 pages and 83 writes a second, at any size.
- * Warms the hosts up first, kills the primary halfway, and checks every delivery and like.
+ * Warms the hosts up first, kills the primary before the last turn, and checks every delivery and like.
  */
 record Peak(Testbed testbed) {
   private static final int PAGES_PER_SECOND = 700;
@@ -35,14 +34,12 @@ record Peak(Testbed testbed) {
   private static final Pace LIBRARY_PACE = due -> due + TimeUnit.MILLISECONDS.toNanos(500);
   private static final int PAGE_CLIENTS = 48;
   private static final int LIKE_CLIENTS = 48;
-  private static final int HALF_UNITS = 4;
-  private static final int WARM_UP_ROUND_SECONDS = 15;
-  private static final int WARM_UP_ROUNDS_MAX = 8;
+  private static final int TURN_UNITS = 4;
+  private static final int TURNS_BEFORE_KILL = 3;
+  private static final int WARM_UP_ROUND_SECONDS = 30;
 
-  /** The rate is level after so many rounds in a row without a notable gain over the best. */
-  private static final int LEVEL_ROUNDS = 2;
-
-  private static final double NOTABLE_GAIN = 1.03;
+  /** Six JVMs on two cores compile for about five minutes. */
+  private static final int WARM_UP_ROUNDS = 10;
 
   void run() throws IOException, InterruptedException {
     testbed.settle();
@@ -86,9 +83,11 @@ record Peak(Testbed testbed) {
     try (Clients pages = Clients.paced(PAGE_CLIENTS, PAGES_PER_SECOND, this::page);
         Clients likes =
             Clients.paced(LIKE_CLIENTS, LIKES_PER_SECOND, n -> likers.add(like(post, n)))) {
-      half("peak, before the kill", load, pages);
+      for (int i = 0; i < TURNS_BEFORE_KILL; i++) {
+        turn("peak, before the kill", load, pages);
+      }
       testbed.hosts().killPrimary();
-      half("peak, after the kill", load, pages);
+      turn("peak, after the kill", load, pages);
       figures.note("peak: page, median, ms", pages.stop().waitMs(0.5));
       figures.note("peak: page, p99, ms", pages.waitMs(0.99));
       figures.note("peak: like, longest wait, ms", likes.stop().waitMs(1));
@@ -105,13 +104,13 @@ record Peak(Testbed testbed) {
     }
   }
 
-  /** Reads pages as fast as possible beside the peak's writes, until the rate levels off. */
+  /** Reads pages as fast as possible beside the peak's writes. */
   private void warmUp() throws IOException, InterruptedException {
     String post = "/api/v1/statuses/" + testbed.members().post(1);
     List<Long> rates = new ArrayList<>();
     try (Clients pages = Clients.repeating(PAGE_CLIENTS, n -> page(Integer.MAX_VALUE - n));
         Clients likes = Clients.paced(LIKE_CLIENTS, LIKES_PER_SECOND, n -> like(post, n))) {
-      while (rates.size() < WARM_UP_ROUNDS_MAX && !isLevel(rates)) {
+      while (rates.size() < WARM_UP_ROUNDS) {
         long start = System.nanoTime();
         long before = pages.successes();
         testbed.pass(testbed.shortenedInTrials(WARM_UP_ROUND_SECONDS) / testbed.unitSeconds());
@@ -123,18 +122,11 @@ record Peak(Testbed testbed) {
     }
   }
 
-  /** Compares the last rounds with earlier ones. The first few may all be equally cold. */
-  private static boolean isLevel(List<Long> rates) {
-    int earlier = rates.size() - LEVEL_ROUNDS;
-    return earlier >= LEVEL_ROUNDS
-        && Collections.max(rates) < NOTABLE_GAIN * Collections.max(rates.subList(0, earlier));
-  }
-
-  private void half(String name, Load load, Clients pages) throws InterruptedException {
+  private void turn(String name, Load load, Clients pages) throws InterruptedException {
     long firstIndex = testbed.members().post(1);
     long pagesBefore = pages.successes();
     ProcessorTime before = ProcessorTime.of(testbed.hosts());
-    testbed.pass(HALF_UNITS);
+    testbed.pass(TURN_UNITS);
     long writes = testbed.members().post(1) - firstIndex;
     ProcessorTime after = ProcessorTime.of(testbed.hosts());
     double seconds = after.secondsSince(before);
