@@ -62,7 +62,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <lucene.version>9.12.3</lucene.version> <!-- Lucene 10 needs Java 21. -->
     <agrona.version>2.6.1</agrona.version>
-    <roaringBitmap.version>1.7.2</roaringBitmap.version>
+    <roaringBitmap.version>1.8.0</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
     <httpclient.version>5.7</httpclient.version>
     <nimbusOidc.version>11.39.1</nimbusOidc.version>
@@ -72,11 +72,11 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
+    <twelvemonkeys.version>3.15.2</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version> <!-- Held back: see design/decisions.md. -->
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
     <guava.version>33.8.0-jre</guava.version>
