@@ -15,24 +15,19 @@ public final class AccountEntries {
   private AccountEntries() {}
 
   /**
-   * Returns whether one of the entries has an {@link Identity}.
+   * Returns whether the entry between two {@link EntryCodec#bounds} has an {@link Identity}.
    *
-   * @param position of that entry, from 0; negative for none
-   * @throws MalformedEntries if any entry cannot be a part of an account
+   * @throws MalformedEntries if it cannot be a part of an account
    */
-  public static boolean hasIdentity(byte[] entries, int position) {
-    CodedInputStream in = CodedInputStream.newInstance(entries);
-    boolean found = false;
+  public static boolean hasIdentity(byte[] batch, int from, int to) {
+    CodedInputStream in = CodedInputStream.newInstance(batch, from, to - from);
     try {
-      for (int i = 0; in.readTag() != 0; i++) {
-        int outer = in.pushLimit(in.readRawVarint32());
-        found |= hasIdentity(in) && i == position;
-        leave(in, outer);
-      }
+      in.readTag();
+      in.readRawVarint32();
+      return hasIdentity(in);
     } catch (IOException e) {
-      throw new MalformedEntries("an account's entries cannot be read: " + e.getMessage(), e);
+      throw new MalformedEntries("an account's entry cannot be read: " + e.getMessage(), e);
     }
-    return found;
   }
 
   private static boolean hasIdentity(CodedInputStream entry) throws IOException {
@@ -57,18 +52,12 @@ public final class AccountEntries {
   }
 
   private static boolean hasField(CodedInputStream message, int number) throws IOException {
-    int outer = message.pushLimit(message.readRawVarint32());
+    message.pushLimit(message.readRawVarint32());
     int tag = message.readTag();
     while (tag != 0 && WireFormat.getTagFieldNumber(tag) != number) {
       message.skipField(tag);
       tag = message.readTag();
     }
-    leave(message, outer);
     return tag != 0;
-  }
-
-  private static void leave(CodedInputStream message, int outerLimit) throws IOException {
-    message.skipRawBytes(message.getBytesUntilLimit());
-    message.popLimit(outerLimit);
   }
 }

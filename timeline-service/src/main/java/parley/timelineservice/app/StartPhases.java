@@ -53,8 +53,10 @@ final class StartPhases {
     begunMs = nowMs;
   }
 
-  /** Waits on the thread {@code start}, which then ends. */
-  void logWhenVoting(Supplier<ReplicaStatus> status) {
+  /**
+   * Waits on the thread {@code start}, and then begins the work that would have delayed the vote.
+   */
+  void logWhenVoting(Supplier<ReplicaStatus> status, Runnable deferred) {
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("start").setDaemon(true).build());
@@ -65,6 +67,7 @@ final class StartPhases {
                     line -> {
                       log.info(line);
                       thread.shutdown();
+                      new Thread(deferred, "indexes").start();
                     }),
         0,
         LOOK_MS,

@@ -72,7 +72,6 @@ import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.PeerCheckStorage.LogFingerprint;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.search.Machine;
@@ -238,12 +237,11 @@ final class TimelineService {
         access);
     loop.start(rpcThreads.io());
     phases.begin("peers");
-    phases.logWhenVoting(loop::status);
+    phases.logWhenVoting(loop::status, storage.reads().graph()::buildIndexes);
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
     new BackgroundCheck(storage::newCheck, repair, () -> loop.status().isNewcomer(), files).start();
-    indexNames(storage.timeline().graph());
     files.start(loop::suspend);
     process.probedBy(files.probe(loop::turn));
     new ServiceRegistry(zooKeeper)
@@ -269,13 +267,6 @@ final class TimelineService {
         core.promised(),
         loop.status().committedSlot(),
         loop.status().appliedIndex());
-  }
-
-  /** Builds the name index, so that the first search need not wait for it. */
-  private static void indexNames(SocialGraph graph) {
-    Thread indexing = new Thread(graph::indexNames, "names");
-    indexing.setDaemon(true);
-    indexing.start();
   }
 
   /** Keeps the log's format until the {@link UpgradeBackup} is made, if this host makes backups. */

@@ -306,6 +306,11 @@ public final class Community {
     return List.copyOf(reportsByUser.getOrDefault(user, Set.of()));
   }
 
+  /** Returns whether no entry is in force. */
+  synchronized boolean isEmpty() {
+    return inForce.isEmpty();
+  }
+
   synchronized boolean isInForce(long index) {
     return inForce.containsKey(index);
   }
@@ -451,8 +456,9 @@ public final class Community {
     } else if (command instanceof Command.SetChallengeKey set) {
       return secondFactors.begin(index, set);
     } else if (command instanceof Command.Put put) {
-      records.add(index, entry.group(), put);
-      return () -> records.remove(index, entry.group(), put);
+      GroupRef group = entry.group();
+      records.add(index, group, put);
+      return () -> records.remove(index, group, put);
     } else if (command instanceof Command.CreateGroup create) {
       groups.set(create.group(), index, create.settings());
       return () -> {};

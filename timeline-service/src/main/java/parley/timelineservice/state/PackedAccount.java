@@ -29,11 +29,7 @@ public final class PackedAccount {
   private static final int READ_MARKS = 2;
   private static final int TOKENS = 5;
 
-  private static final int ARRAY_OVERHEAD_BYTES = 20;
-  private static final int IDENTITY_BYTES = 150;
-
-  static final PackedAccount NONE =
-      new Header(0, 0, new long[0], Account.ReadMarks.NONE).withoutCommands();
+  static final PackedAccount NONE = new PackedAccount(new byte[offset(TOKENS)]);
 
   /**
    * What storage keeps of an account outside the log. An index is 0 for none.
@@ -61,27 +57,15 @@ public final class PackedAccount {
     }
 
     /** Returns how many commands the account has. */
-    public int sources() {
+    int sources() {
       return (profile == 0 ? 0 : 1)
           + (password == 0 || password == profile ? 0 : 1)
           + tokens.length;
     }
 
-    /** Returns an account that has the right hash, but cannot be decoded. */
-    public PackedAccount withoutCommands() {
-      return with(new byte[0], false);
-    }
-
-    /**
-     * Completes the account.
-     *
-     * @param commands encoded entries, in the order of {@link #forEachSource}
-     * @param isLinked whether the command with the password has an identity
-     */
-    public PackedAccount with(byte[] commands, boolean isLinked) {
-      int commandsAt = offset(TOKENS + tokens.length);
-      byte[] bytes = new byte[commandsAt + commands.length];
-      bytes[LINKED_AT] = (byte) (isLinked ? 1 : 0);
+    /** Encodes the header, with room for the commands in the order of {@link #forEachSource}. */
+    byte[] pack(int commandBytes) {
+      byte[] bytes = new byte[offset(TOKENS + tokens.length) + commandBytes];
       bytes[TOKEN_SOURCES_AT] = (byte) tokens.length;
       put(bytes, PROFILE, profile);
       put(bytes, PASSWORD, password);
@@ -91,8 +75,7 @@ public final class PackedAccount {
       for (int i = 0; i < tokens.length; i++) {
         put(bytes, TOKENS + i, tokens[i]);
       }
-      System.arraycopy(commands, 0, bytes, commandsAt, commands.length);
-      return new PackedAccount(bytes);
+      return bytes;
     }
   }
 
@@ -104,9 +87,19 @@ public final class PackedAccount {
   }
 
   static PackedAccount of(Account account) {
-    return account.equals(Account.NONE)
-        ? NONE
-        : Header.of(account).with(encode(account), account.isLinked());
+    if (account.equals(Account.NONE)) {
+      return NONE;
+    }
+    byte[] commands = encode(account);
+    byte[] bytes = Header.of(account).pack(commands.length);
+    System.arraycopy(commands, 0, bytes, bytes.length - commands.length, commands.length);
+    return of(bytes, account.isLinked());
+  }
+
+  /** Takes ownership of a packed header with its commands. */
+  static PackedAccount of(byte[] bytes, boolean isLinked) {
+    bytes[LINKED_AT] = (byte) (isLinked ? 1 : 0);
+    return new PackedAccount(bytes);
   }
 
   private static byte[] encode(Account account) {
@@ -238,11 +231,6 @@ public final class PackedAccount {
   /** Returns the content without this wrapper, for keeping it. Nobody may change it. */
   byte[] array() {
     return bytes;
-  }
-
-  /** Returns about how much memory this account takes, with the indexes of its identity. */
-  int heapBytes() {
-    return ARRAY_OVERHEAD_BYTES + bytes.length + (isLinked() ? IDENTITY_BYTES : 0);
   }
 
   private byte[] commands() {

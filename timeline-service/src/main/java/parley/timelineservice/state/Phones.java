@@ -71,6 +71,9 @@ public final class Phones {
   }
 
   synchronized void add(long index, Command.SetPush set) {
+    if (subscriptions.putIfAbsent(set.name(), List.of(new InForce<>(index, set))) == null) {
+      return;
+    }
     var others = allOf(set.name()).filter(one -> !one.command().tokenId().equals(set.tokenId()));
     replace(set.name(), Stream.concat(others, Stream.of(new InForce<>(index, set))).toList());
   }

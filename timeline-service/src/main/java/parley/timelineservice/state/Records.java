@@ -47,6 +47,9 @@ public final class Records {
   /** All kinds that were ever stored, including those of later releases. */
   private final NavigableSet<Integer> kinds = new TreeSet<>();
 
+  /** The records that no read has needed yet. A start sorts them at once, which is faster. */
+  private final List<Map.Entry<Id, Stored>> unindexed = new ArrayList<>();
+
   Records() {}
 
   /** Returns an owner's records of a kind, ordered by key. */
@@ -56,13 +59,13 @@ public final class Records {
 
   /** Finds one record. */
   public synchronized Optional<Stored> find(String owner, RecordKind kind, long key) {
-    return Optional.ofNullable(byOwner.get(new Id(owner, kind.number(), key)));
+    return Optional.ofNullable(byOwner().get(new Id(owner, kind.number(), key)));
   }
 
   /** Returns the first owners after a name who have a record with this kind and key. */
   public synchronized List<String> owners(int kind, long key, String afterOwner, int limit) {
     List<String> owners = new ArrayList<>();
-    for (Id id : byKey.tailSet(new Id(afterOwner, kind, key), false)) {
+    for (Id id : byKey().tailSet(new Id(afterOwner, kind, key), false)) {
       if (id.kind() != kind || id.key() != key || owners.size() == limit) {
         break;
       }
@@ -74,10 +77,10 @@ public final class Records {
   /** Does the same for any key. */
   public synchronized List<String> owners(int kind, String afterOwner, int limit) {
     List<String> owners = new ArrayList<>();
-    Id id = byOwner.higherKey(new Id(afterOwner, kind, Long.MAX_VALUE));
+    Id id = byOwner().higherKey(new Id(afterOwner, kind, Long.MAX_VALUE));
     while (id != null && id.kind() == kind && owners.size() < limit) {
       owners.add(id.owner());
-      id = byOwner.higherKey(new Id(id.owner(), kind, Long.MAX_VALUE));
+      id = byOwner().higherKey(new Id(id.owner(), kind, Long.MAX_VALUE));
     }
     return owners;
   }
@@ -86,14 +89,14 @@ public final class Records {
   public synchronized Map<String, Stored> page(int kind, long key, String afterOwner, int limit) {
     Map<String, Stored> page = new LinkedHashMap<>();
     for (String owner : owners(kind, key, afterOwner, limit)) {
-      page.put(owner, byOwner.get(new Id(owner, kind, key)));
+      page.put(owner, byOwner().get(new Id(owner, kind, key)));
     }
     return page;
   }
 
   /** Returns the index of the record that a command would replace; 0 if there is none. */
   synchronized long indexOf(GroupRef group, Command.RecordWrite write) {
-    Stored stored = byOwner.get(new Id(group, write));
+    Stored stored = byOwner().get(new Id(group, write));
     return stored == null ? 0 : stored.index();
   }
 
@@ -103,17 +106,38 @@ public final class Records {
   }
 
   private Collection<Stored> range(String owner, int kind) {
-    return byOwner
+    return byOwner()
         .subMap(
             new Id(owner, kind, Long.MIN_VALUE), true, new Id(owner, kind, Long.MAX_VALUE), true)
         .values();
   }
 
+  private NavigableMap<Id, Stored> byOwner() {
+    index();
+    return byOwner;
+  }
+
+  private NavigableSet<Id> byKey() {
+    index();
+    return byKey;
+  }
+
   synchronized void add(long index, GroupRef group, Command.Put put) {
-    Id id = new Id(group, put);
-    byOwner.put(id, new Stored(index, put));
-    byKey.add(id);
-    kinds.add(id.kind());
+    unindexed.add(Map.entry(new Id(group, put), new Stored(index, put)));
+    kinds.add(put.kind());
+  }
+
+  /** Indexes the added records. The sort is stable, so a newer one replaces an older one. */
+  synchronized void index() {
+    if (unindexed.isEmpty()) {
+      return;
+    }
+    unindexed.sort(Map.Entry.comparingByKey(Id::compareOwnerFirst));
+    for (Map.Entry<Id, Stored> added : unindexed) {
+      byOwner.put(added.getKey(), added.getValue());
+      byKey.add(added.getKey());
+    }
+    unindexed.clear();
   }
 
   /** Removes the record at an index, unless a newer one has replaced it. */

@@ -1,6 +1,8 @@
 package parley.timelineservice.state;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -14,20 +16,53 @@ final class ReverseIndex {
 
   private static final int[] NOBODY = {};
 
-  /** By target: null, an ascending {@code int[]} or a {@link RoaringBitmap}. */
+  /** A restore sorts by blocks of so many bits of targets, which fit the processor's cache. */
+  private static final int BLOCK_BITS_MAX = 11;
+
+  /** It counts the pairs in smaller blocks, because more sources leave fewer bits of an int. */
+  private static final int BLOCK_BITS_MIN = 5;
+
+  /** By target: an ascending {@code int[]}, a {@link RoaringBitmap}, or null if as restored. */
   private Object[] sources = {};
 
+  /** The restored sources of all targets in one array, and where those of each target end. */
+  private int[] restored = NOBODY;
+
+  private int[] restoredEnds = NOBODY;
+  private int[] expected = NOBODY;
+
+  private boolean isAsRestored(int target) {
+    return target >= sources.length || sources[target] == null;
+  }
+
+  private int restoredEnd(int target) {
+    return target < 0 ? 0 : target < restoredEnds.length ? restoredEnds[target] : restored.length;
+  }
+
   private Object of(int target) {
-    return target < sources.length && sources[target] != null ? sources[target] : NOBODY;
+    return isAsRestored(target)
+        ? Arrays.copyOfRange(restored, restoredEnd(target - 1), restoredEnd(target))
+        : sources[target];
+  }
+
+  /** Searches the restored sources of a target, as {@link Arrays#binarySearch} does. */
+  private int findRestored(int source, int target) {
+    return Arrays.binarySearch(restored, restoredEnd(target - 1), restoredEnd(target), source);
   }
 
   int count(int target) {
+    if (isAsRestored(target)) {
+      return restoredEnd(target) - restoredEnd(target - 1);
+    }
     return of(target) instanceof RoaringBitmap many
         ? many.getCardinality()
         : ((int[]) of(target)).length;
   }
 
   boolean contains(int source, int target) {
+    if (isAsRestored(target)) {
+      return findRestored(source, target) >= 0;
+    }
     return of(target) instanceof RoaringBitmap many
         ? many.contains(source)
         : Arrays.binarySearch((int[]) of(target), source) >= 0;
@@ -35,6 +70,11 @@ final class ReverseIndex {
 
   /** See {@link IdSet#ceiling}. */
   int ceiling(int target, int from) {
+    if (isAsRestored(target)) {
+      int found = findRestored(from, target);
+      int position = found >= 0 ? found : ~found;
+      return position < restoredEnd(target) ? restored[position] : IdSet.END;
+    }
     return of(target) instanceof RoaringBitmap many
         ? IdSet.of(many, this).ceiling(from)
         : IdSet.of((int[]) of(target)).ceiling(from);
@@ -45,29 +85,59 @@ final class ReverseIndex {
     return of(target) instanceof RoaringBitmap many ? many.toArray() : (int[]) of(target);
   }
 
+  /** Announces one pair that {@link #restore} will get. */
+  void expect(int target) {
+    int block = target >> BLOCK_BITS_MIN;
+    if (block >= expected.length) {
+      expected = Arrays.copyOf(expected, block + block / 4 + 1);
+    }
+    expected[block]++;
+  }
+
   /**
-   * Sets the sources of a block of targets, from a range of pairs that descends by source.
+   * Fills the empty index by a radix sort, which is many times faster than adding the pairs.
    *
-   * @param bits so many lower bits of a pair are the target's position in the block. The others are
-   *     the source
+   * @param sourceCount all sources are lower; at most 2<sup>27</sup>
+   * @param targetsOf passes on the targets of a source
    */
-  void setBlock(int firstTarget, int bits, int[] pairs, int from, int to) {
+  void restore(int sourceCount, ObjIntConsumer<IntConsumer> targetsOf) {
+    // One int holds a source, and the target's position in its block.
+    int bits = Math.min(BLOCK_BITS_MAX, Integer.numberOfLeadingZeros(sourceCount));
+    int[] next = new int[(expected.length >> bits - BLOCK_BITS_MIN) + 2];
+    for (int small = 0; small < expected.length; small++) {
+      next[(small >> bits - BLOCK_BITS_MIN) + 1] += expected[small];
+    }
+    for (int block = 1; block < next.length; block++) {
+      next[block] += next[block - 1];
+    }
+    int[] pairs = new int[next[next.length - 1]];
     int mask = (1 << bits) - 1;
-    int[] counts = new int[mask + 1];
-    for (int i = from; i < to; i++) {
-      counts[pairs[i] & mask]++;
+    for (int source = 0; source < sourceCount; source++) {
+      int shifted = source << bits;
+      targetsOf.accept(target -> pairs[next[target >> bits]++] = shifted | target & mask, source);
     }
-    int[][] lists = new int[mask + 1][];
-    Arrays.setAll(lists, position -> counts[position] == 0 ? NOBODY : new int[counts[position]]);
-    for (int i = from; i < to; i++) {
-      int position = pairs[i] & mask;
-      lists[position][--counts[position]] = pairs[i] >>> bits;
+    restored = pairs;
+    restoredEnds = new int[next.length - 1 << bits];
+    for (int block = 0; block < next.length - 1; block++) {
+      sortBlock(block << bits, bits, block == 0 ? 0 : next[block - 1], next[block]);
     }
-    for (int position = 0; position <= mask; position++) {
-      if (lists[position].length > 0) {
-        set(firstTarget + position, lists[position]);
-      }
+  }
+
+  private void sortBlock(int firstTarget, int bits, int from, int to) {
+    int mask = (1 << bits) - 1;
+    int[] pairs = Arrays.copyOfRange(restored, from, to);
+    int[] next = new int[mask + 2];
+    next[0] = from;
+    for (int pair : pairs) {
+      next[(pair & mask) + 1]++;
     }
+    for (int position = 1; position <= mask; position++) {
+      next[position] += next[position - 1];
+    }
+    for (int pair : pairs) {
+      restored[next[pair & mask]++] = pair >>> bits;
+    }
+    System.arraycopy(next, 0, restoredEnds, firstTarget, mask + 1);
   }
 
   /** Replaces a target's sources, and takes ownership of the array. */

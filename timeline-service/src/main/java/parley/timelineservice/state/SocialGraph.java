@@ -1,16 +1,14 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import parley.log.Command;
 import parley.log.GroupRole;
 import parley.log.Identity;
 import parley.log.NameQuery;
@@ -29,30 +27,24 @@ public final class SocialGraph {
   /** The id of a name that no user has. */
   public static final int UNKNOWN = -1;
 
-  private static final int BLOCK_BITS_MAX = 11;
+  /** The approximate size of a user with an empty name, in a JVM with compressed pointers. */
+  private static final int USER_BYTES = 100 + NameIndex.ID_BYTES;
 
-  private static final int[] NOBODY = {};
-  private static final long[] NEVER = {};
+  // By id. An object for each user would slow down a start.
+  private final List<String> users = new ArrayList<>();
+  private final IntArrayList createdSeconds = new IntArrayList();
 
-  // Approximate sizes in a JVM with compressed pointers: a user with an empty name, two arrays, a
-  // follow.
-  private static final int USER_BYTES = 135 + NameIndex.ID_BYTES;
+  /** Without removed posts. */
+  private final IntArrayList postCounts = new IntArrayList();
 
-  private static final int ARRAYS_BYTES = 32;
-  private static final int FOLLOW_BYTES = 2 * Integer.BYTES + Long.BYTES;
-
-  private final List<Member> users = new ArrayList<>();
-  private final NameTable names = new NameTable(id -> users.get(id).name);
-
+  private final Int2ObjectHashMap<Mutes> mutes = new Int2ObjectHashMap<>();
+  private final NameTable names = new NameTable(users::get);
   private final NameIndex nameIndex = new NameIndex();
   private final UserSets sets = new UserSets();
   private final ReverseIndex muters = new ReverseIndex();
 
-  /** Null while follows are being restored. Read it through {@link #followerIndex}. */
-  private ReverseIndex followers = new ReverseIndex();
-
-  private final Map<Identity, Integer> linked = new LinkedHashMap<>();
-  private final Roaring64NavigableMap sourcesOfAccounts = new Roaring64NavigableMap();
+  private final Follows follows;
+  private final Accounts accounts;
   private final StateChecksum checksum;
   private final Removals removals;
   private final Community community;
@@ -79,47 +71,8 @@ public final class SocialGraph {
     groups = new Groups(checksum, nameIndex);
     community = new Community(checksum, groups);
     talks = new Talks(checksum);
-  }
-
-  private static final class Member {
-    final String name;
-    final int createdSeconds;
-
-    /** How many posts the user has, without removed ones. */
-    int posts;
-
-    /**
-     * The users whom this user follows, and the index at which each follow began, in that order.
-     */
-    int[] followees = NOBODY;
-
-    long[] since = NEVER;
-    int follows;
-
-    Mutes mutes = Mutes.NONE;
-
-    /** A {@link PackedAccount}. */
-    byte[] account = PackedAccount.NONE.array();
-
-    Member(String name, int createdSeconds) {
-      this.name = name;
-      this.createdSeconds = createdSeconds;
-    }
-
-    int position(int followee) {
-      for (int i = 0; i < follows; i++) {
-        if (followees[i] == followee) {
-          return i;
-        }
-      }
-      return UNKNOWN;
-    }
-
-    /** Returns the position of the first follow that began after this index. */
-    int firstBehind(long index) {
-      int found = Arrays.binarySearch(since, 0, follows, index);
-      return found >= 0 ? found + 1 : ~found;
-    }
+    follows = new Follows(checksum);
+    accounts = new Accounts(checksum, sets);
   }
 
   /**
@@ -163,18 +116,24 @@ public final class SocialGraph {
 
   /**
    * Returns a superset of the users and groups whose name or display name matches. After a start,
-   * it waits for {@link #indexNames}.
+   * it may wait for the name index.
    */
   public IdSet candidates(NameQuery query) {
     indexNames();
     return nameIndex.candidates(query.terms());
   }
 
+  /** Builds the indexes that a start leaves out. Otherwise their first readers do. */
+  public void buildIndexes() {
+    community.records().index();
+    indexNames();
+  }
+
   /**
    * Indexes the names of restored users, unless that is done. It takes seconds for a million, and
    * does not block the loop. A name that changes meanwhile only adds a needless candidate.
    */
-  public void indexNames() {
+  private void indexNames() {
     synchronized (indexingLock) {
       for (; indexedUsers < restoredUsers; indexedUsers++) {
         nameIndex.add(indexedUsers, name(indexedUsers));
@@ -187,7 +146,7 @@ public final class SocialGraph {
   public IdSet followers(int followee) {
     return from -> {
       synchronized (this) {
-        return followerIndex().ceiling(followee, from);
+        return follows.followers().ceiling(followee, from);
       }
     };
   }
@@ -223,7 +182,7 @@ public final class SocialGraph {
   }
 
   private int ifSameCase(String name, int id) {
-    return id != UNKNOWN && users.get(id).name.equals(name) ? id : UNKNOWN;
+    return id != UNKNOWN && users.get(id).equals(name) ? id : UNKNOWN;
   }
 
   /** Returns whether a user has or had this name, or one that differs only in case. */
@@ -237,13 +196,12 @@ public final class SocialGraph {
   }
 
   public synchronized String name(int id) {
-    return users.get(id).name;
+    return users.get(id);
   }
 
   public synchronized User user(int id) {
-    Member user = users.get(id);
-    long createdMs = Integer.toUnsignedLong(user.createdSeconds) * 1_000;
-    return new User(user.name, createdMs, followerIndex().count(id), user.follows);
+    long createdMs = Integer.toUnsignedLong(createdSeconds.getInt(id)) * 1_000;
+    return new User(name(id), createdMs, follows.followers().count(id), follows.count(id));
   }
 
   /** Decodes the user's account; {@link Account#NONE} if there is none. */
@@ -253,19 +211,17 @@ public final class SocialGraph {
 
   /** Returns the same account without decoding it. */
   public synchronized PackedAccount packedAccount(int id) {
-    return id >= 0 && id < users.size()
-        ? new PackedAccount(users.get(id).account)
-        : PackedAccount.NONE;
+    return id >= 0 && id < users.size() ? accounts.get(id) : PackedAccount.NONE;
   }
 
   /** Returns the id of the user who is linked to an identity, or {@link #UNKNOWN}. */
   public synchronized int linkedTo(Identity identity) {
-    return linked.getOrDefault(identity, UNKNOWN);
+    return accounts.linkedTo(identity);
   }
 
   /** Returns whether an account has a text of the command at this index. */
   synchronized boolean isSourceOfAccount(long index) {
-    return sourcesOfAccounts.contains(index);
+    return accounts.hasSource(index);
   }
 
   /** Returns the indexes of the open reports about removed users. */
@@ -293,23 +249,27 @@ public final class SocialGraph {
 
   /** Returns how many posts a user has, without removed ones. */
   public synchronized int posts(int id) {
-    return Math.max(0, users.get(id).posts);
+    return Math.max(0, postCounts.getInt(id));
   }
 
   /** Returns about how much memory the graph, the community, the talks and the groups take. */
   public synchronized long bytes() {
-    return bytes + community.bytes() + talks.bytes() + groups.bytes();
+    return bytes
+        + accounts.bytes()
+        + follows.bytes()
+        + community.bytes()
+        + talks.bytes()
+        + groups.bytes();
   }
 
   /** Returns the index at which a follow began; 0 if there is none. */
   public synchronized long followsSince(int follower, int followee) {
-    Member user = users.get(follower);
-    return follows(follower, followee) ? user.since[user.position(followee)] : 0;
+    return follows(follower, followee) ? follows.since(follower, followee) : 0;
   }
 
   /** Returns whether one user follows another; false if either is {@link #UNKNOWN}. */
   public synchronized boolean follows(int follower, int followee) {
-    return follower >= 0 && followee >= 0 && followerIndex().contains(follower, followee);
+    return follower >= 0 && followee >= 0 && follows.followers().contains(follower, followee);
   }
 
   /**
@@ -319,11 +279,7 @@ public final class SocialGraph {
    * @param limit the first so many of them
    */
   public synchronized Followees followees(int follower, long behindIndex, int limit) {
-    Member user = users.get(follower);
-    int from = user.firstBehind(behindIndex);
-    int to = (int) Math.min((long) from + limit, user.follows);
-    return new Followees(
-        Arrays.copyOfRange(user.followees, from, to), Arrays.copyOfRange(user.since, from, to));
+    return follows.page(follower, behindIndex, limit);
   }
 
   /** Returns the same of only those users whose id passes. The test runs without the lock. */
@@ -347,7 +303,7 @@ public final class SocialGraph {
 
   /** Returns the users whom a user has muted; none for {@link #UNKNOWN}. */
   public synchronized Mutes mutes(int user) {
-    return user == UNKNOWN ? Mutes.NONE : users.get(user).mutes;
+    return mutes.getOrDefault(user, Mutes.NONE);
   }
 
   /**
@@ -355,20 +311,19 @@ public final class SocialGraph {
    * it and of it.
    */
   synchronized List<Change> partings(int id) {
-    List<Change> partings = new ArrayList<>(followerIndex().count(id));
-    for (int follower : followerIndex().all(id)) {
-      Member other = users.get(follower);
-      partings.add(new Change.Unfollowed(follower, id, other.since[other.position(id)]));
+    List<Change> partings = new ArrayList<>(follows.followers().count(id));
+    for (int follower : follows.followers().all(id)) {
+      partings.add(new Change.Unfollowed(follower, id, follows.since(follower, id)));
     }
     for (int muter : muters.all(id)) {
       partings.add(new Change.Unmuted(muter, id));
     }
-    Member user = users.get(id);
+    Followees followees = follows.page(id, 0, Integer.MAX_VALUE);
     // Newest first, so that ending one follow moves no others.
-    for (int i = user.follows - 1; i >= 0; i--) {
-      partings.add(new Change.Unfollowed(id, user.followees[i], user.since[i]));
+    for (int i = followees.ids().length - 1; i >= 0; i--) {
+      partings.add(new Change.Unfollowed(id, followees.ids()[i], followees.since()[i]));
     }
-    for (int other : user.mutes.ids()) {
+    for (int other : mutes(id).ids()) {
       partings.add(new Change.Unmuted(id, other));
     }
     talks.of(id).forEach(talk -> partings.add(new Change.SeatEnded(id, talk)));
@@ -385,7 +340,11 @@ public final class SocialGraph {
   }
 
   void make(Change.CameIntoForce came) {
-    updateSets(community.make(came));
+    String name = community.make(came);
+    // Records are by far the most entries in force, and change no set.
+    if (!(came.entry().command() instanceof Command.Put)) {
+      updateSets(name);
+    }
   }
 
   void make(Change.ForceEnded ended) {
@@ -417,9 +376,11 @@ public final class SocialGraph {
     }
     String name = created.name();
     names.add(name, created.id(), created.index());
-    users.add(new Member(name, created.createdSeconds()));
+    users.add(name);
+    createdSeconds.addInt(created.createdSeconds());
+    postCounts.addInt(0);
     if (isThere(created.id())) {
-      sets.update(created.id(), name, community);
+      sets.add(created.id(), name, community);
     }
     bytes += USER_BYTES + name.length();
     checksum.add(created);
@@ -431,15 +392,13 @@ public final class SocialGraph {
    */
   synchronized void addPosts(int author, int more) {
     if (!removals.hasUser(author)) {
-      users.get(author).posts += more;
+      postCounts.setInt(author, postCounts.getInt(author) + more);
       posts += more;
     }
   }
 
   synchronized void make(Change.UserRemoved removed) {
-    Member user = users.get(removed.id());
-    posts -= user.posts;
-    user.posts = 0;
+    posts -= postCounts.setInt(removed.id(), 0);
     sets.remove(removed.id());
   }
 
@@ -447,129 +406,28 @@ public final class SocialGraph {
     int id = stands.user();
     Account after = stands.account();
     boolean hasNewProfile = packedAccount(id).profileIndex() != after.profileIndex();
-    setAccount(id, PackedAccount.of(after));
+    accounts.set(id, after);
     if (hasNewProfile) {
       nameIndex.replace(id, name(id), after.profile().displayName());
     }
   }
 
-  /** Leaves the display name to the caller, or to {@link #indexNames}. */
-  synchronized void setAccount(int id, PackedAccount after) {
-    PackedAccount before = packedAccount(id);
-    users.get(id).account = after.array();
-    if (!before.isNone()) {
-      PackedAccount.Header header = before.header();
-      header.forEachSource(sourcesOfAccounts::removeLong);
-      bytes -= before.heapBytes();
-      checksum.removeAccount(id, header);
-    }
-    if (!after.isNone()) {
-      PackedAccount.Header header = after.header();
-      header.forEachSource(sourcesOfAccounts::addLong);
-      bytes += after.heapBytes();
-      checksum.addAccount(id, header);
-    }
-    if (before.isLinked() || after.isLinked()) {
-      updateSignOn(id, before.unpack(), after.unpack());
-    }
-  }
-
-  private void updateSignOn(int id, Account before, Account after) {
-    linked.remove(before.identity());
-    if (after.isLinked()) {
-      linked.put(after.identity(), id);
-    }
-    sets.update(id, before, after);
-  }
-
-  /** Returns the followers of each user, and indexes restored follows first. */
-  synchronized ReverseIndex followerIndex() {
-    if (followers == null) {
-      followers = sortByFollowee();
-    }
-    return followers;
-  }
-
-  /**
-   * Uses a radix sort, which is many times faster than adding follows one by one. It first groups
-   * the follows by blocks of followees, so that the second pass stays in the processor's cache.
-   */
-  private ReverseIndex sortByFollowee() {
-    // One int holds a follower, and the followee's position in its block.
-    int bits = Math.min(BLOCK_BITS_MAX, Integer.numberOfLeadingZeros(users.size()));
-    int[] bounds = new int[(users.size() >> bits) + 2];
-    for (Member user : users) {
-      for (int i = 0; i < user.follows; i++) {
-        bounds[user.followees[i] >> bits]++;
-      }
-    }
-    for (int block = 1; block < bounds.length; block++) {
-      bounds[block] += bounds[block - 1];
-    }
-    int[] follows = new int[bounds[bounds.length - 1]];
-    for (int id = 0; id < users.size(); id++) {
-      Member user = users.get(id);
-      for (int i = 0; i < user.follows; i++) {
-        int followee = user.followees[i];
-        follows[--bounds[followee >> bits]] = id << bits | followee & (1 << bits) - 1;
-      }
-    }
-    ReverseIndex index = new ReverseIndex();
-    for (int block = 0; block < bounds.length - 1; block++) {
-      index.setBlock(block << bits, bits, follows, bounds[block], bounds[block + 1]);
-    }
-    return index;
-  }
-
   synchronized void make(Change.Followed follow) {
-    followerIndex().add(follow.follower(), follow.followee());
-    Member user = users.get(follow.follower());
-    if (user.follows == user.followees.length) {
-      // Grow the arrays by a fifth only, since most users follow few others.
-      int length = user.follows + user.follows / 5 + 1;
-      bytes += (user.follows == 0 ? ARRAYS_BYTES : 0) + FOLLOW_BYTES * (length - user.follows);
-      user.followees = Arrays.copyOf(user.followees, length);
-      user.since = Arrays.copyOf(user.since, length);
-    }
-    user.followees[user.follows] = follow.followee();
-    user.since[user.follows++] = follow.sinceIndex();
-
-    checksum.add(follow);
-  }
-
-  /** Adds follows, as if the user had begun them one after the other. */
-  synchronized void restore(int follower, Followees more) {
-    Member user = users.get(follower);
-    int length = user.follows + more.ids().length;
-    if (user.follows == 0) {
-      user.followees = more.ids();
-      user.since = more.since();
-      bytes += ARRAYS_BYTES;
-    } else {
-      user.followees = Arrays.copyOf(user.followees, length);
-      user.since = Arrays.copyOf(user.since, length);
-      System.arraycopy(more.ids(), 0, user.followees, user.follows, more.ids().length);
-      System.arraycopy(more.since(), 0, user.since, user.follows, more.ids().length);
-    }
-    user.follows = length;
-    bytes += (long) FOLLOW_BYTES * more.ids().length;
-    for (int i = 0; i < more.ids().length; i++) {
-      checksum.addFollow(follower, more.ids()[i], more.since()[i]);
-    }
-    followers = null;
+    follows.make(follow);
   }
 
   synchronized void make(Change.Unfollowed unfollow) {
-    Member user = users.get(unfollow.follower());
-    int position = Arrays.binarySearch(user.since, 0, user.follows, unfollow.sinceIndex());
-    if (position < 0 || user.followees[position] != unfollow.followee()) {
-      throw new IllegalStateException("unfollowed who was not followed: " + unfollow);
-    }
-    followerIndex().remove(unfollow.follower(), unfollow.followee());
-    int behind = --user.follows - position;
-    System.arraycopy(user.followees, position + 1, user.followees, position, behind);
-    System.arraycopy(user.since, position + 1, user.since, position, behind);
-    checksum.removeFollow(unfollow.follower(), unfollow.followee(), unfollow.sinceIndex());
+    follows.make(unfollow);
+  }
+
+  /** Only for a restore, during which nobody reads. */
+  Accounts unguardedAccounts() {
+    return accounts;
+  }
+
+  /** Only for a restore, during which nobody reads. */
+  Follows unguardedFollows() {
+    return follows;
   }
 
   synchronized void make(Change.Muted mute) {
@@ -594,10 +452,9 @@ public final class SocialGraph {
     }
   }
 
-  private void setMutes(int id, Mutes mutes) {
-    Member user = users.get(id);
-    bytes += mutes.bytes() - user.mutes.bytes();
-    user.mutes = mutes;
+  private void setMutes(int id, Mutes after) {
+    bytes += after.bytes() - mutes(id).bytes();
+    mutes.put(id, after);
   }
 
   /** Returns whether a group has a manager who is not suspended. */

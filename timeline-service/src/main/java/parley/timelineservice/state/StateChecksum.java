@@ -11,13 +11,11 @@ final class StateChecksum implements StateSink {
 
   private long sum;
 
+  /** Apart from the rest, so that another thread can restore the follows. */
+  private long restoredFollows;
+
   void add(Change element) {
     sum += hash(element);
-  }
-
-  /** Adds a {@link Change.Followed} without creating one. */
-  void addFollow(int follower, int followee, long sinceIndex) {
-    sum += hash(2, follower, followee, sinceIndex);
   }
 
   void removeFollow(int follower, int followee, long sinceIndex) {
@@ -55,15 +53,26 @@ final class StateChecksum implements StateSink {
   }
 
   @Override
-  public void restoreAccount(int user, PackedAccount account) {
-    addAccount(user, account.header());
+  public void restoreAccount(int user, PackedAccount.Header account) {
+    addAccount(user, account);
   }
 
   @Override
-  public void restoreFollows(int follower, SocialGraph.Followees followees) {
+  public void restoreAccountCommand(long index, int position, byte[] batch, int from, int to) {
+    // The hash covers only its index.
+  }
+
+  @Override
+  public void restoreFollows(int follower, byte[] packed) {
+    addRestored(follower, Follows.decode(packed));
+  }
+
+  void addRestored(int follower, SocialGraph.Followees followees) {
+    long added = 0;
     for (int i = 0; i < followees.ids().length; i++) {
-      addFollow(follower, followees.ids()[i], followees.since()[i]);
+      added += hash(2, follower, followees.ids()[i], followees.since()[i]);
     }
+    restoredFollows += added;
   }
 
   @Override
@@ -79,7 +88,7 @@ final class StateChecksum implements StateSink {
   }
 
   long value() {
-    return sum;
+    return sum + restoredFollows;
   }
 
   private static long hash(Change element) {

@@ -66,13 +66,18 @@ public final class StateMachine implements StateSink {
   }
 
   @Override
-  public void restoreAccount(int user, PackedAccount account) {
-    graph.setAccount(user, account);
+  public void restoreAccount(int user, PackedAccount.Header account) {
+    graph.unguardedAccounts().restore(user, account);
   }
 
   @Override
-  public void restoreFollows(int follower, SocialGraph.Followees followees) {
-    graph.restore(follower, followees);
+  public void restoreAccountCommand(long index, int position, byte[] batch, int from, int to) {
+    graph.unguardedAccounts().restoreCommand(index, position, batch, from, to);
+  }
+
+  @Override
+  public void restoreFollows(int follower, byte[] packed) {
+    graph.unguardedFollows().restore(follower, packed);
   }
 
   @Override
@@ -85,9 +90,14 @@ public final class StateMachine implements StateSink {
     edits.add(post, editIndex);
   }
 
-  /** Indexes the restored follows now. Otherwise the first slot or query has to wait for that. */
-  public void finishRestore() {
-    graph.followerIndex();
+  /** Must follow the last {@link #restoreFollows}. One further thread may call both. */
+  public void finishFollows() {
+    graph.unguardedFollows().indexRestored();
+  }
+
+  /** Must follow the last {@link #restoreAccountCommand}. */
+  public void finishAccounts() {
+    graph.unguardedAccounts().indexRestored();
   }
 
   /**

@@ -10,11 +10,22 @@ public interface StateSink {
    */
   void restore(Change stored);
 
-  /** Restores the account of a user. */
-  void restoreAccount(int user, PackedAccount account);
+  /** Restores an account without its commands. Users come in ascending order. */
+  void restoreAccount(int user, PackedAccount.Header account);
 
-  /** Restores some follows of a user, after those that are restored already. */
-  void restoreFollows(int follower, SocialGraph.Followees followees);
+  /**
+   * Restores the command at an index after all accounts, see {@link RestoredAccounts#setCommand}.
+   */
+  void restoreAccountCommand(long index, int position, byte[] batch, int from, int to);
+
+  /**
+   * Restores some follows of a user, after those that are restored already. Users come in ascending
+   * order.
+   *
+   * @param packed two {@link Varints} for each follow: its index minus that of the one before, and
+   *     the followee
+   */
+  void restoreFollows(int follower, byte[] packed);
 
   /** Restores all mutes of a user. */
   void restoreMutes(int user, Mutes mutes);

@@ -78,6 +78,15 @@ public final class UserSets {
     }
   }
 
+  /** Adds a new user. A start adds all of them before any entry is in force. */
+  void add(int user, String name, Community community) {
+    if (community.isEmpty()) {
+      set(Kind.PRESENT, user, true);
+    } else {
+      update(user, name, community);
+    }
+  }
+
   /** Updates a present user's properties that follow from entries in force. */
   void update(int user, String name, Community community) {
     Standing standing = community.standing(name);

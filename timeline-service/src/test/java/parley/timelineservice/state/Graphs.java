@@ -85,13 +85,8 @@ public final class Graphs {
     return lists;
   }
 
-  /** A restored account is a little larger, because it keeps whole entries of the log. */
-  public static long bytesWithoutAccounts(SocialGraph graph) {
-    return graph.bytes()
-        - IntStream.range(0, graph.users())
-            .mapToObj(graph::packedAccount)
-            .filter(account -> !account.isNone())
-            .mapToLong(PackedAccount::heapBytes)
-            .sum();
+  /** Leaves out accounts and follows, which a start keeps in another form. */
+  public static long bytesInOneForm(SocialGraph graph) {
+    return graph.bytes() - graph.unguardedAccounts().bytes() - graph.unguardedFollows().bytes();
   }
 }

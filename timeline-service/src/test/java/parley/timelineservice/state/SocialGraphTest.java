@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -47,8 +48,20 @@ class SocialGraphTest {
     SocialGraph applied = graph;
     graph = emptyGraph();
     create(users);
-    IntStream.range(0, users).forEach(id -> graph.restore(id, applied.followees(id, 0, users)));
+    IntStream.range(0, users).forEach(id -> restoreInRowsOfTwo(id, applied));
+    graph.unguardedFollows().indexRestored();
+    for (SocialGraph each : List.of(applied, graph)) {
+      each.make(new Change.Followed(3, 9, 7L * users));
+      int follower = each.followers(2_048).ceiling(0);
+      each.make(new Change.Unfollowed(follower, 2_048, each.followsSince(follower, 2_048)));
+    }
 
+    for (int id = 0; id < users; id++) {
+      assertThat(graph.user(id)).isEqualTo(applied.user(id));
+      assertThat(graph.followees(id, users, 3).ids())
+          .isEqualTo(applied.followees(id, users, 3).ids());
+      assertThat(graph.followsSince(id, 0)).isEqualTo(applied.followsSince(id, 0));
+    }
     assertThat(graph.user(0).followers()).isGreaterThan(ReverseIndex.ARRAY_MAX);
     for (int followee : new int[] {0, 1, 2, 9, 2_047, 2_048, users - 1}) {
       int[] scanned =
@@ -62,6 +75,20 @@ class SocialGraphTest {
         assertThat(each.followers(followee).from(0).toArray()).isEqualTo(scanned);
         assertThat(each.user(followee).followers()).isEqualTo(scanned.length);
       }
+    }
+  }
+
+  private void restoreInRowsOfTwo(int follower, SocialGraph from) {
+    for (var some = from.followees(follower, 0, 2); some.ids().length > 0; ) {
+      ByteArrayOutputStream row = new ByteArrayOutputStream();
+      long since = 0;
+      for (int i = 0; i < some.ids().length; i++) {
+        Varints.put(row::write, some.since()[i] - since);
+        Varints.put(row::write, some.ids()[i]);
+        since = some.since()[i];
+      }
+      graph.unguardedFollows().restore(follower, row.toByteArray());
+      some = from.followees(follower, since, 2);
     }
   }
 

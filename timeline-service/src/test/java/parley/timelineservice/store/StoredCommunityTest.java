@@ -47,7 +47,7 @@ class StoredCommunityTest {
     Lists lists = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
     return List.of(
         replica.timeline.stateHash(),
-        Graphs.bytesWithoutAccounts(replica.reads.graph()),
+        Graphs.bytesInOneForm(replica.reads.graph()),
         Graphs.community(replica.reads.graph()),
         PostingIndexTest.whenComplete(() -> replica.reads.lists(lists)));
   }

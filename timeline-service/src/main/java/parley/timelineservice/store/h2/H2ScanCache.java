@@ -7,7 +7,7 @@ import org.h2.mvstore.FileStore;
 /**
  * Shrinks H2's page cache during a scan of the whole database. A scan uses each page once, but the
  * garbage collector would copy every cached page. {@code SET CACHE_SIZE} is no alternative, because
- * it writes the file. No other thread may use the database meanwhile.
+ * it writes the file. Nothing but the scan may use the database meanwhile.
  */
 public final class H2ScanCache {
   /** Reads many tables. */

@@ -5,12 +5,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.collections.LongArrayList;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.PackedAccount;
+import parley.timelineservice.state.RestoredAccounts;
 
 /**
  * Table {@code accounts}: the indexes at which the log has the parts of each account. The texts
@@ -78,14 +80,24 @@ final class AccountsTable {
   static List<Change.AccountStands> read(
       Connection connection, BatchFile file, int firstUser, int users) throws SQLException {
     String range = SELECT + "WHERE a.id BETWEEN ? AND ? ORDER BY a.id";
-    AccountLoader loader = new AccountLoader();
-    Sql.list(connection, range, AccountsTable::row, firstUser, firstUser + users - 1L)
-        .forEach(loader::add);
-    List<Change.AccountStands> accounts = new ArrayList<>();
-    loader.load(
-        new LogScan(connection, file, LogScan.Shortcut.NONE),
-        (user, account) -> accounts.add(new Change.AccountStands(user, account.unpack())));
-    return accounts;
+    List<Row> rows =
+        Sql.list(connection, range, AccountsTable::row, firstUser, firstUser + users - 1L);
+    return withTexts(rows, new LogScan(connection, file, LogScan.Shortcut.NONE));
+  }
+
+  static List<Change.AccountStands> withTexts(List<Row> rows, LogScan log) throws SQLException {
+    RestoredAccounts accounts = new RestoredAccounts();
+    LongArrayList sources = new LongArrayList();
+    for (int i = 0; i < rows.size(); i++) {
+      accounts.add(i, rows.get(i).header());
+      rows.get(i).header().forEachSource(sources::addLong);
+    }
+    log.readEncoded(
+        sources.toLongArray(),
+        (index, position, batch, from, to) -> accounts.setCommand(position, batch, from, to));
+    return IntStream.range(0, rows.size())
+        .mapToObj(i -> new Change.AccountStands(rows.get(i).user(), accounts.get(i).unpack()))
+        .toList();
   }
 
   /** Converts a row of {@link #ALL}. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.StateSink;
+import parley.timelineservice.state.Varints;
 
 /**
  * Table {@code followees}: the users whom each user follows, and since which index. A row holds
@@ -49,8 +49,8 @@ final class FolloweesTable {
 
     /** Adds a follow that began after all others in this row. */
     void add(long since, int followee) {
-      Varints.put(packed, since - lastSince);
-      Varints.put(packed, followee);
+      Varints.put(packed::write, since - lastSince);
+      Varints.put(packed::write, followee);
       lastSince = since;
       follows++;
     }
@@ -187,7 +187,7 @@ final class FolloweesTable {
 
   /** Restores a row of {@link #ALL}. */
   static void restore(ResultSet row, StateSink sink) throws SQLException {
-    sink.restoreFollows(follower(row.getLong(1)), followees(row.getBytes(2)));
+    sink.restoreFollows(follower(row.getLong(1)), row.getBytes(2));
   }
 
   static Set<String> namesOfFollowees(Connection connection, int follower) throws SQLException {
@@ -214,19 +214,5 @@ final class FolloweesTable {
       }
     }
     return names;
-  }
-
-  private static SocialGraph.Followees followees(byte[] packed) {
-    Varints numbers = new Varints(packed);
-    int count = numbers.countIn(packed.length) / 2;
-    int[] ids = new int[count];
-    long[] since = new long[count];
-    long index = 0;
-    for (int i = 0; i < count; i++) {
-      index += numbers.next();
-      since[i] = index;
-      ids[i] = (int) numbers.next();
-    }
-    return new SocialGraph.Followees(ids, since);
   }
 }

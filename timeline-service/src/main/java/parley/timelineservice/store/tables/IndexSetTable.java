@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import parley.timelineservice.state.Varints;
 
 /**
  * A growing set of indexes, in a table with one row for each block of them. A row has about one
@@ -77,7 +78,7 @@ final class IndexSetTable {
     ByteArrayOutputStream gaps = new ByteArrayOutputStream();
     int previous = 0;
     for (int next = members.nextSetBit(0); next >= 0; next = members.nextSetBit(next + 1)) {
-      Varints.put(gaps, next - previous);
+      Varints.put(gaps::write, next - previous);
       previous = next;
     }
     return gaps.toByteArray();

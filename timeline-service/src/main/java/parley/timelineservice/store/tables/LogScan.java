@@ -3,7 +3,6 @@ package parley.timelineservice.store.tables;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
@@ -27,33 +26,9 @@ final class LogScan {
     byte[] read(long[] indexes, int from);
   }
 
-  /** Encoded entries, in the order in which they were asked for. */
-  static final class Encoded {
-    private final List<byte[]> runs = new ArrayList<>();
-
-    /** For each entry: its run, its offset there, and its length. */
-    private final int[] places;
-
-    private int position;
-
-    private Encoded(int count) {
-      places = new int[3 * count];
-    }
-
-    /** Returns so many further entries as one batch. */
-    byte[] next(int count) {
-      int end = position + 3 * count;
-      int length = 0;
-      for (int i = position; i < end; i += 3) {
-        length += places[i + 2];
-      }
-      byte[] batch = new byte[length];
-      for (int at = 0; position < end; at += places[position + 2], position += 3) {
-        System.arraycopy(
-            runs.get(places[position]), places[position + 1], batch, at, places[position + 2]);
-      }
-      return batch;
-    }
+  /** Takes the entry in a range of a batch, with the position of its index in the request. */
+  interface EncodedSink {
+    void accept(long index, int position, byte[] batch, int from, int to);
   }
 
   private final Slots slots;
@@ -87,8 +62,8 @@ final class LogScan {
     }
   }
 
-  /** Reads the entries at indexes in any order. */
-  Encoded readEncoded(long[] indexes) throws SQLException {
+  /** Takes indexes in any order, and passes on their entries in log order. */
+  void readEncoded(long[] indexes, EncodedSink sink) throws SQLException {
     // Each position is sorted along with its index, which saves a search for it afterwards.
     int bits = Integer.SIZE - Integer.numberOfLeadingZeros(indexes.length);
     long[] sorted = new long[indexes.length];
@@ -99,19 +74,13 @@ final class LogScan {
       positions[rank] = (int) (sorted[rank] & (1L << bits) - 1);
       sorted[rank] >>>= bits;
     }
-    Encoded found = new Encoded(sorted.length);
     for (int rank = 0; rank < sorted.length; ) {
       byte[] run = run(sorted, rank);
       int[] bounds = EntryCodec.bounds(run);
-      for (int i = 0; i < bounds.length - 1; i++) {
-        int at = 3 * positions[rank++];
-        found.places[at] = found.runs.size();
-        found.places[at + 1] = bounds[i];
-        found.places[at + 2] = bounds[i + 1] - bounds[i];
+      for (int i = 0; i < bounds.length - 1; i++, rank++) {
+        sink.accept(sorted[rank], positions[rank], run, bounds[i], bounds[i + 1]);
       }
-      found.runs.add(run);
     }
-    return found;
   }
 
   /** Returns the entries at some of the ascending indexes, at least one. */

@@ -131,13 +131,13 @@ public final class ReplicaDatabase implements AutoCloseable {
     commands = new CommandFile(file.files(), entries, connection, stored);
     StateReader.restore(
         checkConnection,
+        exportConnection,
         new LogScan(checkConnection, entries, commands::read),
         timeline,
         file::beginPhase);
     checkConnection.commit();
+    exportConnection.commit();
     Checksums.requireState(timeline, stateHash);
-    file.beginPhase("followers");
-    timeline.finishRestore();
     file.beginPhase("post index");
     EditedTexts edits = new EditedTexts(connection, entries);
     HistoryTables history = new HistoryTables(connection, stored.progress().logFormat());

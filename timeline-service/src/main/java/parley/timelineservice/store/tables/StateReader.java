@@ -1,5 +1,7 @@
 package parley.timelineservice.store.tables;
 
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,12 +9,16 @@ import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
 import parley.timelineservice.state.Change;
+import parley.timelineservice.state.PackedAccount;
 import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.StateSink;
 import parley.timelineservice.store.h2.H2ScanCache;
@@ -64,12 +70,51 @@ final class StateReader implements AutoCloseable {
   /**
    * Restores the whole state, with the texts that only the log has.
    *
+   * @param forFollows sees the same transaction. A second thread reads the follows through it
    * @param onPhase hears the name of each group of tables, before they are read
    */
-  static void restore(Connection connection, LogScan log, StateSink sink, Consumer<String> onPhase)
+  static void restore(
+      Connection connection,
+      Connection forFollows,
+      LogScan log,
+      StateMachine state,
+      Consumer<String> onPhase)
       throws SQLException {
-    try (StateReader reader = new StateReader(connection, Optional.of(log), sink)) {
-      H2ScanCache.during(connection, () -> reader.readAll(onPhase));
+    try (StateReader reader = new StateReader(connection, Optional.of(log), state)) {
+      H2ScanCache.during(
+          connection,
+          () -> {
+            Future<?> follows = beginFollows(forFollows, state);
+            try {
+              reader.readAll(onPhase);
+              state.finishAccounts();
+              onPhase.accept("follows");
+            } finally {
+              await(follows);
+            }
+          });
+    }
+  }
+
+  private static Future<?> beginFollows(Connection connection, StateMachine state) {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              Sql.forEach(
+                  connection, FolloweesTable.ALL, row -> FolloweesTable.restore(row, state));
+              state.finishFollows();
+              return null;
+            });
+    new Thread(task, "follows").start();
+    return task;
+  }
+
+  private static void await(Future<?> task) throws SQLException {
+    try {
+      Uninterruptibles.getUninterruptibly(task);
+    } catch (ExecutionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw (SQLException) e.getCause();
     }
   }
 
@@ -77,7 +122,9 @@ final class StateReader implements AutoCloseable {
    * Returns a reader that restores only the state hash. It neither reads the log nor keeps rows.
    */
   static StateReader hashing(Connection connection, StateMachine state) throws SQLException {
-    return new StateReader(connection, Optional.empty(), state.hashOnly());
+    StateReader reader = new StateReader(connection, Optional.empty(), state.hashOnly());
+    reader.planScan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, reader.sink));
+    return reader;
   }
 
   private void readAll(Consumer<String> onPhase) throws SQLException {
@@ -114,15 +161,13 @@ final class StateReader implements AutoCloseable {
         row ->
             new Change.UserCreated(row.getInt(1), row.getString(2), row.getLong(3), row.getInt(4)));
     plannedPhase = "accounts";
-    AccountLoader accounts = new AccountLoader();
+    LongArrayList sources = new LongArrayList();
     planJoin(
         AccountsTable.ALL,
-        row ->
-            sink.restoreAccount(row.getInt(1), AccountsTable.row(row).header().withoutCommands()),
-        row -> accounts.add(AccountsTable.row(row)),
-        texts -> accounts.load(texts, sink::restoreAccount));
-    plannedPhase = "follows";
-    planScan(FolloweesTable.ALL, row -> FolloweesTable.restore(row, sink));
+        this::restoreAccount,
+        row -> restoreAccount(row).forEachSource(sources::addLong),
+        texts -> texts.readEncoded(sources.toLongArray(), sink::restoreAccountCommand));
+    plannedPhase = "records";
     planScan(MutesTable.ALL, new MutesTable.Reader(sink));
     plan(
         "SELECT * FROM seats",
@@ -132,7 +177,6 @@ final class StateReader implements AutoCloseable {
   }
 
   private void planCommands() {
-    plannedPhase = "records";
     LongArrayList inForce = new LongArrayList();
     planJoin(
         "SELECT idx FROM community ORDER BY idx",
@@ -182,6 +226,12 @@ final class StateReader implements AutoCloseable {
 
   private void planScan(String query, RowHandler handler) {
     scans.add(new Scan(plannedPhase, query, handler));
+  }
+
+  private PackedAccount.Header restoreAccount(ResultSet row) throws SQLException {
+    AccountsTable.Row account = AccountsTable.row(row);
+    sink.restoreAccount(account.user(), account.header());
+    return account.header();
   }
 
   private void restoreInForce(long[] indexes, LogScan texts) throws SQLException {

@@ -86,7 +86,11 @@ public final class UpgradeCheck {
     requireWholeRows(connection, replica);
     StateMachine state = replica.progress().newStateMachine();
     StateReader.restore(
-        connection, new LogScan(connection, entries, LogScan.Shortcut.NONE), state, phase -> {});
+        connection,
+        connection,
+        new LogScan(connection, entries, LogScan.Shortcut.NONE),
+        state,
+        phase -> {});
     Checksums.of(
             connection,
             replica,

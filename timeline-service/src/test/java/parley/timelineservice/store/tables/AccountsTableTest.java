@@ -46,12 +46,11 @@ class AccountsTableTest {
   }
 
   private void assertTexts(List<AccountsTable.Row> rows) throws SQLException {
-    List<Account> accounts = new ArrayList<>();
-    AccountLoader loader = new AccountLoader();
-    rows.forEach(loader::add);
-    loader.load(
-        new LogScan(this::slotContaining, LogScan.Shortcut.NONE),
-        (user, account) -> accounts.add(account.unpack()));
+    List<Account> accounts =
+        AccountsTable.withTexts(rows, new LogScan(this::slotContaining, LogScan.Shortcut.NONE))
+            .stream()
+            .map(stands -> stands.account())
+            .toList();
     assertThat(accounts)
         .zipSatisfy(
             rows,

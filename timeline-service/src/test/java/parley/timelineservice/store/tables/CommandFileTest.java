@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import parley.log.Command;
+import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.testing.Sampled;
@@ -158,9 +159,10 @@ class CommandFileTest {
             bySql.add(index);
             return SlotsTable.read(connection, entries, index, true, 0).get(0);
           };
-      LogScan.Encoded found =
-          new LogScan(slots, commands::read).readEncoded(Longs.toArray(texts.keySet()));
-      assertThat(EntryCodec.decode(found.next(texts.size())))
+      List<Entry> found = new ArrayList<>();
+      new LogScan(slots, commands::read)
+          .read(Longs.toArray(texts.keySet()), (entry, position) -> found.add(entry));
+      assertThat(found)
           .map(entry -> ((Command.Post) entry.command()).text())
           .containsExactlyElementsOf(texts.values());
       assertThat(bySql).containsExactly(SECOND_OF_ANN);

@@ -1,33 +1,35 @@
-package parley.timelineservice.store.tables;
+package parley.timelineservice.state;
 
-import java.io.ByteArrayOutputStream;
+import java.util.function.IntConsumer;
 
 /**
  * Reads numbers that are not negative. Each byte has seven bits, so small numbers take few bytes.
+ * For one thread.
  */
-final class Varints {
+public final class Varints {
 
   private final byte[] bytes;
   private int at;
 
-  Varints(byte[] bytes) {
+  public Varints(byte[] bytes) {
     this.bytes = bytes;
   }
 
-  static void put(ByteArrayOutputStream to, long value) {
+  /** Passes on the bytes of a number. */
+  public static void put(IntConsumer to, long value) {
     long rest = value;
     while (rest > 0x7F) {
-      to.write((int) (rest & 0x7F) | 0x80);
+      to.accept((int) (rest & 0x7F) | 0x80);
       rest >>>= 7;
     }
-    to.write((int) rest);
+    to.accept((int) rest);
   }
 
-  boolean hasNext() {
+  public boolean hasNext() {
     return at < bytes.length;
   }
 
-  long next() {
+  public long next() {
     long value = 0;
     for (int shift = 0; ; shift += 7) {
       byte part = bytes[at++];
