@@ -1,12 +1,14 @@
 package parley.acceptance.evaluation.million;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
@@ -28,12 +30,30 @@ final class CostComparison {
   /** A prime, so that consecutive pages begin far apart. */
   private static final long STRIDE = 7_919;
 
+  /** A further row, which must be asked for by name. */
+  private static final String RESTART = "restart";
+
+  private static final int SETTLING_SECONDS_MAX = 8;
+
+  private interface Measurement {
+    double take(Side side, int turn) throws IOException, InterruptedException;
+  }
+
   private interface Request {
     void send(Members members, int n) throws IOException;
   }
 
   /** One build's hosts. Its requests are numbered across turns, so that no turn repeats another. */
   private record Side(Testbed testbed, AtomicInteger sent) {
+    double restartSeconds(int turn) throws IOException, InterruptedException {
+      KilledReplica killed = KilledReplica.killStandby(testbed.hosts(), turn);
+      killed.awaitVote();
+      double seconds = killed.secondsSinceKill();
+      testbed.awaitServing();
+      Testbed.settle(testbed.hosts(), SETTLING_SECONDS_MAX);
+      return seconds;
+    }
+
     double cpuMs(Request request, double units) throws IOException, InterruptedException {
       ProcessorTime before = ProcessorTime.of(testbed.hosts());
       try (Clients clients =
@@ -66,22 +86,26 @@ final class CostComparison {
         double round = WarmUp.ROUND_SECONDS / side.testbed.unitSeconds();
         WarmUp.run(side.testbed.hosts(), () -> side.cpuMs(request, round));
       }
-      List<Double> before = new ArrayList<>();
-      List<Double> after = new ArrayList<>();
-      List<Double> ratios = new ArrayList<>();
-      for (int turn = 0; turn < TURNS; turn++) {
-        before.add(baseline.cpuMs(request, TURN_UNITS));
-        after.add(build.cpuMs(request, TURN_UNITS));
-        ratios.add(after.get(turn) / before.get(turn));
-      }
-      table.row(
-          row.getKey(),
-          new Table.Spread(before),
-          new Table.Spread(after),
-          new Table.Spread(ratios));
-      build.testbed.figures().note(row.getKey() + " ÷ baseline", new Table.Spread(ratios));
+      compare(table, row.getKey(), (side, turn) -> side.cpuMs(request, TURN_UNITS));
+    }
+    if (names.contains(RESTART)) {
+      compare(table, "from a kill until that replica votes, s", Side::restartSeconds);
     }
     return table;
+  }
+
+  private void compare(Table table, String name, Measurement measurement)
+      throws IOException, InterruptedException {
+    List<Double> before = new ArrayList<>();
+    List<Double> after = new ArrayList<>();
+    List<Double> ratios = new ArrayList<>();
+    for (int turn = 0; turn < TURNS; turn++) {
+      before.add(measurement.take(baseline, turn));
+      after.add(measurement.take(build, turn));
+      ratios.add(after.get(turn) / before.get(turn));
+    }
+    table.row(name, new Table.Spread(before), new Table.Spread(after), new Table.Spread(ratios));
+    build.testbed.figures().note(name + " ÷ baseline", new Table.Spread(ratios));
   }
 
   private Map<String, Request> chosen(List<String> names) throws IOException {
@@ -89,9 +113,10 @@ final class CostComparison {
     if (names.contains("*")) {
       return all;
     }
-    if (!all.keySet().containsAll(names)) {
+    Set<String> known = Sets.union(all.keySet(), Set.of(RESTART));
+    if (!known.containsAll(names)) {
       throw new IllegalArgumentException(
-          "--cells is %s, but the rows of requests are %s".formatted(names, all.keySet()));
+          "--cells is %s, but the rows of requests are %s".formatted(names, known));
     }
     return Maps.filterKeys(all, names::contains);
   }

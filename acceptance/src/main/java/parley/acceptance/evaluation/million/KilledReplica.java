@@ -34,6 +34,12 @@ record KilledReplica(ServiceProcess process, Path log, long logOffset, long kill
     return killed;
   }
 
+  /** The standbys take turns, because a supervisor delays a process that dies young twice. */
+  static KilledReplica killStandby(LocalCluster hosts, int turn)
+      throws IOException, InterruptedException {
+    return kill(hosts, (hosts.awaitPrimary() + turn % 2) % LocalCluster.COUNT + 1);
+  }
+
   boolean votes() throws IOException {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(logOffset);

@@ -54,12 +54,11 @@ final class Restarts {
     figures = testbed.figures();
   }
 
-  /** The standbys take turns, because a supervisor delays a process that dies young twice. */
   void ofStandbys() throws IOException, InterruptedException {
     for (int turn = 0; turn < RESTARTS; turn++) {
       settle("restart");
-      int host = (hosts.awaitPrimary() + turn % 2) % LocalCluster.COUNT + 1;
-      KilledReplica killed = KilledReplica.kill(hosts, host);
+      KilledReplica killed = KilledReplica.killStandby(hosts, turn);
+      int host = killed.process().host();
       killed.awaitVote();
       figures.note("restart: from the kill until it votes, s", killed.secondsSinceKill());
       Duration cpu =
