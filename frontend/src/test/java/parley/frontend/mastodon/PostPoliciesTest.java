@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
@@ -115,6 +117,51 @@ class PostPoliciesTest extends MastodonTest {
 
     limit(first, "EVERYBODY");
     reply(bob, old);
+  }
+
+  private String policies(JsonElement status) throws Exception {
+    return fields(
+        v1Json(alice, "GET /v1/posts/" + fields(status, "id"), ""),
+        "text",
+        "replyPolicy",
+        "quotePolicy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Tea, public, NOBODY", "Tea, private, MENTIONED", "@class5b Tea, private, NOBODY"})
+  void aRedraftKeepsThePresentReplyPolicy(String text, String visibility, String replies)
+      throws Exception {
+    store.createGroup("class5b", "alice", "bob");
+    json(alice, "PATCH /api/v1/accounts/update_credentials", "locked", "true");
+    String create = CREATE + "?visibility=" + visibility;
+    String first = fields(json(alice, create, "status", text), "id");
+    limit(first, replies);
+
+    String draft = fields(json(alice, "DELETE" + STATUS + first), "text");
+
+    assertThat(policies(json(alice, create, "status", draft))).startsWith("Tea " + replies);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', FOLLOWERS", "public, FOLLOWERS", "nobody, NOBODY"})
+  void anAppsParameterOnlyNarrowsTheQuotePolicyOfARedraft(String sent, String kept)
+      throws Exception {
+    String first = fields(json(alice, CREATE, "status", "Tea", POLICY, "followers"), "id");
+
+    String draft = fields(json(alice, "DELETE" + STATUS + first), "text");
+
+    assertThat(policies(json(alice, CREATE, "status", draft, POLICY, sent)))
+        .isEqualTo("Tea EVERYBODY " + kept);
+  }
+
+  @Test
+  void aScheduledPostKeepsItsLimitWhenAnAppResendsIt() throws Exception {
+    String draft = "Tea\n[parley:replies nobody]";
+    JsonElement scheduled =
+        json(alice, CREATE, "status", draft, "scheduled_at", "2999-01-01T00:00:00Z");
+
+    assertThat(fields(scheduled, "params.text")).isEqualTo(draft);
+    assertThat(refusal(tryReply(bob, post(alice, draft)))).isEqualTo(LIMITED);
   }
 
   @Test

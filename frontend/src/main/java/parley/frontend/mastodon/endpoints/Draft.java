@@ -36,7 +36,11 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
       kept.setQuoteOf(post.getQuoteOf());
     }
     Draft draft = of(request, EMPTY_POST, post.getText(), kept.build());
-    QuoteEndpoints.policy(request, QuoteEndpoints.POLICY).ifPresent(post::setQuotePolicy);
+    // An app may send its default with a redraft, so the parameter can only narrow the text's
+    // limit.
+    QuoteEndpoints.policy(request, QuoteEndpoints.POLICY)
+        .filter(policy -> !post.hasQuotePolicy() || policy == Post.Policy.NOBODY)
+        .ifPresent(post::setQuotePolicy);
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
     }

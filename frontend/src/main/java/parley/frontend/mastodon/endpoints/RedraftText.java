@@ -2,6 +2,7 @@ package parley.frontend.mastodon.endpoints;
 
 import com.google.common.base.Splitter;
 import io.grpc.StatusRuntimeException;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -25,7 +26,9 @@ final class RedraftText {
   private static final String ANNOUNCEMENT = "[parley:announcement]";
   private static final Pattern PART =
       Pattern.compile(
-          "\\h*+\\[parley:(?:announcement|document (?<id>[0-9]{1,18}) (?<name>.{1,255}))]\\s*+");
+          "\\h*+\\[parley:(?:announcement|replies (?<replies>mentioned|nobody)"
+              + "|quotes (?<quotes>followers|nobody)"
+              + "|document (?<id>[0-9]{1,18}) (?<name>.{1,255}))]\\s*+");
 
   private RedraftText() {}
 
@@ -35,10 +38,23 @@ final class RedraftText {
     if (post.getAnnouncement()) {
       text.append('\n').append(ANNOUNCEMENT);
     }
+    text.append(line("replies", post.getReplyPolicy()));
+    // Mastodon has a parameter for this, but older apps do not send it.
+    text.append(line("quotes", post.getQuotePolicy()));
     for (Document document : post.getDocumentsList()) {
       text.append("\n[parley:document %s %s]".formatted(document.getId(), document.getName()));
     }
     return text.toString();
+  }
+
+  private static String line(String action, Post.Policy policy) {
+    return policy == Post.Policy.EVERYBODY
+        ? ""
+        : "\n[parley:%s %s]".formatted(action, policy.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static Post.Policy policy(String name) {
+    return Post.Policy.valueOf(name.toUpperCase(Locale.ROOT));
   }
 
   /**
@@ -52,6 +68,10 @@ final class RedraftText {
       Matcher part = PART.matcher(line);
       if (!part.matches()) {
         text.add(line);
+      } else if (part.group("replies") != null) {
+        post.setReplyPolicy(policy(part.group("replies")));
+      } else if (part.group("quotes") != null) {
+        post.setQuotePolicy(policy(part.group("quotes")));
       } else if (part.group("id") == null) {
         post.setAnnounce(true);
       } else {

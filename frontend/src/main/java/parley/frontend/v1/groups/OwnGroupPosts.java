@@ -51,7 +51,10 @@ record OwnGroupPosts(Pages pages) {
         .build();
   }
 
-  /** Counts and poll results show what others do, so only current members get them. */
+  /**
+   * Counts and poll results show what others do, so only current members, and the owner of a
+   * followers-only thread, get them.
+   */
   private List<Post> withDetails(Call call, Viewer viewer, List<PostingPage.Posting> entries) {
     List<Integer> ids = entries.stream().map(entry -> entry.group().id()).distinct().toList();
     Set<String> joined =
@@ -60,7 +63,13 @@ record OwnGroupPosts(Pages pages) {
             .map(group -> group.ref().name())
             .collect(Collectors.toSet());
     List<Post> posts = PostingPage.posts(entries);
-    List<Post> readable = posts.stream().filter(post -> joined.contains(post.getGroup())).toList();
+    List<Post> readable =
+        posts.stream()
+            .filter(
+                post ->
+                    joined.contains(post.getGroup())
+                        || post.getFollowersOf().equals(post.getAuthor()))
+            .toList();
     Map<Long, Post> detailed =
         Maps.uniqueIndex(pages.detailed(call, viewer, readable), Post::getIndex);
     return posts.stream().map(post -> detailed.getOrDefault(post.getIndex(), post)).toList();
