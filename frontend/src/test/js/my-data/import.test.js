@@ -157,3 +157,22 @@ test('asks to follow a locked account, and reports that the row waits', async ()
   await request.answer({ changed: true, requested: true });
   assert.match((await importing)[0].reason, /waiting for approval/);
 });
+
+for (const [kind, column, expected] of [
+  ['follows', 'Show boosts', ['followees/bob', 'relationships/bob', 'followees/eve']],
+  ['mutes', 'Hide notifications', ['muted/bob?keepNotifications=true', 'muted/eve']],
+]) {
+  test(`imports the column "${column}"`, async () => {
+    const { browser, importRows } = await open('importer');
+    const found = await rows(`Account address,${column}\nbob@x,FALSCH\neve@x,true`, kind);
+    const matches = found.map(row => ({ ...row, user: { name: row.name } }));
+    const importing = importRows(matches, kind, () => true);
+    await settle();
+    for (const address of expected) {
+      const request = browser.take();
+      assert.equal(request.url.pathname + request.url.search, `/v1/users/ann/${address}`);
+      await request.answer({});
+    }
+    assert.equal((await importing).length, 0);
+  });
+}

@@ -67,3 +67,20 @@ test('a notification without a name and a result claims neither', async () => {
     'Your report was reviewed.',
   );
 });
+
+for (const [audience, answer, status, words, canOpen] of [
+  [{ group: 'choir' }, { managers: ['mia'] }, 200, /choir.*aren’t in its group. Managers: mia/, false],
+  [{ group: 'choir' }, { managers: ['mia'], role: 'GROUP_MEMBER' }, 200, /choirManagers: mia/, true],
+  [{ group: 'choir' }, { error: 'gone' }, 404, /The group was deleted/, false],
+  [{ followersOf: 'bob' }, { error: 'gone' }, 404, /only for followers/, false],
+  [{ followersOf: 'bob' }, { index: '7' }, 200, /^Followers only$/, true],
+]) {
+  test(`a reported post says: ${words.source}`, async () => {
+    const browser = new Browser();
+    const { sourceOf } = await browser.open().load('report/source.js');
+    const { link, note } = sourceOf({ author: 'bob', index: '7', ...audience });
+    await browser.take().answer(answer, status);
+    assert.match(note.textContent, words);
+    assert.equal(link.hidden, !canOpen);
+  });
+}

@@ -35,6 +35,9 @@ public final class ReadRule {
     /** Returns whether the reader reads as an administrator or a host. */
     boolean administers();
 
+    /** See {@link ReadRule#supervisesTalks}. */
+    boolean supervisesTalks();
+
     boolean blocks(U author);
 
     boolean isBlockedBy(U author);
@@ -46,7 +49,8 @@ public final class ReadRule {
   public static <U> boolean mayRead(Scope scope, U author, Facts<U> reader) {
     return switch (scope.kind()) {
       case PUBLIC -> !isBlocked(author, reader);
-      case TALK -> reader.hasSeat(scope.id()) && !isBlocked(author, reader);
+      case TALK ->
+          reader.hasSeat(scope.id()) && (!isBlocked(author, reader) || reader.supervisesTalks());
       case GROUP ->
           switch (reader.role((int) scope.id())) {
             case NONE, REQUESTED -> false;
@@ -59,6 +63,16 @@ public final class ReadRule {
       case ADMINISTRATORS -> reader.administers();
       case NOBODY -> false;
     };
+  }
+
+  /**
+   * Returns whether no block hides a message from a reader. Where conversations need staff, a block
+   * in either direction would otherwise let one go on that no staff can read.
+   *
+   * @param isOfficial whether the reader is staff or an administrator
+   */
+  public static boolean supervisesTalks(CommunitySettings settings, boolean isOfficial) {
+    return isOfficial && settings.messages() == CommunitySettings.Messages.WITH_STAFF;
   }
 
   /** A user cannot escape moderation by blocking the administrators. */

@@ -57,7 +57,11 @@ public enum RecordKind {
   /** A post that waits for its time, by a hash of its request id. See {@link ScheduledPosts}. */
   SCHEDULED_POST(21, 50, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
   /** The PolicyChange of one of the owner's posts, by its index. */
-  POST_POLICY(25, 1_500, 4, Readers.OWNER, EntryCodec.POLICY_FORMAT);
+  POST_POLICY(25, 1_500, 4, Readers.OWNER, EntryCodec.POLICY_FORMAT),
+  /** A user whose boosts stay out of the home timeline and lists, by id. The value is not empty. */
+  HIDDEN_BOOSTS(26, 1_000, 16, Readers.OWNER, EntryCodec.RELATIONSHIP_FORMAT),
+  /** A user whose notifications come despite a mute, by id. The value is not empty. */
+  KEPT_NOTIFICATIONS(27, 1_000, 16, Readers.OWNER, EntryCodec.RELATIONSHIP_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

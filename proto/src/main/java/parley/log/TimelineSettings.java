@@ -2,12 +2,12 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.proto.records.StoredList;
@@ -20,16 +20,24 @@ import parley.proto.records.StoredTags;
 public final class TimelineSettings {
   /** The kinds of these records. */
   public static final List<RecordKind> KINDS =
-      List.of(RecordKind.LIST, RecordKind.FOLLOWED_TAGS, RecordKind.HIDDEN_GROUP);
+      List.of(
+          RecordKind.LIST,
+          RecordKind.FOLLOWED_TAGS,
+          RecordKind.HIDDEN_GROUP,
+          RecordKind.HIDDEN_BOOSTS,
+          RecordKind.KEPT_NOTIFICATIONS);
 
   private static final long ENTRY_BYTES = 112;
 
   private final int owner;
   private final Map<Long, ListRule> lists = new TreeMap<>();
-  private final Set<Long> hiddenGroups = new TreeSet<>();
+  private final Set<Flag> flags = new HashSet<>();
 
   /** For each followed tag, the index after which the follow counts. */
   private Map<String, Long> tags = Map.of();
+
+  /** A record whose presence is its whole meaning. */
+  private record Flag(int kind, long key) {}
 
   /**
    * The new value of a record.
@@ -73,11 +81,11 @@ public final class TimelineSettings {
                         StoredTags.FollowedTag::getName,
                         StoredTags.FollowedTag::getSinceIndex,
                         Math::min));
-      } else if (update.kind == RecordKind.HIDDEN_GROUP.number()) {
+      } else if (update.kind != RecordKind.LIST.number()) {
         if (update.value.isEmpty()) {
-          hiddenGroups.remove(update.key);
+          flags.remove(new Flag(update.kind, update.key));
         } else {
-          hiddenGroups.add(update.key);
+          flags.add(new Flag(update.kind, update.key));
         }
       } else if (update.value.isEmpty()) {
         lists.remove(update.key);
@@ -114,7 +122,21 @@ public final class TimelineSettings {
 
   /** Returns whether the owner keeps a group out of the home timeline. */
   public boolean hidesGroup(int group) {
-    return hiddenGroups.contains((long) group);
+    return has(RecordKind.HIDDEN_GROUP, group);
+  }
+
+  /** Returns whether the owner keeps a user's boosts out of the home timeline and lists. */
+  public boolean hidesBoosts(int user) {
+    return has(RecordKind.HIDDEN_BOOSTS, user);
+  }
+
+  /** Returns whether a mute of this user lets notifications and messages pass. */
+  public boolean keepsNotifications(int user) {
+    return has(RecordKind.KEPT_NOTIFICATIONS, user);
+  }
+
+  private boolean has(RecordKind kind, int key) {
+    return !flags.isEmpty() && flags.contains(new Flag(kind.number(), key));
   }
 
   /** Returns the followed tags. */
@@ -142,6 +164,6 @@ public final class TimelineSettings {
     return lists.values().stream()
             .mapToLong(list -> ENTRY_BYTES + Integer.BYTES * list.members().count())
             .sum()
-        + ENTRY_BYTES * (2L * tags.size() + hiddenGroups.size());
+        + ENTRY_BYTES * (2L * tags.size() + flags.size());
   }
 }

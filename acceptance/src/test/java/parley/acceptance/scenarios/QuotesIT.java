@@ -194,6 +194,47 @@ class QuotesIT extends SingleHost {
   }
 
   @Test
+  void aMemberHidesBoostsMutesAndLearnsTheLimitOfABlock() throws Exception {
+    createUsers("ida", "jon");
+    operate("PATCH", "/v1/community", "{'messages': 'WITH_STAFF'}");
+    String own = post("ida", "'text': 'My own words'");
+    String boosted = post("jon", "'text': 'Pass it on'");
+    operate("PUT", "/v1/users/ida/reactions/BOOST/" + boosted, "{}");
+    Phone hana = member("hana");
+    hana.call("PUT", "/v1/users/hana/followees/ida", "{}");
+    hana.load("/").shows("main", "Pass it on");
+
+    hana.open("/@ida").act("hide-boosts").shows("#said", "are hidden");
+    hana.open("/").has(article(own)).lacks("[data-author=jon]");
+    hana.load("/@ida").act("hide-boosts").shows("#said", "shown again");
+
+    hana.act("mute-posts").shows("#said", "won’t see posts");
+    post("ida", "'text': 'Still there, @hana?'");
+    hana.open("/notifications").shows("main", "Still there");
+
+    hana.open("/@ida").act("block").shows("dialog", "all messages in their conversations");
+  }
+
+  @Test
+  void anAdministratorLearnsWhyAReportedPostDoesNotOpen() throws Exception {
+    Phone kim = member("kim");
+    Phone leo = member("leo");
+    kim.call("POST", "/v1/groups", "{'user': 'kim', 'group': 'choir', 'closed': true}");
+    kim.call("PUT", "/v1/groups/choir/members/leo", "{'user': 'kim'}");
+    Object post =
+        leo.call("POST", "/api/v1/statuses", "{'status': '@choir You all sing flat'}").get("id");
+    kim.call(
+        "POST", "/v1/reports", "{'user': 'kim', 'about': 'leo', 'posts': [%s]}".formatted(post));
+
+    administrator("warden")
+        .load("/community?show=decide")
+        .shows("[data-source]", "Only in choir")
+        .shows("[data-source]", "you aren’t in its group. Managers: kim")
+        .lacks("[data-report] footer a")
+        .checkDocument("reported-group-post");
+  }
+
+  @Test
   void strangersSeeTheLogoAndTheNotices(@TempDir Path folder) throws Exception {
     String chooser = "[data-settings=logo] [type=file]";
     String logoHasLoaded = "document.querySelector('.logo')?.naturalWidth > 0";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.Deed;
 import parley.log.Standing;
 
 /** Operators and administrators run a community from the command line, and nobody else does. */
@@ -128,6 +129,17 @@ class CommunityCommandsTest extends ClusterCommandTest {
     assertThat(lines("community --close-report " + report + onHost))
         .containsExactly("closed the report " + report);
     assertThat(lines("community --reports" + onHost)).isEmpty();
+  }
+
+  @Test
+  void aReportNamesTheGroupOfItsPost() {
+    store.signUp("greta");
+    Command.Post post = new Command.Post("greta", "rude", 0, 0, false);
+    long index = store.commitIn(store.createGroup("choir", "greta"), Deed.NONE, post);
+    ByteString copy = Command.Report.copyOf(List.of(post));
+    store.commit(new Command.Report("ben", "greta", List.of(index), "", copy, List.of(), 1));
+    assertThat(lines("community --reports" + onHost))
+        .contains("  post " + index + ", in choir: rude");
   }
 
   @Test

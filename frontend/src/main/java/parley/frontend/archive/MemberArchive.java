@@ -118,7 +118,10 @@ public final class MemberArchive extends Archive {
             ListFolloweesResponse::getUsersList);
     for (Contact contact : contacts(followees)) {
       zip.csvRow(
-          address(contact.user), "true", Boolean.toString(contact.relationship.getNotify()), "");
+          address(contact.user),
+          Boolean.toString(!contact.relationship.getHideBoosts()),
+          Boolean.toString(contact.relationship.getNotify()),
+          "");
     }
     writeAddresses(
         zip,
@@ -152,7 +155,7 @@ public final class MemberArchive extends Archive {
             ParleyGrpc.getListMutedMethod(),
             ListMutedRequest.newBuilder().setUser(member).build(),
             ListMutedResponse::getUsersList)) {
-      zip.csvRow(address(user), "true");
+      zip.csvRow(address(user), Boolean.toString(!user.getMuteKeepsNotifications()));
     }
     writeAddresses(zip, "blocked_accounts.csv", blocked());
   }

@@ -88,6 +88,8 @@ public record FrontendServices(
           case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
           case EntryCodec.POLICY_FORMAT ->
               "replies, quotes and messages can't be limited, and there is no logo or notice";
+          case EntryCodec.RELATIONSHIP_FORMAT ->
+              "boosts can't be hidden, and a mute includes notifications";
           case EntryCodec.MAIL_FORMAT -> "there is no email";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->

@@ -157,6 +157,11 @@ public sealed interface Principal {
       this(name, token, TokenLease.NONE, standing, false, SecondFactorStatus.EXEMPT);
     }
 
+    /** Returns whether a user whom the {@link Gate} has admitted is staff or an administrator. */
+    public boolean isOfficial() {
+      return secondFactor.isStaff() || administers();
+    }
+
     SignedIn with(Standing other) {
       return new SignedIn(name, token, lease, other, readsGroups, secondFactor);
     }

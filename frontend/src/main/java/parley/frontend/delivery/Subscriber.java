@@ -56,6 +56,11 @@ public interface Subscriber {
    */
   void readSeat(long talk, Consumer<Boolean> then);
 
+  /** Answers {@link parley.log.ReadRule#supervisesTalks} as of the newest applied index. */
+  default boolean supervisesTalks() {
+    return false;
+  }
+
   /**
    * The user's roles, or the settings of one of the user's groups, have changed at this index. Only
    * subscriptions with groups get it.

@@ -184,6 +184,7 @@ public final class Subscription {
       return !isMuted(author, post.timeMs()) && !destinations(post).isEmpty();
     } else if (event instanceof TimelineEvent.Boosted boost) {
       return selection.withBoosts()
+          && !settings.hidesBoosts(author)
           && !isMuted(author, boost.timeMs())
           && !isMuted(boost.author(), boost.timeMs())
           && !destinations(boost).isEmpty();
@@ -229,7 +230,8 @@ public final class Subscription {
   /** A page that shows a talk has the messages of muted people, so it needs their notices. */
   private boolean isMuted(TimelineEvent.Messaged message) {
     return message.kind() == TimelineEvent.Messaged.Kind.TEXT
-        && isMuted(message.author(), message.timeMs());
+        && isMuted(message.author(), message.timeMs())
+        && !settings.keepsNotifications(message.author());
   }
 
   /**
@@ -419,6 +421,11 @@ public final class Subscription {
     @Override
     public boolean administers() {
       return false;
+    }
+
+    @Override
+    public boolean supervisesTalks() {
+      return subscriber.supervisesTalks();
     }
 
     @Override

@@ -88,6 +88,11 @@ public final class Lookup extends Query<Lookup.Found> {
       return entries.containsKey(index) ? entries.get(index).group().at(index) : GroupRef.NONE;
     }
 
+    /** Does the same for a reported post, see {@link Lookup#withReportedGroups}. */
+    public GroupRef reportedGroup(long post) {
+      return GroupRef.of(reply.getReportedGroupsOrDefault(post, GroupRef.NONE.message()));
+    }
+
     /** Returns the post at exactly this index. */
     public Optional<LoggedPost> logged(long index) {
       return commands.get(index) instanceof Command.Post post
@@ -241,6 +246,12 @@ public final class Lookup extends Query<Lookup.Found> {
    */
   public Lookup postAlerts(Map<Integer, Long> since) {
     request.putAllPostAlerts(since);
+    return this;
+  }
+
+  /** Asks for the audience of each post that a report in the answer names. */
+  public Lookup withReportedGroups() {
+    request.setWithReportedGroups(true);
     return this;
   }
 

@@ -22,12 +22,12 @@ import { membersPart } from './member/view.js';
 import { removeMessage, removePost } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, called, meet, nameLink, userLink } from './people.js';
-import { audienceMark } from './post/labels.js';
 import { contentOf } from './post/post.js';
 import { auditRow, JOINERS } from './report/audit.js';
 import { loadRuleNotice } from './retention/notice.js';
 import { closeReport } from './report/close.js';
 import { ruleList } from './report/rules.js';
+import { sourceOf } from './report/source.js';
 import { bus, tell } from './session.js';
 import { timeOf } from './text.js';
 
@@ -103,9 +103,8 @@ function requestRow(user) {
 function copyOf(post) {
   const remove = async () => (await removePost(post)) && settle(post, button, t('Deleted'));
   const button = actionButton('remove-post', t('Delete post'), remove, { class: 'link danger' });
-  // Administrators cannot open a post whose audience they are not in.
-  const source = audienceMark(post) ?? h('a', { href: `/@${post.author}/${post.index}` }, t('Open post'));
-  return h('blockquote', {}, contentOf(post), h('footer', {}, source, post.outcome ?? button));
+  const { link, note } = sourceOf(post);
+  return h('blockquote', {}, contentOf(post), note, h('footer', {}, link, post.outcome ?? button));
 }
 
 /** Shows the copy of a reported message. Administrators cannot open its conversation. */

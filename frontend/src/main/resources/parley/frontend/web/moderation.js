@@ -3,7 +3,7 @@ import { community } from './community.js';
 import { ask, choice, field, h, say, wrong } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { call, path, query, unlessGone } from './net.js';
-import { displayName, nameLabel, setBlocked } from './people.js';
+import { displayName, nameLabel, setBlocked, supervisionNote } from './people.js';
 import { me, tell } from './session.js';
 
 /** Of the cluster's 1,000 characters, this leaves room for the line that names the rules. */
@@ -80,7 +80,7 @@ function reportFields(name, offersMessages) {
     choice(
       { type: 'checkbox', name: 'block', 'data-action': 'also-block' },
       t('Also block this person'),
-      h('small', {}, t('You won’t see each other. They may notice the block.')),
+      h('small', {}, t('You won’t see each other. They may notice the block.'), ' ', supervisionNote()),
     ),
   ];
 }

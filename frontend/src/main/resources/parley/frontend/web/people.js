@@ -277,9 +277,10 @@ export function followButton(user) {
 }
 
 /** Mutes or unmutes a person, who does not learn of it. Reports the outcome, and resolves with whether it worked. */
-export async function mutePerson(name, isMuted = true) {
+export async function mutePerson(name, isMuted = true, keepsNotifications = false) {
+  const option = isMuted && keepsNotifications ? '?keepNotifications=true' : '';
   try {
-    await call(isMuted ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted/${name}`);
+    await call(isMuted ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted/${name}` + option);
   } catch (error) {
     say(error.message);
     return false;
@@ -301,6 +302,11 @@ export async function setBlocked(name, isBlocked) {
   tell('outdated');
 }
 
+/** Returns what a block leaves visible where conversations need staff; false elsewhere. */
+export const supervisionNote = () =>
+  community.messages === 'WITH_STAFF' &&
+  t('Despite a block, staff and administrators still see profiles, and all messages in their conversations.');
+
 function askToBlock(name, block) {
   const effect = h(
     'p',
@@ -310,6 +316,8 @@ function askToBlock(name, block) {
     isAdministrator(name)
       ? t('As an administrator, they can still read your posts.')
       : !isClosed() && t('They can still read your posts without signing in.'),
+    ' ',
+    supervisionNote(),
   );
   return ask(rich('Block {user}?', { user: nameLabel(name) }), [effect], t('verb|Block'), block);
 }
@@ -349,7 +357,12 @@ function undoButton(name, change, [undo, redo], attributes) {
 export const muteEnd = ({ muteEndTime }) => muteEndTime && t('Muted until {time}', { time: exactly(muteEndTime) });
 
 const unmuteButton = user =>
-  undoButton(user.name, mutePerson, [t('Unmute'), t('Mute')], { 'data-mute': user.name, title: muteEnd(user) });
+  undoButton(
+    user.name,
+    (name, isMuted) => mutePerson(name, isMuted, user.muteKeepsNotifications),
+    [t('Unmute'), t('Mute')],
+    { 'data-mute': user.name, title: muteEnd(user) },
+  );
 
 const unblockButton = ({ name }) =>
   undoButton(name, blockPerson, [t('Unblock'), t('verb|Block')], { 'data-block': name });

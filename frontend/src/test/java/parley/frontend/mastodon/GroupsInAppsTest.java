@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.log.Command;
+import parley.log.Standing;
 
 /**
  * Alice manages the closed group class5b and the open group chess. Bob is in class5b, and Carol in
@@ -548,5 +549,45 @@ class GroupsInAppsTest extends MastodonTest {
         post(bob, "public"));
     json(carol, "DELETE /api/v1/statuses/" + reply);
     assertThat(ids(carol, HOME)).containsExactly(id);
+  }
+
+  @Test
+  void severalAccountsComeInOrderWithoutUnknownAndHiddenOnes() throws Exception {
+    json(alice, "POST /api/v1/accounts/3/block");
+    String some = "GET /api/v1/accounts?id[]=%s&id[]=999&id[]=2&id[]=x&id[]=1&id[]=2";
+
+    assertThat(json(carol, some.formatted(closed)).getAsJsonArray())
+        .containsExactly(
+            json(carol, "GET /api/v1/accounts/" + closed), json(carol, "GET /api/v1/accounts/2"));
+    assertThat(json(carol, "GET /api/v1/accounts")).hasToString("[]");
+    String tooMany =
+        IntStream.rangeClosed(1, 81).mapToObj(id -> "id=" + id).collect(Collectors.joining("&"));
+    assertThat(refusal(as(carol, "GET /api/v1/accounts?" + tooMany))).contains("422", "80");
+  }
+
+  @Test
+  void aReportNamesTheAudienceEvenOfADeletedPost() throws Exception {
+    cluster.store().setStanding("carol", Standing.ADMINISTRATOR);
+    cluster.store().follow("bob", "alice");
+    json(alice, "PATCH /api/v1/accounts/update_credentials", "locked", "true");
+    List<String> posts =
+        List.of(
+            post(alice, "@class5b Rude"),
+            post(alice, "@class5b Ruder"),
+            fields(json(alice, POST, "status", "Rude", "visibility", "private"), "id"),
+            post(alice, "Rude"));
+    v1(bob, "POST /v1/reports", "{'user': 'bob', 'about': 'alice', 'posts': %s}".formatted(posts));
+    json(alice, "DELETE /api/v1/statuses/" + posts.get(1));
+
+    JsonElement report =
+        v1Json(carol, "GET /v1/reports", "").getAsJsonObject().getAsJsonArray("reports").get(0);
+
+    assertThat(each(report, "posts", "group", "followersOf"))
+        .map(String::strip)
+        .containsExactly("class5b", "class5b", "alice", "");
+    assertThat(v1Json(carol, "GET /v1/groups/class5b", "").getAsJsonObject().get("managers"))
+        .hasToString("[\"alice\"]");
+    assertThat(as(carol, "GET /api/v1/statuses/" + posts.get(0)).statusCode()).isEqualTo(404);
+    v1(carol, "DELETE /v1/users/alice/posts/" + posts.get(0), "");
   }
 }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
@@ -94,6 +97,78 @@ class MessageRulesTest extends MastodonTest {
     store.setStanding(staff, Standing.SUSPENDED);
     store.commitDeed(new Command.SetStanding(staff, Standing.SUSPENDED, true), 0);
     assertThat(aliceWrites(talk).body()).contains("MESSAGES_NEED_STAFF");
+  }
+
+  private void block(String user, String other) {
+    store.commit(new Command.Block(user, other, false));
+  }
+
+  private static String nextMessage(BufferedReader events) throws Exception {
+    return fields(JsonParser.parseString(next(events, "conversation")), "last_status.id");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tina, false", "tina, true", "ann, false", "ann, true"})
+  void noBlockHidesAMessageFromStaff(String staff, boolean staffBlocks) throws Exception {
+    String token = store.signIn(staff);
+    setRule("WITH_STAFF");
+    String talk = fields(direct(alice, "@bob @" + staff), "id");
+    for (String pupil : List.of("alice", "bob")) {
+      block(staffBlocks ? staff : pupil, staffBlocks ? pupil : staff);
+    }
+    try (BufferedReader events = listen(token, "direct")) {
+      String later = fields(aliceWrites("'talk': " + talk), "index");
+
+      JsonElement live = JsonParser.parseString(next(events, "conversation"));
+      assertThat(fields(live, "last_status.id", "unread")).isEqualTo(later + " true");
+      assertThat(json(token, "GET /api/v1/conversations").getAsJsonArray()).containsExactly(live);
+      assertThat(ids(token, "GET /api/v1/notifications")).contains(later);
+      JsonElement page = v1Json(token, "GET /v1/users/%s/talks/%s".formatted(staff, talk), "");
+      assertThat(fieldsOfEach(page.getAsJsonObject().get("messages"), "index"))
+          .containsExactly(later, talk);
+      assertThat(fields(page, "talk.hiddenPeople")).isEqualTo("0");
+    }
+    v1Json(alice, "DELETE /v1/users/alice/talks/" + talk, "");
+    assertThat(fields(json(token, "GET /api/v1/statuses/" + talk), "account.acct"))
+        .isEqualTo("alice");
+  }
+
+  @Test
+  void aBlockStillHidesEverythingElse() throws Exception {
+    setRule("WITH_STAFF");
+    String shared = fields(direct(alice, "@bob @tina"), "id");
+    String ofTina = fields(direct(tina, "@alice @bob"), "id");
+    String withoutTina = fields(direct(alice, "@ann"), "id");
+    block("alice", "tina");
+    block("alice", "bob");
+
+    String status = "GET /api/v1/statuses/";
+    assertThat(
+            List.of(
+                as(tina, status + post(alice, "Tea")),
+                as(tina, status + withoutTina),
+                as(bob, status + shared),
+                as(alice, status + ofTina),
+                as(tina, "POST /api/v1/accounts/1/follow")))
+        .map(HttpResponse::statusCode)
+        .containsOnly(404);
+    assertThat(direct(tina, "@alice").statusCode()).isEqualTo(422);
+  }
+
+  @Test
+  void anOpenStreamFollowsTheRuleAndTheRole() throws Exception {
+    String talk = "'talk': " + fields(direct(alice, "@ann @tina"), "id");
+    block("alice", "tina");
+    try (BufferedReader events = listen(tina, "direct")) {
+      aliceWrites(talk);
+      assertThat(fields(direct(ann, "@tina"), "id")).isEqualTo(nextMessage(events));
+      setRule("WITH_STAFF");
+      assertThat(fields(aliceWrites(talk), "index")).isEqualTo(nextMessage(events));
+      store.commitDeed(new Command.SetStaff("tina", false), 0);
+      String hidden = fields(aliceWrites(talk), "index");
+      assertThat(fields(direct(ann, "@tina"), "id")).isEqualTo(nextMessage(events));
+      assertThat(as(tina, "GET /api/v1/statuses/" + hidden).statusCode()).isEqualTo(404);
+    }
   }
 
   @Test

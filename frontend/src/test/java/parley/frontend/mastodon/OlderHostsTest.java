@@ -69,6 +69,15 @@ class OlderHostsTest extends MastodonTest {
   }
 
   @Test
+  void aFollowAndAMuteTakeEffectWithoutTheirOptions() throws Exception {
+    String follow = "POST /api/v1/accounts/2/follow?reblogs=false";
+    assertThat(fields(json(alice, follow), "following", "showing_reblogs")).isEqualTo("true true");
+    assertThat(refusal(as(alice, follow))).startsWith("422 Not all hosts");
+    String mute = "POST /api/v1/accounts/2/mute?notifications=false";
+    assertThat(fields(json(alice, mute), "muting", "muting_notifications")).isEqualTo("true true");
+  }
+
+  @Test
   void nothingIsPinned() throws Exception {
     String status = "POST /api/v1/statuses/" + post(alice, "Hi");
     assertThat(refusal(as(alice, status + "/pin"))).startsWith("422 Not all hosts");

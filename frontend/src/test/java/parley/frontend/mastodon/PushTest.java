@@ -111,6 +111,31 @@ class PushTest extends MastodonTest {
         .containsExactly(announcement, message, mention);
   }
 
+  @Test
+  void staffAreNotifiedOfAMessageDespiteABlock() throws Exception {
+    String carol = newUser("carol");
+    cluster.store().commitDeed(new Command.SetStaff("bob", true), 0);
+    v1Json(alice, "PATCH /v1/community", "{'messages': 'WITH_STAFF'}");
+    String send = "POST /api/v1/statuses?visibility=direct";
+    String talk = fields(json(carol, send, "status", "@alice @bob Hi"), "id");
+    json(carol, "POST /api/v1/accounts/2/block");
+    json(bob, "POST" + SUBSCRIPTION, subscription());
+
+    json(carol, send, "status", "Psst", "in_reply_to_id", talk);
+
+    assertThat(phone.runUntilRung(1).get(0).text("title")).contains("carol");
+  }
+
+  @Test
+  void aMuteThatKeepsNotificationsKeepsPush() throws Exception {
+    json(bob, "POST /api/v1/accounts/1/mute", "notifications", "false");
+    json(bob, "POST" + SUBSCRIPTION, subscription());
+
+    String mention = post(alice, "Hi @bob");
+
+    assertThat(phone.runUntilRung(1).get(0).id()).hasToString(mention);
+  }
+
   private String announce(String fields) {
     String request = "author: 'alice' announce: true request_id: '%d' %s";
     return Long.toString(

@@ -46,22 +46,15 @@ class UnsupportedSettingsTest extends MastodonTest {
     assertThat(fields(json(alice, SELF), "locked", "source.privacy")).isEqualTo("true private");
   }
 
-  @ParameterizedTest
-  @CsvSource({"reblogs, false, hide the boosts", "languages[], de, choose the languages"})
-  void aFollowTakesEffectAndOnlyTheSettingAloneIsRefused(String field, String value, String reason)
-      throws Exception {
-    String follow = "POST /api/v1/accounts/2/follow";
-    assertThat(fields(json(alice, follow, field, value), "following", "showing_reblogs"))
-        .isEqualTo("true true");
-    assertThat(fields(json(alice, follow, field, value, "notify", "true"), "notifying"))
-        .isEqualTo("true");
-    assertThat(refusal(as(alice, follow, field, value))).contains("422", reason);
-  }
-
   @Test
-  void aMuteTakesEffectAndIncludesNotifications() throws Exception {
-    JsonElement muted = json(alice, "POST /api/v1/accounts/2/mute", "notifications", "false");
-    assertThat(fields(muted, "muting", "muting_notifications")).isEqualTo("true true");
+  void aFollowTakesEffectAndOnlyTheSettingAloneIsRefused() throws Exception {
+    String follow = "POST /api/v1/accounts/2/follow";
+    assertThat(fields(json(alice, follow, "languages[]", "de"), "following", "showing_reblogs"))
+        .isEqualTo("true true");
+    assertThat(fields(json(alice, follow, "languages[]", "de", "notify", "true"), "notifying"))
+        .isEqualTo("true");
+    assertThat(refusal(as(alice, follow, "languages[]", "de")))
+        .contains("422", "choose the languages");
   }
 
   @Test

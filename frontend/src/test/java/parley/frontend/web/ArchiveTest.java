@@ -269,7 +269,8 @@ class ArchiveTest {
     store.createUsers("-loud", "troll");
     store.follow("ann", "bob");
     store.follow("bob", "ann");
-    act("PATCH", "/relationships/bob", Map.of("notify", true));
+    act("PATCH", "/relationships/bob", Map.of("notify", true, "hideBoosts", true));
+    act("PUT", "/muted/bob", Map.of("keepNotifications", true));
     act("PATCH", "/relationships/troll", Map.of("note", "\t=1\n2"));
     act("PUT", "/muted/-loud", Map.of());
     act("PUT", "/blocked/troll", Map.of());
@@ -283,9 +284,10 @@ class ArchiveTest {
     assertThat(archive)
         .containsEntry(
             "following_accounts.csv",
-            "Account address,Show boosts,Notify on new posts,Languages\nbob@here,true,true,\n")
+            "Account address,Show boosts,Notify on new posts,Languages\nbob@here,false,true,\n")
         .containsEntry(
-            "muted_accounts.csv", "Account address,Hide notifications\n'-loud@here,true\n")
+            "muted_accounts.csv",
+            "Account address,Hide notifications\nbob@here,false\n'-loud@here,true\n")
         .containsEntry("blocked_accounts.csv", "troll@here\n")
         .containsEntry("followers.csv", "bob@here\n")
         .containsEntry("notes.csv", "Account address,Note\ntroll@here,\"'=1\n2\"\n");

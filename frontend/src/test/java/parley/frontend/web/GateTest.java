@@ -409,6 +409,7 @@ class GateTest {
       401 401 403 200 200 DELETE /api/v1/profile/avatar
       401 401 403 200 200 DELETE /api/v1/profile/header
       401 401 403 200 200 GET /api/v1/accounts/relationships ?id=1
+      200 401 403 200 200 GET /api/v1/accounts ?id=1
       200 401 403 200 200 GET /api/v1/accounts/lookup ?acct=NAME
       200 401 403 200 200 GET /api/v1/accounts/search ?q=NAME
       200 401 403 200 200 GET /api/v1/accounts/{id}

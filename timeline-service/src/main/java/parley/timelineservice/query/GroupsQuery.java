@@ -141,13 +141,16 @@ final class GroupsQuery {
           .setCreator(graph.name(group.origin().creator()))
           .setCreatedByAdministrator(group.origin().byAdministrator());
     }
-    if (visibility.role(id).isMember() && own.role().isMember()) {
+    boolean isMember = visibility.role(id).isMember() && own.role().isMember();
+    if (isMember || visibility.administers()) {
       groups
           .users(id, GroupRole.MANAGER, 0)
           .filter(visibility::knows)
           .limit(VISIBLE_MANAGERS_MAX)
           .mapToObj(graph::name)
           .forEach(reply::addVisibleManagers);
+    }
+    if (isMember) {
       Records records = graph.community().records();
       reply
           .setNotify(

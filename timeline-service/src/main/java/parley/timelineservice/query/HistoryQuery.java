@@ -286,6 +286,9 @@ final class HistoryQuery {
     } else if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
+    if (request.hasReader() && request.getWithBoosts()) {
+      filters.add(post -> post.boost().filter(this::isHiddenByReader).isEmpty());
+    }
     // Muted users are not among the authors, but an author may have boosted their posts. Among
     // everybody, a muted user may also have boosted the post of another.
     if (visibility.hasMutes() && (authors.isEmpty() || request.getWithBoosts())) {
@@ -301,6 +304,10 @@ final class HistoryQuery {
 
   private boolean isUnofficialReply(Command.Post post) {
     return More.decode(post.more()).replyTo() != 0 && !graph.community().isOfficial(post.author());
+  }
+
+  private boolean isHiddenByReader(Command.React boost) {
+    return settings.hidesBoosts(graph.idEver(boost.name()));
   }
 
   private boolean isShown(Command.React boost) {

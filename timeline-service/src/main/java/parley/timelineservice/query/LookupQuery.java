@@ -18,6 +18,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.NoticeGroup;
@@ -87,9 +88,16 @@ final class LookupQuery {
     this.page = page;
     this.request = request;
     this.reads = reads;
-    this.visibility = visibility;
-    visible = new VisibleLists(request, reads, visibility);
+    this.visibility = asksForNotifications(request) ? visibility.forNotifications() : visibility;
+    visible = new VisibleLists(request, reads, this.visibility);
     threads = new ThreadQuery(request.toBuilder().setLimit(limit(request)).build(), reads);
+  }
+
+  private static boolean asksForNotifications(LookupRequest request) {
+    return request.hasTalks()
+        || request.hasNoticeGroups()
+        || request.getKeysList().stream()
+            .anyMatch(key -> PostingKind.NOTICES.has(key) || PostingKind.ANNOUNCEMENTS.has(key));
   }
 
   /** Refuses a question whose answer could be too large. */
@@ -189,6 +197,9 @@ final class LookupQuery {
           .filter(commands::containsKey)
           .forEach(index -> addRules(index, reply));
     }
+    if (request.getWithReportedGroups()) {
+      commands.values().forEach(added -> addReportedGroups(added.found, reply));
+    }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
     }
@@ -219,6 +230,19 @@ final class LookupQuery {
       long post = isBoost(command) ? post(command) : index;
       long root = threads.roots(new TreeSet<>(List.of(post))).getOrDefault(post, post);
       reply.putRules(index, new PolicyQuery(reads, request.getCaller()).rules(post, root));
+    }
+  }
+
+  private void addReportedGroups(TimelineReads.IndexedEntry found, LookupReply.Builder reply) {
+    if (found.entry().command() instanceof Command.Report report) {
+      for (long post : report.posts()) {
+        Cancellation.check();
+        // The log does not check a report's indexes.
+        GroupRef group = post > 0 && post < found.index() ? visible.groupAt(post) : GroupRef.NONE;
+        if (!group.isNone()) {
+          reply.putReportedGroups(post, group.at(post).message());
+        }
+      }
     }
   }
 

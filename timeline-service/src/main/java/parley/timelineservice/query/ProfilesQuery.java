@@ -67,6 +67,7 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
         .setMembershipEnded(visibility.membershipEnded(id))
         .setMutedByViewer(visibility.isMuted(id))
         .setMutedUntilMs(visibility.mutedUntilMs(id))
+        .setNotificationsKept(visibility.keepsNotifications(id))
         .setBlockedByViewer(visibility.isBlocked(id))
         .setStanding(visibility.standing(id).message())
         .setHasSecondFactor(visibility.hasSecondFactor(id))

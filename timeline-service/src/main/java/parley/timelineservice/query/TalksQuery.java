@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.PostingKind;
+import parley.log.Scope;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Talk;
 import parley.timelineservice.state.SocialGraph;
@@ -181,13 +182,15 @@ final class TalksQuery {
   /** Reads the commands of a talk from the newest one on, as far as the answer needs them. */
   private Talk read(Seat seat) {
     List<String> others = others(seat.talk());
+    Scope scope = Scope.talk(seat.talk());
     Talk.Builder talk =
         Talk.newBuilder()
             .setTalk(seat.talk())
             .setReadIndex(Math.max(0, seat.readIndex()))
             .addAllOthers(others)
             .setReadOnly(!graph.community().allowsTalk(request.getCaller(), others))
-            .addAllHidden(others.stream().filter(other -> !visibility.mayRead(other)).toList());
+            .addAllHidden(
+                others.stream().filter(other -> !visibility.mayRead(scope, other)).toList());
     long newsBehind = request.getTalks().getByNews() ? 0 : seat.readIndex();
     List<Long> newest = newest(List.of(seat.talk()), LOOKED_AT_MAX).get(0);
     for (long index : newest) {
@@ -200,7 +203,7 @@ final class TalksQuery {
             && visibility.mayRead(index, found.entry())) {
           talk.setNewestIndex(Math.max(talk.getNewestIndex(), index));
           int author = graph.idEver(message.author());
-          if (index > newsBehind && author != caller && visibility.shows(author)) {
+          if (index > newsBehind && author != caller && !visibility.isMuted(author)) {
             talk.setNewsIndex(index);
           }
         }

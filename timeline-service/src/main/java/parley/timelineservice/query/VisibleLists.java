@@ -174,7 +174,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   }
 
   /** Tries the lasting commands first, because they are cached. */
-  private GroupRef groupAt(long post) {
+  GroupRef groupAt(long post) {
     List<TimelineReads.IndexedEntry> lasting = reads.commands(new TreeSet<>(List.of(post)));
     return (lasting.isEmpty() ? reads.withoutTexts(post) : lasting.get(0).entry()).group();
   }

@@ -28,6 +28,7 @@ public final class Visibility {
   private final Mutes mutes;
   private final long nowMs;
   private final boolean withGroups;
+  private final boolean isForNotifications;
 
   private final UserFacts callerFacts;
 
@@ -38,8 +39,14 @@ public final class Visibility {
   private final boolean isViewerOwn;
 
   private Visibility(
-      SocialGraph graph, String caller, String viewer, long nowMs, boolean withGroups) {
+      SocialGraph graph,
+      String caller,
+      String viewer,
+      long nowMs,
+      boolean withGroups,
+      boolean isForNotifications) {
     this.graph = graph;
+    this.isForNotifications = isForNotifications;
     this.withGroups = withGroups;
     this.caller = caller;
     this.viewer = viewer;
@@ -69,7 +76,12 @@ public final class Visibility {
   /** Returns the same rule. Unless {@code withGroups}, the caller is in no group. */
   public static Visibility of(
       SocialGraph graph, String caller, String viewer, long nowMs, boolean withGroups) {
-    return new Visibility(graph, caller, viewer, nowMs, withGroups);
+    return new Visibility(graph, caller, viewer, nowMs, withGroups, false);
+  }
+
+  /** Returns the same rule without the mutes that keep notifications. */
+  public Visibility forNotifications() {
+    return hasMutes() ? new Visibility(graph, caller, viewer, nowMs, withGroups, true) : this;
   }
 
   /** Returns the caller's id; {@link SocialGraph#UNKNOWN} for strangers and hosts. */
@@ -192,7 +204,8 @@ public final class Visibility {
     return mayRead(Scope.PUBLIC, user);
   }
 
-  private boolean mayRead(Scope scope, String user) {
+  /** Does the same within a scope. */
+  public boolean mayRead(Scope scope, String user) {
     return ReadRule.mayRead(scope, user, callerFacts)
         && (viewerFacts == callerFacts || ReadRule.mayRead(Scope.PUBLIC, user, viewerFacts));
   }
@@ -307,7 +320,13 @@ public final class Visibility {
 
   /** Returns whether the viewer has muted this user. */
   public boolean isMuted(int user) {
-    return mutes.include(user, nowMs);
+    return mutes.include(user, nowMs) && !(isForNotifications && keepsNotifications(user));
+  }
+
+  /** Returns whether the viewer's present or last mute of this user keeps notifications. */
+  public boolean keepsNotifications(int user) {
+    return !viewer.isEmpty()
+        && community.records().find(viewer, RecordKind.KEPT_NOTIFICATIONS, user).isPresent();
   }
 
   /** Returns when the viewer's mute of this user ends, in milliseconds since 1970; 0 for never. */
@@ -380,6 +399,11 @@ public final class Visibility {
     }
 
     @Override
+    public boolean supervisesTalks() {
+      return ReadRule.supervisesTalks(community.settings().settings(), community.isOfficial(user));
+    }
+
+    @Override
     public boolean blocks(String author) {
       return hasBlocks && community.blocksSince(user, author) != 0;
     }
@@ -393,8 +417,12 @@ public final class Visibility {
       return hasBlocks;
     }
 
+    /** Apps show no message without its author's profile, and the author may have left the talk. */
     boolean knows(String other) {
-      return blocks(other) || ReadRule.mayRead(Scope.PUBLIC, other, this) || manages(other);
+      return blocks(other)
+          || ReadRule.mayRead(Scope.PUBLIC, other, this)
+          || supervisesTalks()
+          || manages(other);
     }
 
     private boolean manages(String other) {

@@ -204,7 +204,8 @@ class RecordsTest {
       EntryCodec.check(EntryCodec.encode(List.of(new Entry(1, 1, longest))), 1, 1, 1);
       bytes += kind.limit() * (kind.valueBytesMax() + 32L);
     }
-    assertThat(bytes).isLessThan(8 << 20);
+    // Frontends accept replies of 16 MB, and never ask for all kinds at once.
+    assertThat(bytes).isLessThan(9 << 20);
   }
 
   @Test

@@ -33,15 +33,20 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
    * A reported post or message.
    *
    * @param message null for a post
+   * @param group null outside groups
    */
-  private record PostFields(long index, String text, Boolean message) {
+  private record PostFields(long index, String text, Boolean message, String group) {
     static PostFields of(PostDetails details) {
       return new PostFields(
-          details.post().index(), details.post().text(), details.isMessage() ? true : null);
+          details.post().index(),
+          details.post().text(),
+          details.isMessage() ? true : null,
+          details.group().isEmpty() ? null : details.group());
     }
 
     String line() {
-      return "  %s %d: %s".formatted(message == null ? "post" : "message", index, text);
+      String place = group == null ? "" : ", in " + group;
+      return "  %s %d%s: %s".formatted(message == null ? "post" : "message", index, place, text);
     }
   }
 

@@ -176,6 +176,19 @@ final class AccountEndpoints {
     return request.entities().accounts().account(request.accountInPath()).response();
   }
 
+  /** Reads some users and groups by their ids, and leaves out those that do not exist. */
+  static Response some(AppRequest request) {
+    List<User> wanted =
+        request.ids("id").stream()
+            .distinct()
+            .map(id -> User.newBuilder().setId(id).build())
+            .toList();
+    if (wanted.size() > PAGE_MAX) {
+      throw AppErrors.impossible("ask for %d accounts at most".formatted(PAGE_MAX));
+    }
+    return JsonText.array(accounts(request, wanted)).response();
+  }
+
   static Response named(AppRequest request) {
     User found = named(request, request.value("acct"));
     Entities entities = request.entities();

@@ -70,6 +70,7 @@ public final class EndpointRoutes {
         AccountEndpoints::restrict);
     add("DELETE /api/v1/profile/avatar", AccountEndpoints::removeAvatar);
     add("DELETE /api/v1/profile/header", AccountEndpoints::removeHeader);
+    add("GET /api/v1/accounts", AccountEndpoints::some);
     add("GET /api/v1/accounts/relationships", RelationshipEndpoints::relationships);
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", SearchEndpoints::accounts);

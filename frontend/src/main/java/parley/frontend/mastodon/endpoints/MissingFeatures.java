@@ -96,10 +96,7 @@ final class MissingFeatures {
   private static final Map<String, Text> ALWAYS_ON =
       Map.of(
           "discoverable", Text.of("Everyone can find every account here."),
-          "indexable", Text.of("Everyone can search all public posts here."),
-          "reblogs",
-              Text.of(
-                  "You can't hide the boosts of a person whom you follow. You can mute people."));
+          "indexable", Text.of("Everyone can search all public posts here."));
 
   /** Settings that nobody can choose. */
   private static final Map<String, Text> ALWAYS_EMPTY =

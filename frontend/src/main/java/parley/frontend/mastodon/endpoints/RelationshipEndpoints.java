@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AccountEntities;
@@ -21,6 +22,7 @@ import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BlockUserRequest;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListBlockedResponse;
@@ -103,28 +105,50 @@ final class RelationshipEndpoints {
   /** Follows, or asks to. Apps repeat this request to change the settings of a follow. */
   static Response follow(AppRequest request) {
     boolean wasFollowing = request.accountInPath(request.self()).getFollowedByViewer();
-    Response followed =
-        change(
+    User other =
+        apply(
             request,
             ParleyGrpc.getFollowUserMethod(),
-            (self, other) ->
+            (self, name) ->
                 FollowUserRequest.newBuilder()
                     .setFollower(self)
-                    .setFollowee(other)
+                    .setFollowee(name)
                     .setAllowRequest(true)
                     .build());
-    boolean notify = request.flag("notify");
-    // Apps send notify=false with a plain follow, which must work before all hosts know records.
-    boolean differs =
-        request.has("notify")
-            && notify != entity(request, request.accountInPath()).get("notifying").getAsBoolean();
-    if (wasFollowing && !differs) {
-      MissingFeatures.refuseSettings(request);
-    }
+    Relationship old = ownSettings(request, List.of(other)).get(0);
+    // Apps send both settings with a plain follow, which must work before all hosts know them.
+    UpdateRelationshipRequest.Builder change = UpdateRelationshipRequest.newBuilder();
+    boolean notify = request.flag("notify", old.getNotify());
     // An alert needs a follow. The answer tells the app that a pending request has none.
-    return differs && !request.accountInPath(request.self()).getRequestedByViewer()
-        ? update(request, UpdateRelationshipRequest.newBuilder().setNotify(notify))
-        : followed;
+    if (notify != old.getNotify() && !other.getRequestedByViewer()) {
+      change.setNotify(notify);
+    }
+    boolean hidesBoosts = !request.flag("reblogs", !old.getHideBoosts());
+    if (hidesBoosts != old.getHideBoosts()) {
+      change.setHideBoosts(hidesBoosts);
+    }
+    if (!change.hasNotify() && !change.hasHideBoosts()) {
+      if (wasFollowing) {
+        MissingFeatures.refuseSettings(request);
+      }
+      return Response.json(AccountEntities.relationship(other, old));
+    }
+    return wasFollowing && !change.hasNotify()
+        ? update(request, change)
+        : orDuringUpgrade(
+            () -> update(request, change), () -> update(request, change.clearHideBoosts()));
+  }
+
+  /** Apps hide errors, so a setting that not all hosts know must not fail the rest of a request. */
+  private static Response orDuringUpgrade(Supplier<Response> whole, Supplier<Response> rest) {
+    try {
+      return whole.get();
+    } catch (StatusRuntimeException e) {
+      if (AppErrors.reason(e) != ErrorReason.UPGRADE_PENDING) {
+        throw e;
+      }
+      return rest.get();
+    }
   }
 
   static Response unfollow(AppRequest request) {
@@ -144,12 +168,23 @@ final class RelationshipEndpoints {
   }
 
   static Response mute(AppRequest request) {
+    return orDuringUpgrade(
+        () -> setMute(request, !request.flag("notifications", true)),
+        () -> setMute(request, false));
+  }
+
+  private static Response setMute(AppRequest request, boolean keepsNotifications) {
     long seconds = request.number("duration", 0);
     return change(
         request,
         ParleyGrpc.getMuteUserMethod(),
         (self, other) ->
-            MuteUserRequest.newBuilder().setUser(self).setMuted(other).setSeconds(seconds).build());
+            MuteUserRequest.newBuilder()
+                .setUser(self)
+                .setMuted(other)
+                .setSeconds(seconds)
+                .setKeepNotifications(keepsNotifications)
+                .build());
   }
 
   static Response unmute(AppRequest request) {
@@ -179,13 +214,19 @@ final class RelationshipEndpoints {
    */
   private static <Q> Response change(
       AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
+    return Response.json(entity(request, apply(request, method, change)));
+  }
+
+  /** Does the same, but returns the other user. */
+  private static <Q> User apply(
+      AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
     String self = request.self();
     User other = request.accountInPath();
     if (other.getName().equals(self)) {
       throw AppErrors.impossible(Text.of("This is your own account."));
     }
     request.call(method, change.apply(self, other.getName()));
-    return Response.json(entity(request, request.accountOrPlaceholder(request.id(), self)));
+    return request.accountOrPlaceholder(request.id(), self);
   }
 
   static Response followees(AppRequest request) {

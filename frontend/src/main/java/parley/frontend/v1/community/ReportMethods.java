@@ -203,13 +203,13 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     Stretch stretch = pages.range(call, ResumeToken.REPORTS, request.getPageToken());
     List<Long> rest = call.openReports(stretch.upTo(), size + 1);
     List<Long> wanted = rest.subList(0, Math.min(size, rest.size()));
-    Map<Long, Command> found = call.commands(call.reader(), wanted);
+    Lookup.Found found = call.ask(new Lookup().commands(wanted).withReportedGroups());
     ListReportsResponse.Builder page = ListReportsResponse.newBuilder();
     int taken = 0;
     for (int bytes = 0; taken < wanted.size() && bytes < PageSize.BYTES_MAX; taken++) {
       // Somebody may have closed the report a moment ago.
-      if (found.get(wanted.get(taken)) instanceof Command.Report report) {
-        Report encoded = encode(wanted.get(taken), report);
+      if (found.commands().get(wanted.get(taken)) instanceof Command.Report report) {
+        Report encoded = encode(wanted.get(taken), report, found);
         page.addReports(encoded);
         bytes += encoded.getSerializedSize();
       }
@@ -243,12 +243,12 @@ public record ReportMethods(Pages pages, TalkReader talks) {
         : CloseReportResponse.newBuilder().setResult(recorded).build();
   }
 
-  private static Report encode(long index, Command.Report report) {
+  private static Report encode(long index, Command.Report report, Lookup.Found found) {
     Stream<LoggedPost> copies =
         Streams.zip(
             report.posts().stream(),
             report.copied().stream(),
-            (at, post) -> new LoggedPost(at, post, GroupRef.NONE));
+            (at, post) -> new LoggedPost(at, post, found.reportedGroup(at)));
     return withoutPosts(index, report)
         .addAllPosts(copies.map(PostMapping::encode).toList())
         .addAllMessages(report.copiedMessages())

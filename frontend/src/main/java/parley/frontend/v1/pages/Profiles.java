@@ -53,6 +53,7 @@ public final class Profiles {
                 user.toBuilder()
                     .clearMutedByViewer()
                     .clearMuteEndTime()
+                    .clearMuteKeepsNotifications()
                     .clearBlockedByViewer()
                     .build())
         .toList();
@@ -86,6 +87,7 @@ public final class Profiles {
             .addAllGroups(profile.getGroupsList())
             .setMembershipEnded(profile.getMembershipEnded())
             .setMutedByViewer(profile.getMutedByViewer())
+            .setMuteKeepsNotifications(profile.getMutedByViewer() && profile.getNotificationsKept())
             .setBlockedByViewer(profile.getBlockedByViewer())
             .setJoinReason(profile.getJoinReason());
     if (Standing.of(profile.getStandingValue()) != Standing.MEMBER) {

@@ -1,5 +1,6 @@
 package parley.frontend.v1.personal;
 
+import com.google.protobuf.BoolValue;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
 import java.util.HashMap;
@@ -19,9 +20,9 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
 import parley.log.RecordKind;
-import parley.proto.store.Profile;
-import parley.proto.store.ProfilesRequest;
+import parley.proto.store.RecordsReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListRelationshipsRequest;
 import parley.proto.v1.ListRelationshipsResponse;
@@ -30,9 +31,9 @@ import parley.proto.v1.Relationship;
 import parley.proto.v1.UpdateRelationshipRequest;
 
 /**
- * Keeps private notes and post alerts, each under the other user's internal id. An alert holds the
- * index of its follow, so it ends with that follow, whether by an unfollow over any interface, a
- * block or a deletion.
+ * Keeps private notes, hidden boosts and post alerts, each under the other user's internal id. An
+ * alert holds the index of its follow, so it ends with that follow, whether by an unfollow over any
+ * interface, a block or a deletion.
  */
 public record RelationshipMethods() {
   public static final List<Rpc<RelationshipMethods>> CALLS =
@@ -50,6 +51,9 @@ public record RelationshipMethods() {
       new OwnRecords.Type<>(RecordKind.NOTE, StringValue.parser(), "notes");
   private static final OwnRecords.Type<Int64Value> ALERTS =
       new OwnRecords.Type<>(RecordKind.POST_ALERT, Int64Value.parser(), "post alerts");
+  private static final OwnRecords.Type<BoolValue> HIDDEN_BOOSTS =
+      new OwnRecords.Type<>(
+          RecordKind.HIDDEN_BOOSTS, BoolValue.parser(), "people with hidden boosts");
   private static final int IDS_MAX = 1_000;
   private static final int NOTE_CHARS_MAX = 2_000;
 
@@ -68,15 +72,23 @@ public record RelationshipMethods() {
   }
 
   private static List<Relationship> read(Call call, NamedUser user, List<Long> keys) {
-    OwnRecords<StringValue> records = NOTES.open(call, user);
-    Map<Long, StringValue> notes = records.some(keys);
-    Map<Long, Int64Value> alerts = records.of(ALERTS).some(keys);
+    call.sync();
+    call.requireActingAs(user);
+    List<RecordKind> kinds = List.of(NOTES.kind(), ALERTS.kind(), HIDDEN_BOOSTS.kind());
+    List<RecordsReply.Record> records =
+        keys.isEmpty()
+            ? List.of()
+            : call.ask(call.readerAs(user.name()), Queries.records(user.name(), kinds, keys));
+    Map<Long, StringValue> notes = NOTES.decodeAll(records);
+    Map<Long, Int64Value> alerts = ALERTS.decodeAll(records);
+    Map<Long, BoolValue> hiddenBoosts = HIDDEN_BOOSTS.decodeAll(records);
     Map<Long, Int64Value> follows = alerts.isEmpty() ? Map.of() : follows(call, user);
     return keys.stream()
         .map(
             key ->
                 Relationship.newBuilder()
                     .setId(key + 1)
+                    .setHideBoosts(hiddenBoosts.containsKey(key))
                     .setNote(notes.getOrDefault(key, StringValue.getDefaultInstance()).getValue())
                     .setNotify(alerts.containsKey(key) && alerts.get(key).equals(follows.get(key)))
                     .build())
@@ -87,6 +99,10 @@ public record RelationshipMethods() {
     NamedUser user = call.user("user", request.getUser());
     NamedUser other = call.user("other", request.getOther());
     InputRules.checkChars("note", request.getNote(), NOTE_CHARS_MAX);
+    if (request.getHideBoosts()) {
+      user.checkDiffers(other, "hide the boosts of");
+      call.requireFormat(EntryCodec.RELATIONSHIP_FORMAT);
+    }
     OwnRecords<StringValue> notes = NOTES.open(call, user);
 
     Reader reader = call.readerAs(user.name());
@@ -106,8 +122,11 @@ public record RelationshipMethods() {
     } else if (request.hasNotify()) {
       setAlert(call, user, key, 0);
     }
+    if (request.hasHideBoosts()) {
+      hideBoosts(notes.of(HIDDEN_BOOSTS), key, request.getHideBoosts());
+    }
     if (!request.getNote().isBlank()) {
-      notes.makeRoom(key, all -> unreachable(call, reader, all.keySet()));
+      notes.makeRoomAmongUsers(key, any -> true);
       notes.update(key, "note", old -> StringValue.of(request.getNote()));
     } else if (request.hasNote()) {
       notes.drop(key);
@@ -115,16 +134,14 @@ public record RelationshipMethods() {
     return read(call, user, List.of(key)).get(0);
   }
 
-  /**
-   * Returns the users who no longer exist for the reader, who thus cannot delete the notes on them.
-   */
-  private static Stream<Long> unreachable(Call call, Reader reader, Set<Long> ids) {
-    List<Profile> known =
-        call.ask(
-            reader,
-            Queries.profiles(
-                ProfilesRequest.newBuilder().addAllIds(ids.stream().map(Long::intValue).toList())));
-    return ids.stream().filter(id -> known.stream().noneMatch(user -> user.getId() == id));
+  private static void hideBoosts(OwnRecords<BoolValue> hidden, long other, boolean hides) {
+    if (hides) {
+      hidden.makeRoomAmongUsers(
+          other, user -> user.getFollowedByViewer() || user.getRequestedByViewer());
+      hidden.update(other, "hide_boosts", old -> BoolValue.of(true));
+    } else {
+      hidden.dropIf(other, any -> true);
+    }
   }
 
   /** Returns the index of each follow, by the followed user's id. */

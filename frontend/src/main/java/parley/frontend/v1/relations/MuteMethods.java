@@ -1,6 +1,8 @@
 package parley.frontend.v1.relations;
 
+import com.google.protobuf.BoolValue;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.pages.PageSize;
@@ -8,9 +10,12 @@ import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.RecordKind;
+import parley.proto.store.Profile;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.ListMutedRequest;
 import parley.proto.v1.ListMutedResponse;
@@ -38,6 +43,10 @@ public record MuteMethods(Pages pages) {
               "GET /v1/users/{user}/muted",
               MuteMethods::listMuted));
 
+  private static final OwnRecords.Type<BoolValue> KEPT_NOTIFICATIONS =
+      new OwnRecords.Type<>(
+          RecordKind.KEPT_NOTIFICATIONS, BoolValue.parser(), "mutes that keep notifications");
+
   /** A hundred years. */
   private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(36_500);
 
@@ -53,6 +62,10 @@ public record MuteMethods(Pages pages) {
               .formatted(seconds, SECONDS_MAX));
     }
     call.requireFormat(seconds == 0 ? EntryCodec.CONVERSATION_FORMAT : EntryCodec.AUDIENCE_FORMAT);
+    boolean keeps = request.getKeepNotifications();
+    if (keeps) {
+      call.requireFormat(EntryCodec.RELATIONSHIP_FORMAT);
+    }
     long untilMs = 0;
     if (seconds != 0) {
       // A frontend that has just started learns the cluster's time with the newest index.
@@ -60,9 +73,22 @@ public record MuteMethods(Pages pages) {
       untilMs = call.services().time().nowMs() + TimeUnit.SECONDS.toMillis(seconds);
     }
     call.requireRoom("users or follows");
-    relation.requireOther();
+    // The record comes first, because it has no effect without the mute.
+    Optional<Profile> outdated =
+        relation.requireOther().filter(found -> found.getNotificationsKept() != keeps);
+    outdated.ifPresent(found -> keepNotifications(call, user, found.getId(), keeps));
     boolean changed = relation.change(new Command.Mute(user.name(), other.name(), false, untilMs));
-    return MuteUserResponse.newBuilder().setChanged(changed).build();
+    return MuteUserResponse.newBuilder().setChanged(changed || outdated.isPresent()).build();
+  }
+
+  private static void keepNotifications(Call call, NamedUser user, long other, boolean keeps) {
+    OwnRecords<BoolValue> kept = KEPT_NOTIFICATIONS.open(call, user);
+    if (keeps) {
+      kept.makeRoomAmongUsers(other, Profile::getMutedByViewer);
+      kept.update(other, "keep_notifications", old -> BoolValue.of(true));
+    } else {
+      kept.drop(other);
+    }
   }
 
   private UnmuteUserResponse unmute(Call call, UnmuteUserRequest request) {

@@ -38,15 +38,22 @@ record Relation(Call call, NamedUser user, NamedUser other) {
     return sent;
   }
 
-  /** Fails unless the other user exists for this one. The log's outcomes ignore most blocks. */
-  void requireOther() {
-    if (call.knows(EntryCodec.COMMUNITY_FORMAT)) {
-      call.sync();
-      if (findOther().isEmpty()) {
-        call.actAs(user);
-        throw CallError.noUser(other);
-      }
+  /**
+   * Fails unless the other user exists for this one. The log's outcomes ignore most blocks.
+   *
+   * @return that user; empty until all hosts know blocks
+   */
+  Optional<Profile> requireOther() {
+    if (!call.knows(EntryCodec.COMMUNITY_FORMAT)) {
+      return Optional.empty();
     }
+    call.sync();
+    Optional<Profile> found = findOther();
+    if (found.isEmpty()) {
+      call.actAs(user);
+      throw CallError.noUser(other);
+    }
+    return found;
   }
 
   /** Reads the other user as this one sees them. */

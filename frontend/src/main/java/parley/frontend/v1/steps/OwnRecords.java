@@ -5,9 +5,11 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,6 +21,8 @@ import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.proto.store.Profile;
+import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.v1.ErrorReason;
 
@@ -44,9 +48,11 @@ public final class OwnRecords<T extends Message> {
       return Queries.records(owner, List.of(kind), List.of()).map(this::decodeAll);
     }
 
-    private Map<Long, T> decodeAll(List<RecordsReply.Record> records) {
+    /** Decodes the records of this kind by key, the least recently written first. */
+    public Map<Long, T> decodeAll(List<RecordsReply.Record> records) {
       Map<Long, T> values = new LinkedHashMap<>();
       records.stream()
+          .filter(found -> found.getKind() == kind.number())
           .sorted(Comparator.comparingLong(RecordsReply.Record::getIndex))
           .forEach(found -> values.put(found.getKey(), decode(found.getValue())));
       return values;
@@ -81,13 +87,8 @@ public final class OwnRecords<T extends Message> {
     return type.decodeAll(read(List.of()));
   }
 
-  /** Does the same for those of some keys that exist. */
-  public Map<Long, T> some(List<Long> keys) {
-    return keys.isEmpty() ? Map.of() : type.decodeAll(read(keys));
-  }
-
   public Optional<T> get(long key) {
-    return Optional.ofNullable(some(List.of(key)).get(key));
+    return Optional.ofNullable(type.decodeAll(read(List.of(key))).get(key));
   }
 
   /**
@@ -133,6 +134,26 @@ public final class OwnRecords<T extends Message> {
           .flatMap(chosen -> stored.stream().filter(one -> one.getKey() == chosen).findFirst())
           .ifPresent(one -> drop(one.getKey(), one.getIndex()));
     }
+  }
+
+  /**
+   * Does the same for records whose keys are ids of users. A user who no longer exists for the
+   * owner needs no record, and the owner could not delete it.
+   *
+   * @param needsRecord tests a user as the owner sees them
+   */
+  public void makeRoomAmongUsers(long key, Predicate<Profile> needsRecord) {
+    makeRoom(
+        key,
+        all -> {
+          ProfilesRequest.Builder which = ProfilesRequest.newBuilder().setViewer(owner.name());
+          all.keySet().forEach(id -> which.addIds(id.intValue()));
+          Set<Long> dispensable = new LinkedHashSet<>(all.keySet());
+          call.ask(call.readerAs(owner.name()), Queries.profiles(which)).stream()
+              .filter(needsRecord)
+              .forEach(user -> dispensable.remove((long) user.getId()));
+          return dispensable.stream();
+        });
   }
 
   /** Deletes a record. Returns false if there was none. */

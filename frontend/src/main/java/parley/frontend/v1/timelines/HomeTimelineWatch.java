@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import parley.frontend.call.EncodedMarshaller;
+import parley.frontend.call.Principal;
 import parley.frontend.call.StreamCall;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Fanout;
@@ -27,6 +28,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.GroupRef;
+import parley.log.ReadRule;
 import parley.log.RecordKind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -228,6 +230,12 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   @Override
   public void readSeat(long talk, Consumer<Boolean> then) {
     ask(ofTalks, new Lookup().talk(talk), found -> then.accept(found.reply().getTalksCount() > 0));
+  }
+
+  @Override
+  public boolean supervisesTalks() {
+    return caller() instanceof Principal.SignedIn reader
+        && ReadRule.supervisesTalks(services.settings(), reader.isOfficial());
   }
 
   @Override

@@ -13,6 +13,8 @@ import { decodings } from './encoding.js';
  * @property {string} [domain]
  * @property {string} list
  * @property {boolean} notify
+ * @property {boolean} hideBoosts
+ * @property {boolean} keepNotifications
  */
 
 const MEGABYTES_MAX = 2;
@@ -62,6 +64,9 @@ const hasDomain = cell => Boolean(parseAddress(cell)?.domain);
 /** @param {string} [cell] */
 const isTitle = (cell = '') => cell !== '' && !isFullAddress(cell) && !BOOLEAN.test(cell);
 
+/** @param {string} [cell] */
+const isFalse = (cell = '') => BOOLEAN.test(cell) && !TRUE.test(cell);
+
 /** Returns the words of a text in lower case, each between spaces. @param {string} [text] */
 export const wordsOf = (text = '') => ` ${text.toLowerCase().replace(/[^\p{L}\p{M}]+/gu, ' ')} `;
 
@@ -102,7 +107,8 @@ export function parseCsv(text, rate, separators = SEPARATORS) {
 function columns(records, kind) {
   const header = records.find(isHeader)?.cells.map(columnName);
   if (header) {
-    return ['account address', 'list name', 'notify on new posts'].map(name => header.indexOf(name));
+    const option = kind === 'mutes' ? 'hide notifications' : 'show boosts';
+    return ['account address', 'list name', 'notify on new posts', option].map(name => header.indexOf(name));
   }
   /** @param {(cell: string) => boolean} test */
   const find = test => records.map(({ cells }) => cells.findLastIndex(test)).find(column => column >= 0);
@@ -111,7 +117,7 @@ function columns(records, kind) {
   const title = [beside, address + 1, 0].find(
     column => column !== address && records.some(({ cells }) => cells[address] && isTitle(cells[column])),
   );
-  return [address, title ?? beside, address + 2];
+  return [address, title ?? beside, address + 2, address + 1];
 }
 
 /** Returns a file's {@link decodings}. Throws an error for the reader if it is too large or binary. @param {Blob} file */
@@ -158,7 +164,7 @@ export function guessKind(fileName, records) {
 
 /** @param {CsvRecord[]} records @param {Kind} kind @returns {Row[]} */
 export function rowsOf(records, kind) {
-  const [address, list, notify] = columns(records, kind);
+  const [address, list, notify, option] = columns(records, kind);
   const header = records.findIndex(isHeader);
   const hasOnlyNames = !records.some(({ cells }) => cells.some(cell => isFullAddress(cell) || BOOLEAN.test(cell)));
   /** @param {string} cell @param {number} column */
@@ -178,6 +184,8 @@ export function rowsOf(records, kind) {
         ...parseAddress(cell),
         list: kind === 'lists' ? (cells[list] ?? '') : '',
         notify: kind === 'follows' && TRUE.test(cells[notify] ?? ''),
+        hideBoosts: kind === 'follows' && isFalse(cells[option]),
+        keepNotifications: kind === 'mutes' && isFalse(cells[option]),
       }));
     });
   if (rows.length > ROWS_MAX) {

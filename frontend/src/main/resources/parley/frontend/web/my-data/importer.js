@@ -59,14 +59,19 @@ export async function matchRows(rows, kind) {
 async function rowImporter(kind) {
   const own = path`/v1/users/${me()}`;
   const lists = new Map((kind === 'lists' ? await loadLists() : []).map(({ title, id }) => [title.normalize(), id]));
-  return async ({ user, list, notify }) => {
+  return async ({ user, list, notify, hideBoosts, keepNotifications }) => {
     if (list && !lists.has(list)) {
       const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
       lists.set(list, (await call('POST', `${own}/lists`, { body: { title: list, requestId } })).id);
     }
     if (user.name !== me()) {
-      const query = user.locked && RELATIONS[kind] === 'followees' ? '?allowRequest=true' : '';
-      if ((await call('PUT', own + path`/${RELATIONS[kind]}/${user.name}` + query)).requested) {
+      const needsRequest = user.locked && RELATIONS[kind] === 'followees';
+      const query = needsRequest ? '?allowRequest=true' : keepNotifications ? '?keepNotifications=true' : '';
+      const { requested } = await call('PUT', own + path`/${RELATIONS[kind]}/${user.name}` + query);
+      if (hideBoosts) {
+        await call('PATCH', own + path`/relationships/${user.name}`, { body: { hideBoosts } });
+      }
+      if (requested) {
         return true;
       }
     }

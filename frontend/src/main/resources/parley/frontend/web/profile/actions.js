@@ -23,7 +23,7 @@ export function ownActions({ followRequestCount: count = 0 }) {
   );
 }
 
-/** @param {string} name @param {{note?: string, notify?: boolean}} body */
+/** @param {string} name @param {{note?: string, notify?: boolean, hideBoosts?: boolean}} body */
 const saveRelationship = (name, body) =>
   call('PATCH', path`/v1/users/${me()}/relationships/${name}`, { body, limited: true });
 
@@ -78,30 +78,55 @@ function editNote(name, note) {
 }
 
 /** @param {User} user */
-function muteItem(user) {
+function muteItems(user) {
   let isMuted = Boolean(user.mutedByViewer);
   const label = () => (isMuted ? t('Unmute') : t('Mute'));
-  async function toggle() {
-    if (await mutePerson(user.name, !isMuted)) {
+  /** @param {boolean} keepsNotifications */
+  async function toggle(keepsNotifications) {
+    if (await mutePerson(user.name, !isMuted, keepsNotifications)) {
       isMuted = !isMuted;
       item.lastChild?.replaceWith(label());
       item.removeAttribute('title');
+      postsItem.hidden = isMuted;
     }
   }
-  const item = menuItem('mute', 'mute', label(), toggle, { 'data-mute': user.name, title: muteEnd(user) });
-  return item;
+  const item = menuItem('mute', 'mute', label(), () => toggle(false), { 'data-mute': user.name, title: muteEnd(user) });
+  const postsItem = menuItem('mute-posts', 'mute', t('Mute, but keep notifications'), () => toggle(true), {
+    hidden: isMuted,
+  });
+  return [item, postsItem];
 }
 
-/** @param {User} user @param {HTMLElement} noteItem */
-function personMenu(user, noteItem) {
+/** Creates the `item` that hides or shows a person's boosts. It works once `draw` has its state. @param {string} name */
+function boostsSwitch(name) {
+  let areHidden = false;
+  /** @param {{hideBoosts?: boolean}} relationship */
+  function draw({ hideBoosts = false }) {
+    areHidden = hideBoosts;
+    item.lastChild?.replaceWith(areHidden ? t('Show boosts') : t('Hide boosts'));
+    item.removeAttribute('disabled');
+  }
+  async function toggle() {
+    draw(await saveRelationship(name, { hideBoosts: !areHidden }));
+    tell('outdated');
+    const values = { name: displayName(name) };
+    say(areHidden ? t('Boosts by {name} are hidden.', values) : t('Boosts by {name} are shown again.', values));
+  }
+  const onclick = () => toggle().catch(error => say(error.message));
+  const item = menuItem('hide-boosts', 'boost', t('Hide boosts'), onclick, { disabled: true });
+  return { item, draw };
+}
+
+/** @param {User} user @param {HTMLElement[]} settings */
+function personMenu(user, settings) {
   const { name, blockedByViewer } = user;
   const lists = () => chooseLists(user).catch(error => say(error.message));
   const block = async () => (await blockPerson(name, !blockedByViewer)) && tell('redraw');
   const manage = () => managePerson(name, ({ isRemoved }) => tell('redraw', isRemoved && '/community?show=members'));
   return actionMenu(
     menuItem('lists', 'list', t('Lists'), lists),
-    noteItem,
-    muteItem(user),
+    ...settings,
+    ...muteItems(user),
     menuItem('block', 'block', blockedByViewer ? t('Unblock') : t('verb|Block'), block, { 'data-block': name }),
     menuItem('report', 'report', t('verb|Report'), () => report(name, undefined), {
       class: 'if-administered',
@@ -113,7 +138,7 @@ function personMenu(user, noteItem) {
 
 /**
  * Creates the `buttons` for another person, and the reader's private `note` about them. `ready` resolves when the note
- * and the bell have loaded.
+ * and the switches have loaded.
  *
  * @param {User} user
  */
@@ -123,14 +148,16 @@ export function otherActions(user) {
   // An editor that opens before the note has loaded would overwrite it.
   const noteItem = menuItem('note', 'write', t('Private note'), () => editNote(name, note), { disabled: true });
   const bell = bellButton(name);
+  const boosts = boostsSwitch(name);
   const ready = call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id })).then(
-    ({ relationships: [{ note: text = '', notify = false } = {}] = [] }) => {
+    ({ relationships: [{ note: text = '', notify = false, hideBoosts = false } = {}] = [] }) => {
       note.textContent = text;
       noteItem.removeAttribute('disabled');
+      boosts.draw({ hideBoosts });
       bell.setAttribute('aria-pressed', notify);
     },
     error => say(error.message),
   );
   const contact = !blockedByViewer && [bell, messageButton(name), followButton(user)];
-  return { buttons: h('div', { class: 'buttons' }, contact, personMenu(user, noteItem)), note, ready };
+  return { buttons: h('div', { class: 'buttons' }, contact, personMenu(user, [noteItem, boosts.item])), note, ready };
 }
