@@ -52,7 +52,8 @@ public record OutgoingMessages(String page) implements EventDecoder.PostEncoder 
   /**
    * Appends links to a clip and a quoted post. All readers get the same, so they name no author.
    */
-  private String text(Command.Post post) {
+  @Override
+  public String text(Command.Post post) {
     More more = More.decode(post.more());
     String text = post.text();
     if (more.clip().isPresent()) {

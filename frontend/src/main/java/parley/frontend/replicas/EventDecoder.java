@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.common.primitives.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -34,6 +35,9 @@ public final class EventDecoder {
   public interface PostEncoder {
     byte[] encode(Command.Post post);
 
+    /** Returns the text that {@link #encode} gives a post. It may differ from the author's. */
+    String text(Command.Post post);
+
     /** Returns an encoded post with the text of its edited version. */
     byte[] withText(byte[] post, Command.Post edited);
   }
@@ -42,6 +46,9 @@ public final class EventDecoder {
   public interface WatchEncoder {
     /** Encodes the further parts of a post; empty for most posts. */
     byte[] more(Command.Post post, GroupRef group);
+
+    /** Encodes a further part that overrides the text of an encoded post, even if it is empty. */
+    byte[] text(String text);
 
     /**
      * Encodes the notice that a post is removed.
@@ -97,7 +104,7 @@ public final class EventDecoder {
         TimelineEvent.NOBODY,
         post.timeMs(),
         posts.encode(post),
-        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post, GroupRef.NONE)),
+        new TimelineEvent.More(TimelineEvent.NOBODY, furtherParts(post, GroupRef.NONE)),
         post.editedMs() != 0);
   }
 
@@ -215,7 +222,7 @@ public final class EventDecoder {
 
   private TimelineEvent edited(Command.EditPost edit, GroupRef group, int author) {
     Command.Post after = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
-    byte[] more = watches.more(after, group);
+    byte[] more = furtherParts(after, group);
     List<String> tags = TimelineSettings.tagsOf(after);
     UnaryOperator<TimelineEvent.Posted> correction =
         before ->
@@ -266,9 +273,17 @@ public final class EventDecoder {
   }
 
   private TimelineEvent.More more(Command.Post post, GroupRef group, int answered) {
-    byte[] encoded = watches.more(post, group);
+    byte[] encoded = furtherParts(post, group);
     return answered != TimelineEvent.NOBODY || encoded.length > 0
         ? new TimelineEvent.More(answered, encoded, TimelineSettings.tagsOf(post))
         : TimelineEvent.More.NONE;
+  }
+
+  /** Restores the author's text if {@code hw2} gets another, such as one with a link to a clip. */
+  private byte[] furtherParts(Command.Post post, GroupRef group) {
+    byte[] more = watches.more(post, group);
+    return posts.text(post).equals(post.text())
+        ? more
+        : Bytes.concat(more, watches.text(post.text()));
   }
 }

@@ -137,11 +137,7 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
   @Override
   public byte[] more(Command.Post post, GroupRef group) {
-    Post fields = PostMapping.more(post);
-    byte[] more =
-        fields.getQuoteOf() == 0
-            ? fields.toByteArray()
-            : Bytes.concat(fields.toByteArray(), textField(post.text()));
+    byte[] more = PostMapping.more(post).toByteArray();
     if (group.isNone()) {
       return more;
     }
@@ -150,8 +146,8 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
     return Bytes.concat(more, audience.build().toByteArray());
   }
 
-  /** Overrides the text of a quote's hw2.Message, which has a link, even with an empty one. */
-  private static byte[] textField(String text) {
+  @Override
+  public byte[] text(String text) {
     return UnknownFieldSet.newBuilder()
         .mergeLengthDelimitedField(Post.TEXT_FIELD_NUMBER, ByteString.copyFromUtf8(text))
         .build()

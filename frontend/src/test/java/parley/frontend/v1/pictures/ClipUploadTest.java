@@ -246,6 +246,18 @@ class ClipUploadTest {
   }
 
   @Test
+  void aClipWhoseAccountIsDeletedDuringItsConversionIsNotServed() throws Exception {
+    startHolding();
+    String name = poll(upload(99)).getName();
+    store.commit(new Command.RemoveUser("ann"));
+
+    converter.release();
+    settle();
+
+    assertThat(cluster.browser(2).get("/media/" + name + ".mp4").statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void usersTakeTurns() {
     startHolding();
     ParleyClient bob = signUp("bob");
