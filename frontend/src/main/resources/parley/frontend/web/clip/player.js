@@ -27,6 +27,9 @@ function clock(ms) {
   return `${formatNumber(Math.floor(seconds / 60))}:${formatNumber(seconds % 60, { minimumIntegerDigits: 2 })}`;
 }
 
+/** After a failure, the event `error` or the controls follow up. @param {HTMLMediaElement} media */
+const play = media => media.play().catch(error => console.info('Playback has not started.', error));
+
 /**
  * Lets a player continue at the next host, at the same position, if its host fails or stalls. It gives up when all
  * hosts have failed at one position.
@@ -44,7 +47,7 @@ function failOver(media, file) {
     const addresses = Array.from({ length: hostCount() }, (_, host) => fileAddress(file, host));
     media.src = addresses[(addresses.indexOf(media.src) + 1) % addresses.length];
     if (isWanted) {
-      media.play().catch(error => console.info('Playback has not resumed.', error)); // `error` or the controls follow up
+      play(media);
     }
   }
 
@@ -119,6 +122,17 @@ function mediaElement(picture, file) {
     },
     onpause: () => media.removeAttribute('data-playing'),
   });
+  // Chromium ignores a click on the poster until it has loaded a part of the file.
+  const start = (/** @type {Event} */ event) => {
+    if (media.paused && !media.readyState) {
+      event.preventDefault(); // other browsers would pause it again
+      play(media);
+    }
+  };
+  if (!picture.clip.soundOnly) {
+    media.addEventListener('click', start);
+    media.addEventListener('play', () => media.removeEventListener('click', start), { once: true });
+  }
   failOver(media, file);
   return media;
 }
@@ -152,6 +166,10 @@ export function drawPlayer(screen, footer, picture) {
   // Unlike a poster, an image tells whether it has loaded, and so finds a host that answers.
   const preview = image(picture, { small: true, alt: '', lost: () => preview.remove() });
   if (clip.soundOnly) {
+    preview.addEventListener('click', () => {
+      const audio = screen.querySelector('audio') ?? media; // see `keepPlaying`
+      audio.paused ? play(audio) : audio.pause();
+    });
     screen.append(preview);
   } else {
     preview.addEventListener('load', () => media.setAttribute('poster', preview.src));
