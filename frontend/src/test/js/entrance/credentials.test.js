@@ -52,3 +52,16 @@ for (const reason of ['SECOND_FACTOR_REQUIRED', 'SIGN_IN_EXPIRED', 'PASSKEY_NEED
     assert.deepEqual(events, []);
   });
 }
+
+test('a device is stored in English, and shown in the reader’s language, also if it was stored in another', async () => {
+  const tab = new Browser().open();
+  tab.window.navigator.userAgent = 'Linux; Android Chrome Safari';
+  tab.window.document.documentElement.lang = 'de';
+  tab.window.parleyCatalogue = { '{browser} on {system}': '{browser} auf {system}' };
+  const { device, deviceName } = await tab.load('entrance/credentials.js');
+  assert.equal(device(), 'Chrome on Android');
+  for (const stored of [device(), '\u200F\u2068Chrome\u2069 على \u2068Android\u2069', 'Chrome (Android)']) {
+    assert.equal(deviceName(stored), 'Chrome auf Android');
+  }
+  assert.deepEqual(['متصفح', 'Tusky on Android', ''].map(deviceName), ['Browser', 'Tusky on Android', '']);
+});

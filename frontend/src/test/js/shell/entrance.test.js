@@ -22,6 +22,7 @@ test('phrases and random passwords need no digits or symbols, and may contain a 
 test('a call that is refused while the reader signs out reports no expired session', async () => {
   const browser = new Browser();
   const tab = browser.open();
+  tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
   const { signOut } = await tab.load('entrance/sign-out.js');
   const { call } = await tab.load('net.js');
   const { hear, me } = await tab.load('session.js');

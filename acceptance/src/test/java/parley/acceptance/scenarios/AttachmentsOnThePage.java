@@ -200,7 +200,7 @@ interface AttachmentsOnThePage extends Operated {
     sender.type(DOCUMENT_INPUT, file.toString());
     sender.fill("main textarea", "Here is the letter." + Messages.SEND);
     sender.awaitShown("Uploading…");
-    sender.await(".document progress:not([hidden])");
+    sender.await("[data-pending] progress:not([hidden])");
     sender.assertAccessible();
     sender.run("resumeUpload()");
     String index = sender.await("[data-message]:has(.documents)").getDomAttribute("data-message");

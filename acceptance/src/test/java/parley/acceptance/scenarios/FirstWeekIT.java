@@ -445,7 +445,7 @@ class FirstWeekIT implements Operated {
     Graphics graphics = image.getGraphics();
     graphics.setColor(Color.WHITE);
     graphics.fillRect(0, 0, image.getWidth(), image.getHeight());
-    Path file = folder.resolve("white.png");
+    Path file = folder.resolve("white1.png");
     ImageIO.write(image, "png", file.toFile());
     return file;
   }

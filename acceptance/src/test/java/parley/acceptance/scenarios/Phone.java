@@ -30,7 +30,7 @@ final class Phone implements AutoCloseable {
   /**
    * Names of users, groups and files end with a digit. All else that people write here is Cyrillic.
    */
-  private static final String NAMES = "Parley|\\b[a-z]+\\d(\\.pdf)?\\b";
+  private static final String NAMES = "Parley|\\b[a-z]+\\d(\\.(pdf|mov|png))?\\b";
 
   private final Reader reader;
   private final String username;

@@ -134,7 +134,9 @@ class QuotesIT extends SingleHost {
         .shows("#said", "nobody can reply or edit")
         .lacks("[data-edit]");
     dora.act("answer").shows("[data-state=refused]", "has closed this thread");
-    dora.shows(".thread-rule", "has closed this thread").checkDocument("closed-thread");
+    dora.has("[data-no-replies]").lacks(".thread-rule, #said:not(.unseen, :empty)");
+    dora.checkDocument("closed-thread");
+    head.shows(".thread-rule", "has closed this thread");
     head.act("close-thread").has(".reply-box");
     dora.load(thread)
         .tap("[data-state=refused] .problem button")

@@ -67,6 +67,10 @@ class WritingIT extends SingleHost {
       window.fetch = (address, options) => address.includes('/pictures/') ? new Promise(() => {}) : send(address, options);
       """;
 
+  /** Whether the page asks before it is left. The driver would answer a real question itself. */
+  private static final String WARNS =
+      "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+
   private static final String PLAYER = "document.querySelector('main :is(video, audio)')";
 
   private Phone ann;
@@ -178,6 +182,64 @@ class WritingIT extends SingleHost {
     save(".viewer", folder.resolve("picture"), "png|jpe?g");
   }
 
+  @Test
+  void aPostWaitsForItsVideoInEveryViewAndArrivesLive(@TempDir Path folder) throws Exception {
+    ann = member("ann2");
+    Phone ben = member("ben2");
+    ben.load("/@ann2").tap("[data-following=false]").has("[data-following=true]", 1).load("/");
+    ben.until("document.querySelector('#connection').dataset.state === 'live'");
+    Path video = Recordings.video(folder);
+
+    ann.write("Our play").reader().run(HOLD_POLLS);
+    choose(video);
+    ann.shows(".attachments", "video1.mov").act("post").lacks("dialog").act("cancel-pending");
+    ann.act("remove-picture").lacks("[data-pending], .attachments li");
+    holds("dialog [name=text]", "Our play");
+
+    ann.reader().run(AttachmentsOnThePage.HOLD_UPLOAD);
+    choose(video);
+    ann.reader().choose("dialog [data-action=post]");
+    ann.reader().awaitFocus("[data-pending]");
+    ann.open("/people").shows("[data-pending]", "Uploading… 0%").until(WARNS);
+    ann.checkBothWidths("pending-post").reader().run("resumeUpload()");
+    ann.shows("[data-pending]", "Preparing…").until("!" + WARNS);
+    ann.load("/").has("[data-post][data-author=ann2] video").lacks("[data-pending]");
+
+    String texts =
+        "[...document.querySelectorAll('[data-author=ann2] .text')].map(it => it.textContent)";
+    ben.until("phone.tap('[data-new-posts]') || phone.count('[data-author=ann2]') > 0");
+    assertThat(ben.has("[data-author=ann2] video").strings(texts)).containsExactly("Our play");
+    assertThat(ben.load("/@ann2").has("video").strings(texts)).containsExactly("Our play");
+
+    ann.call(
+        "POST", "/v1/users/ann2/messages", "{'requestId': 'r', 'people': ['ben2'], 'text': 'Hi'}");
+    ann.open("/messages/new?to=ben2").fill(".talk [name=text]", "Look").reader().run(HOLD_POLLS);
+    choose(video);
+    ann.act("send").shows("[data-pending]", "Preparing…").checkBothWidths("pending-message");
+    ann.open("/people")
+        .lacks(".talk")
+        .act("cancel-pending")
+        .shows(".talk .attachments", "video1.mov");
+    ann.act("send").has("[data-pending]").reader().reload();
+    ann.shows("[data-message]:has(video)", "Look");
+  }
+
+  @Test
+  void theGapBesideAGroupsHandleIsMirroredInArabic() throws Exception {
+    ann = member("ann3", "ar");
+    ann.call("POST", "/v1/groups", "{'user': 'ann3', 'group': 'band3'}");
+    ann.reader().useDesktop();
+    ann.load("/groups/band3").has(".group .handle");
+    Object gap =
+        ann.reader()
+            .run(
+                """
+                const [handle, facts] = document.querySelector('.group .who small').children;
+                return handle.getBoundingClientRect().left - facts.getBoundingClientRect().right;
+                """);
+    assertThat(((Number) gap).intValue()).isGreaterThan(10);
+  }
+
   private void save(String place, Path folder, String extension) {
     ann.reader().saveDownloadsIn(folder);
     ann.reader().click(place + " [download]");
@@ -199,7 +261,8 @@ class WritingIT extends SingleHost {
 
   private void playAndSeek() {
     ann.until(PLAYER + ".offsetLeft === 0"); // its box would hide it elsewhere
-    ann.reader().click("main :is(video, audio)"); // browsers play sound only after a real click
+    ann.reader().click("main .screen :is(video, img)");
+    ann.until(PLAYER + ".played.length > 0");
     assertThat(ann.reader().runAsync(Recordings.PLAY_AND_SEEK)).isEqualTo("played");
   }
 

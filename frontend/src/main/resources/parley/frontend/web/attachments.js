@@ -1,19 +1,22 @@
 /** The pictures or clip, and the documents of a post that is being written. They are uploaded and described meanwhile. */
 import { community } from './community.js';
 import { DocumentUploads, isDocument } from './document/uploads.js';
-import { h, icon, say } from './dom.js';
+import { h, icon, say, setText } from './dom.js';
 import { explain } from './i18n/errors.js';
 import { t } from './i18n/translate.js';
 import { image } from './pictures.js';
 import { load } from './shell/modules.js';
+import { formatPercent } from './text.js';
 import { isClip, isExpired, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
 
-const isConverting = ({ picture }) => picture?.clip && picture.clip.state !== 'READY';
+/** @param {{picture?: Record<string, any>}} item */
+export const isConverting = ({ picture }) => picture?.clip && picture.clip.state !== 'READY';
 
 export class Attachments {
+  /** An item's callbacks use its `owner`, because {@link takeFrom} can move it. */
   #items = [];
   #reminder = h('p', { class: 'reminder' });
   #sensitive = h('input', { type: 'checkbox', name: 'sensitive' });
@@ -37,7 +40,7 @@ export class Attachments {
     this.#files,
   );
   documentUploads = new DocumentUploads(
-    () => this.onchange(),
+    () => this.#changed(),
     files => this.#takeClips(files),
   );
   /** Says why a file was not added. A dialog would cover a passing message. */
@@ -47,6 +50,11 @@ export class Attachments {
   /** False in an edit, which cannot change a post's documents. */
   takesDocuments = true;
 
+  /** True while an edit waits for the files. The page does not store it. */
+  isAwaited = false;
+
+  #warn = event => (this.isUploading || this.isAwaited) && event.preventDefault();
+
   /** Called after each change. */
   onchange = () => {};
 
@@ -55,7 +63,11 @@ export class Attachments {
   }
 
   get isBusy() {
-    return this.#items.some(item => !item.picture && !item.problem) || this.isConverting || this.documentUploads.isBusy;
+    return this.isUploading || this.isConverting;
+  }
+
+  get isUploading() {
+    return this.#items.some(item => !item.picture && !item.problem) || this.documentUploads.isBusy;
   }
 
   get isConverting() {
@@ -64,6 +76,32 @@ export class Attachments {
 
   get hasFailed() {
     return this.#items.some(item => item.problem) || this.documentUploads.hasFailed;
+  }
+
+  /** @returns {import('./document/uploads.js').FileState[]} */
+  get states() {
+    const own = this.#items.map(({ fileName = '', picture, part = 0, stage, problem, retry }) => ({
+      name: fileName,
+      part: picture ? 1 : part,
+      stage: isConverting({ picture }) ? stage : undefined,
+      problem,
+      retry,
+    }));
+    return [...own, ...this.documentUploads.states];
+  }
+
+  /** Replaces all files by those of `other`, which becomes empty. Their uploads continue. @param {Attachments} other */
+  takeFrom(other) {
+    this.pictures = [];
+    this.sensitive = other.sensitive;
+    this.#items = other.#items.splice(0);
+    for (const item of this.#items) {
+      item.owner = this;
+      this.#list.append(item.element);
+    }
+    this.documentUploads.takeFrom(other.documentUploads);
+    other.#draw();
+    this.#draw();
   }
 
   get documents() {
@@ -85,7 +123,9 @@ export class Attachments {
 
   /** The uploaded pictures, in the form that a post needs. A draft also keeps a clip that is not ready. */
   get pictures() {
-    return this.#items.filter(item => item.picture).map(({ picture, description }) => ({ ...picture, description }));
+    return this.#items
+      .filter(item => item.picture)
+      .map(({ picture, description, fileName }) => ({ ...picture, description, fileName }));
   }
 
   /** Replaces the pictures by those of a draft or post. */
@@ -94,8 +134,8 @@ export class Attachments {
     this.#items = [];
     this.#list.replaceChildren();
     this.refusal.replaceChildren();
-    for (const { description = '', ...picture } of pictures) {
-      const item = { picture, description, isClip: Boolean(picture.clip) };
+    for (const { description = '', fileName, ...picture } of pictures) {
+      const item = { picture, description, fileName, isClip: Boolean(picture.clip) };
       if (!isExpired(picture)) {
         this.#show(item, !isConverting(item) && image(picture, { small: true, alt: '' }));
         if (isConverting(item)) {
@@ -132,7 +172,7 @@ export class Attachments {
       );
     }
     for (const file of files.slice(0, room)) {
-      const item = { description: '' };
+      const item = { description: '', fileName: file.name };
       this.#show(item);
       this.#upload(item, file);
     }
@@ -152,7 +192,7 @@ export class Attachments {
     }
     const fits = clipLimits && clips.length > 0 && !this.#items.length;
     if (fits) {
-      const item = { description: '', isClip: true };
+      const item = { description: '', fileName: clips[0].name, isClip: true };
       this.#show(item);
       this.#uploadClip(item, clips[0]);
     }
@@ -166,20 +206,20 @@ export class Attachments {
     item.upload = new AbortController();
     const { signal } = item.upload;
     const report = (status, part) => {
-      part === undefined ? item.progress.removeAttribute('value') : (item.progress.value = part);
-      if (item.note.textContent !== status) {
-        item.note.textContent = status; // screen readers would repeat it
-      }
+      item.stage = status;
+      this.#drawProgress(item, part);
+      setText(item.note, status);
     };
     this.#begin(item);
     if (file) {
-      this.#changed();
+      item.owner.#changed();
     }
     try {
       const { uploadClip, converted } = await load('clipUpload');
       if (file) {
         item.picture = { ...(await uploadClip(file, { signal, report })), time: Date.now() };
-        this.#changed();
+        report(t('Preparing…'));
+        item.owner.#changed();
       }
       item.picture = { ...(await converted(item.picture, { signal, report })), time: item.picture.time };
       item.element.querySelector('.preview').replaceWith(image(item.picture, { small: true, alt: '' }));
@@ -190,37 +230,51 @@ export class Attachments {
     }
     if (!signal.aborted) {
       item.note.replaceChildren();
-      item.progress.hidden = true;
-      this.#changed();
+      this.#end(item);
     }
   }
 
   #begin(item) {
     item.problem = '';
+    item.retry = undefined;
     item.status.replaceChildren();
-    item.progress.removeAttribute('value');
+    this.#drawProgress(item);
     item.progress.hidden = false;
+  }
+
+  /** @param {object} item @param {number} [part] how much is uploaded, from 0 to 1 */
+  #drawProgress(item, part) {
+    item.part = part;
+    item.percent.textContent = formatPercent(part);
+    part === undefined ? item.progress.removeAttribute('value') : (item.progress.value = part);
+  }
+
+  #end(item) {
+    this.#drawProgress(item);
+    item.progress.hidden = true;
+    item.owner.#changed();
   }
 
   #fail(item, error, retry) {
     item.problem = error.message;
     item.status.append(item.problem, ' ');
     if (retry && ![400, 403, 413].includes(error.status)) {
+      item.retry = retry;
       const again = error.isGone ? t('Try another host') : t('Try again');
       item.status.append(h('button', { type: 'button', class: 'link', onclick: retry }, again));
     }
   }
 
   async #upload(item, file) {
+    item.upload = new AbortController();
     this.#begin(item);
-    this.#changed();
+    item.owner.#changed();
     try {
       if (!item.read) {
         item.read = await readPicture(file);
         item.element.querySelector('.preview').replaceWith(item.read.preview);
       }
-      item.upload = new AbortController();
-      const progress = part => (item.progress.value = part);
+      const progress = part => this.#drawProgress(item, part);
       item.picture = await uploadPicture(item.read, { progress, signal: item.upload.signal });
       item.picture.time = Date.now();
       if (item.picture.animated || item.read.isStill) {
@@ -233,8 +287,7 @@ export class Attachments {
       item.element.querySelector('textarea').hidden = !item.read;
       this.#fail(item, error, item.read && (() => this.#upload(item, file)));
     }
-    item.progress.hidden = true;
-    this.#changed();
+    this.#end(item);
   }
 
   #remove(item) {
@@ -248,6 +301,8 @@ export class Attachments {
 
   #show(item, preview) {
     this.#items.push(item);
+    item.owner = this;
+    item.percent = h('span');
     item.progress = h('progress', { 'aria-label': t('Upload'), max: '1', hidden: true });
     item.status = h('p', { class: 'problem', role: 'alert' });
     item.note = h('p', { class: 'reminder', role: 'status' });
@@ -261,15 +316,16 @@ export class Attachments {
         : t('Describe it for people who can’t see it'),
       oninput: () => {
         item.description = description.value;
-        this.#changed();
+        item.owner.#changed();
       },
     });
     description.value = item.description;
+    const label = h('p', { class: 'file-name' }, h('bdi', {}, item.fileName), item.percent);
     item.element = h(
       'li',
       {},
       preview || h('span', { class: 'preview' }, item.isClip && icon('play')),
-      h('div', {}, description, item.progress, item.note, item.status),
+      h('div', {}, label, description, item.progress, item.note, item.status),
       h(
         'button',
         {
@@ -278,7 +334,7 @@ export class Attachments {
           'data-action': 'remove-picture',
           'aria-label': item.isClip ? t('Remove') : t('Remove picture'),
           title: t('Remove'),
-          onclick: () => this.#remove(item),
+          onclick: () => item.owner.#remove(item),
         },
         icon('close'),
       ),
@@ -302,5 +358,7 @@ export class Attachments {
       ? t('Hide it until people ask for it')
       : t('Hide the pictures until people ask for them');
     this.#picturePart.hidden = !this.#items.length;
+    // A permanent listener would keep the page out of Firefox's cache for the Back button.
+    (this.isBusy ? addEventListener : removeEventListener)('beforeunload', this.#warn);
   }
 }

@@ -1,11 +1,12 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
 import { Attachments } from './attachments.js';
 import { community } from './community.js';
-import { h, icon, openDialog, say } from './dom.js';
+import { handOver, takeBack } from './compose/pending.js';
+import { h, icon, openDialog, say, sure } from './dom.js';
 import { Audience } from './group/audience.js';
 import { t } from './i18n/translate.js';
 import { nameCompletion } from './names.js';
-import { isLimited, send } from './outbox.js';
+import { isLimited, send, unsent } from './outbox.js';
 import { displayName } from './people.js';
 import { PolicyChoice } from './policy/choice.js';
 import { PollEditor } from './poll/editor.js';
@@ -104,12 +105,13 @@ export function attachmentsOf(stored) {
  * @param footer an element below the buttons that describes the field
  * @param onchange called when the reader has changed something
  * @param validate returns whether the post may be sent, and tells the reader if not
- * @param submit takes what was written, once its pictures are uploaded. The form waits if it returns a promise
+ * @param waitsForFiles whether `submit` is called only when all files are ready
+ * @param submit takes what was written. The form waits if it returns a promise
  * @param schedule takes the place of `submit` when the reader chooses the clock. Without it, there is no clock
  */
 export function postForm(options) {
   const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit, schedule } = options;
-  const { notes, buttons, footer, poll, mayBeEmpty, enterSends, validate = () => true } = options;
+  const { notes, buttons, footer, poll, mayBeEmpty, enterSends, waitsForFiles, validate = () => true } = options;
   const left = h('output', {
     'aria-live': 'off',
     id: `left-${++forms}`,
@@ -134,7 +136,8 @@ export function postForm(options) {
     placeholder: t('What is it about? People see this first.'),
   });
   const suggestions = nameCompletion(text);
-  let isWaiting = false; // the reader has sent the post, and its pictures are still being uploaded
+  let isWaiting = false; // the reader has finished, and the files are not ready
+  let fileCount = 0; // at that moment
   let isSending = false;
   let deliver = submit;
   const tool = (action, name, label, title, onclick) =>
@@ -169,7 +172,8 @@ export function postForm(options) {
     warning.value = post.warning ?? '';
     warning.hidden = post.warning === undefined;
     warn.setAttribute('aria-expanded', !warning.hidden);
-    if (!form.contains(attachments.element)) {
+    // A view that loads behind a dialog leaves it the files. Otherwise their progress would store this form's older text.
+    if (!form.contains(attachments.element) && !attachments.element.closest('dialog[open]')) {
       text.after(attachments.element); // another form may have had it
       attachments.onchange = () => {
         onchange();
@@ -197,7 +201,7 @@ export function postForm(options) {
           ? t('A file wasn’t uploaded')
           : '';
     if (problem && !left.classList.contains('over')) {
-      say(problem, true);
+      say(problem, form.isConnected || !attachments.isAwaited); // the reader may have left an edit that waits
     }
     left.classList.toggle('over', Boolean(problem));
     left.textContent =
@@ -208,22 +212,34 @@ export function postForm(options) {
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
     const waiting = attachments.isConverting ? t('Preparing…') : t('Uploading…');
     button.textContent = isWaiting ? waiting : isSending && deliver === submit ? t('Saving…') : verb;
-    text.readOnly = warning.readOnly = attachments.element.inert = isSending;
-    attach.disabled = emoji.disabled = warn.disabled = isSending;
+    const isLocked = isWaiting || isSending;
+    [warning, ...form.querySelectorAll('textarea')].forEach(field => (field.readOnly = isLocked));
+    attach.disabled = emoji.disabled = warn.disabled = isLocked;
+    attachments.element.inert = isSending;
+    attachments.isAwaited = isWaiting;
   }
 
   function finish(how) {
-    if (!button.disabled && validate()) {
+    if (button.disabled || !validate()) {
+      return;
+    }
+    const isEarly = how === schedule && attachments.isBusy;
+    attachments.refusal.textContent = isEarly ? t('You can schedule this post when its files are ready.') : '';
+    if (!isEarly) {
+      if (document.activeElement === button && button.matches(':focus-visible')) {
+        text.focus(); // a disabled button loses the focus. After a tap, this would open a phone's keyboard
+      }
       deliver = how;
       isWaiting = true;
+      fileCount = attachments.count;
       proceed();
     }
   }
 
-  /** Sends the post once its pictures are uploaded. */
+  /** Delivers the post, unless it must wait for its files. A file that fails or is removed ends the wait. */
   function proceed() {
-    isWaiting &&= !attachments.hasFailed;
-    if (isWaiting && !attachments.isBusy) {
+    isWaiting &&= !attachments.hasFailed && attachments.count === fileCount;
+    if (isWaiting && !(waitsForFiles && attachments.isBusy)) {
       isWaiting = false;
       const sending = deliver(written());
       isSending = Boolean(sending);
@@ -243,7 +259,6 @@ export function postForm(options) {
     {
       class: 'composer',
       oninput: () => {
-        isWaiting = false; // the reader has not finished
         attachments.refusal.replaceChildren();
         onchange();
         draw();
@@ -275,7 +290,7 @@ export function postForm(options) {
     footer,
     suggestions,
   );
-  form.attach = files => isSending || attachments.add(files);
+  form.attach = files => isWaiting || isSending || attachments.add(files);
   return Object.assign(form, { fill, written, isSending: () => isSending });
 }
 
@@ -337,8 +352,9 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     });
 
   function post(written) {
-    send(addressed(written));
+    const pending = handOver(attachments, fileNames => send(addressed(written), fileNames));
     clear();
+    pending?.focus();
   }
 
   function schedule(written) {
@@ -389,22 +405,39 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   return form;
 }
 
-/**
- * Opens a form wherever the reader is, and returns it. This is the page's own form if it is on the screen, or else a
- * dialog.
- *
- * @param {Record<string, any>} [post] a refused post to change, which replaces the draft
- */
-export function write(post) {
-  const answered = post?.replyTo && { index: post.replyTo, author: post.replyToAuthor, followersOf: post.followersOf };
-  const group = post ? post.group : document.querySelector('main [data-writes-to]')?.dataset.writesTo;
-  const stored = draftKeys(answered, group);
-  const here = answered ? null : document.querySelector(`main [data-composer="${group ?? ''}"]`);
-  if (post) {
-    keepDraft(stored, post);
-    Object.assign(attachmentsOf(stored), filesIn(post));
-    here?.refresh();
+/** Asks before a post or message from the outbox replaces a newer draft. */
+export const mayReplaceDraft = () =>
+  sure(t('Replace your draft?'), t('You have begun another draft. Its text and files will be lost.'), t('Replace'));
+
+/** @param {{index: string}} [answered] @param {string} [group] */
+const formInView = (answered, group) =>
+  document.querySelector(answered ? `main [data-answer="${answered.index}"]` : `main [data-composer="${group ?? ''}"]`);
+
+/** Makes a pending or refused post the draft again, and opens its form. @param {Record<string, any>} post */
+export async function rewrite(post) {
+  const answered = post.replyTo && { index: post.replyTo, author: post.replyToAuthor, followersOf: post.followersOf };
+  const stored = draftKeys(answered, post.group);
+  const attachments = attachmentsOf(stored);
+  const isWanted = !(draftOf(stored).text || attachments.count) || (await mayReplaceDraft());
+  if (isWanted && unsent().some(entry => entry.key === post.key)) {
+    takeBack(post, attachments);
+    keepDraft(stored, { ...post, ...filesIn(attachments) });
+    formInView(answered, post.group)?.refresh();
+    openForm(answered, post.group);
   }
+}
+
+/** Opens a form for a new post wherever the reader is, and returns it. */
+export const write = () => openForm(undefined, document.querySelector('main [data-writes-to]')?.dataset.writesTo);
+
+/**
+ * Moves to the view's own form if it is on the screen, or else opens a dialog. Returns the form.
+ *
+ * @param {Record<string, any>} [answered]
+ * @param {string} [group]
+ */
+function openForm(answered, group) {
+  const here = formInView(answered, group);
   if (here && here.getBoundingClientRect().bottom > 60) {
     here.elements.text.focus();
     return here;
@@ -415,7 +448,7 @@ export function write(post) {
   const header = h('div', { class: 'dialog-title' }, h('h2', {}, title), h('button', close, icon('close')));
   const { dialog, closed } = openDialog(title, header, form);
   form.elements.text.focus();
-  closed.then(() => here?.refresh());
+  closed.then(() => formInView(answered, group)?.refresh());
   return form;
 }
 

@@ -37,6 +37,19 @@ export function icon(name) {
 /** Resolves after half a second. People hardly notice such a wait. A page that moves later disturbs them more. */
 export const soon = () => new Promise(resolve => setTimeout(resolve, 500));
 
+/** Returns whether the middle of an element is in the window, and nothing covers it. @param {Element | null} element */
+export function isOnScreen(element) {
+  const box = element?.getBoundingClientRect();
+  return Boolean(box?.height) && element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+}
+
+/** Changes a text only if it differs, because screen readers would repeat it. @param {Element} element @param {string} text */
+export function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}
+
 let silence;
 
 /**

@@ -120,7 +120,7 @@ function editor(post, close) {
       isDeleted = error.status === 404;
       const isOutdated = error.status === 412 && (await learnVersion());
       problem.textContent = isOutdated ? EDITED_MEANWHILE : (PROBLEMS[error.status] ?? error.message);
-      form.elements.text.focus();
+      form.isConnected ? form.elements.text.focus() : say(t('Your edit wasn’t saved: {message}', { message: problem.textContent }));
     }
   }
 
@@ -147,6 +147,7 @@ function editor(post, close) {
     footer: limitedAudience(post) && h('small', {}, limitedAudience(post)),
     buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, t('Cancel')),
     onchange: () => mentions.draw(form.elements.text.value),
+    waitsForFiles: true,
     submit: save,
   });
   form.dataset.edit = index;

@@ -1,9 +1,10 @@
 /** The form for a message. */
-import { attachmentsOf, postForm } from './composer.js';
+import { handOver, takeBack } from './compose/pending.js';
+import { attachmentsOf, mayReplaceDraft, postForm } from './composer.js';
 import { h } from './dom.js';
 import { list, rich, t } from './i18n/translate.js';
 import { inOrder } from './message.js';
-import { sendMessage } from './outbox.js';
+import { sendMessage, unsentMessages } from './outbox.js';
 import { nameLabel } from './people.js';
 import { privateKey, rememberOwn } from './private.js';
 import { recall } from './storage.js';
@@ -33,8 +34,8 @@ const draftKey = talk => privateKey(`draft ${talk}`);
 export const dropDraft = talk => rememberOwn(draftKey(talk), null);
 
 /**
- * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` takes a refused
- * message, which replaces the draft. Its `resume` takes the draft back from a later form for the same talk.
+ * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` makes a message of the
+ * outbox the draft, and promises whether it did. Its `resume` takes the draft back from a later form for the same talk.
  * Where nobody can write, a form that `hasDraft` stays visible, so that its text is not lost.
  *
  * @param talk the id of the talk, or `new`
@@ -59,13 +60,17 @@ export function messageForm({ talk, destination, done = () => {} }) {
     keep();
   }
 
-  async function submit(written) {
+  async function submit() {
     const to = await destination();
     // The writer may have signed out meanwhile.
     if (to && key === draftKey(talk)) {
-      sendMessage(to, written);
+      const written = form.written(); // an upload may have ended meanwhile
+      const pending = handOver(attachments, fileNames => sendMessage(to, written, fileNames));
       show({});
       done();
+      if (document.activeElement !== form.elements.text) {
+        pending?.focus();
+      }
     }
   }
 
@@ -84,10 +89,17 @@ export function messageForm({ talk, destination, done = () => {} }) {
   form.toggleAttribute('data-message-form');
   form.drawReaders = others => readers.replaceChildren(...readersWords(others));
   form.hasDraft = () => Boolean(form.elements.text.value || attachments.count);
-  form.edit = entry => {
-    show(entry);
+  form.edit = async entry => {
+    const isWanted = !form.hasDraft() || (await mayReplaceDraft());
+    if (!isWanted || !unsentMessages().some(other => other.key === entry.key)) {
+      return false;
+    }
+    takeBack(entry, attachments);
+    form.fill(entry);
+    keep();
     form.hidden = false;
     form.elements.text.focus();
+    return true;
   };
   form.resume = () => {
     if (!form.contains(attachments.element)) {

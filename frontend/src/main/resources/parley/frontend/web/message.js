@@ -3,7 +3,7 @@ import { h, icon, say, sure } from './dom.js';
 import { list, rich, t } from './i18n/translate.js';
 import { report } from './moderation.js';
 import { call, isCut, path, query, unlessGone } from './net.js';
-import { discard, unsentMessages } from './outbox.js';
+import { discard, isPending, unsentMessages } from './outbox.js';
 import { avatar, displayName, nameLabel, nameLink } from './people.js';
 import { copyText } from './post/menu.js';
 import { contentOf } from './post/post.js';
@@ -94,18 +94,26 @@ export function messageElement(message) {
 }
 
 /**
- * Creates a list of the unsent messages that `belongs` accepts, oldest first. Its `draw` updates it.
+ * Creates a list of the unsent messages that `belongs` accepts, oldest first. Its `draw` updates it. Its `rewrite`
+ * passes a pending message to `edit` if it belongs here, and returns whether it did.
  *
- * @param edit puts a refused message back into the form. Without it, each message leads to its conversation
+ * @param edit moves a message from the outbox into the form. Without it, each message leads to its conversation
  */
 export function unsentMessageList(belongs, edit) {
   const element = h('div', { class: 'unsent', 'data-outbox': true });
   element.draw = () =>
     element.replaceChildren(
       ...unsentMessages()
-        .filter(belongs)
+        .filter(entry => !isPending(entry) && belongs(entry))
         .map(entry => unsentElement(entry, edit)),
     );
+  element.rewrite = entry => {
+    const isHere = Boolean(edit) && belongs(entry);
+    if (isHere) {
+      edit(entry);
+    }
+    return isHere;
+  };
   element.draw();
   return element;
 }
@@ -113,13 +121,9 @@ export function unsentMessageList(belongs, edit) {
 function unsentElement(entry, edit) {
   const { state, talk, people, problem } = entry;
   const to = h('span', { class: 'to' }, rich('To {people}', { people: list(people.map(nameLabel)) }));
-  const rewrite = () => {
-    edit(entry);
-    discard(entry);
-  };
   return h(
     'article',
-    { class: 'message own', 'data-state': state, tabindex: '-1' },
+    { class: 'message own', 'data-state': state, 'data-unsent': entry.key, tabindex: '-1' },
     h(
       'header',
       {},
@@ -136,7 +140,7 @@ function unsentElement(entry, edit) {
         'footer',
         {},
         h('span', { class: 'problem' }, problem),
-        edit && h('button', { class: 'link', onclick: rewrite }, t('Edit')),
+        edit && h('button', { class: 'link', onclick: () => edit(entry) }, t('Edit')),
         h('button', { class: 'link', onclick: () => discard(entry) }, t('Discard')),
       ),
   );

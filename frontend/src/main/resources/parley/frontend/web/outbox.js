@@ -7,13 +7,16 @@
  * A message is kept like a post, but it is private: it leaves the browser when its author signs out. So does a post for a
  * group or for followers.
  *
+ * An entry whose files are not ready is `pending`. It delays no other entry, and `compose/pending.js` releases it. Tabs of
+ * older releases never send an entry in this state.
+ *
  * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
  *
  * 1. Tab A writes posts 1 and 2, and reserves them for 40 s. It sends post 1, and is closed before the answer.
  * 2. Tab B finds the reservation ended, and takes over both posts. It sends post 1 again, with the same key.
  * 3. The cluster has post 1 already, and returns it. Then tab B sends post 2.
  */
-import { say } from './dom.js';
+import { isOnScreen, say } from './dom.js';
 import { t } from './i18n/translate.js';
 import { call, isCut, path, query } from './net.js';
 import { isForeign, PRIVATE, privateKey } from './private.js';
@@ -41,6 +44,7 @@ const entries = new Map(
     .filter(([, entry]) => entry),
 );
 let sending = false;
+let isLeft = false; // timers still fire for a moment after `pagehide`
 
 /** Returns a random key. `crypto.randomUUID` is missing in pages without encryption. */
 function newKey() {
@@ -57,7 +61,7 @@ const waiting = (author = me()) =>
     .filter(entry => entry.author === author && entry.state !== 'safe')
     .sort((a, b) => a.time - b.time);
 
-/** Returns the posts that the cluster has not confirmed, oldest first. Their `state` is sending or refused. */
+/** Returns the posts that the cluster has not confirmed, oldest first. Their `state` is pending, sending or refused. */
 export const unsent = author => waiting(author).filter(entry => !entry.reaction && !isMessage(entry));
 
 function keep(entry, change) {
@@ -82,7 +86,7 @@ export function discard(entry) {
 /** Keeps an author's unsent posts from being sent at the next sign-in, and returns them. The author can edit them. */
 export function holdBack(author, problem) {
   const posts = unsent(author);
-  posts.forEach(entry => keep(entry, { state: 'refused', problem }));
+  posts.forEach(entry => keep(entry, isPending(entry) ? { isHeld: true } : { state: 'refused', problem }));
   return posts;
 }
 
@@ -91,11 +95,14 @@ export function holdBack(author, problem) {
  *
  * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each file.
  *     With `group`, only that group gets it, and with `followersOf` only that user's followers
+ * @param {string[]} [fileNames] one for each file, if some are not ready. The post is then pending
+ * @returns {string} the key of the entry
  */
-export function send(post) {
+export function send(post, fileNames) {
   const key = newKey();
   const name = isLimited(post) ? privateKey(`${post.group ? 'group' : 'followers'}-post ${key}`) : undefined;
-  enqueue({ ...post, request: requestOf(post), key, name });
+  enqueue({ ...post, request: requestOf(post), key, name, fileNames });
+  return key;
 }
 
 function enqueue(entry) {
@@ -103,13 +110,13 @@ function enqueue(entry) {
     ...entry,
     author: me(),
     time: Date.now(),
-    state: 'sending',
+    state: entry.fileNames ? 'pending' : 'sending',
     tab: TAB,
     lease: Date.now() + LEASE_MS,
     attempts: 0,
   });
   tell('outbox');
-  if (isCut()) {
+  if (isCut() && !entry.fileNames) {
     say(
       isMessage(entry)
         ? t('No connection. Your message will be sent later.')
@@ -187,11 +194,14 @@ export const unsentMessages = () => waiting().filter(isMessage);
  *
  * @param to the `people`. In a talk also its id as `talk`, and the index of its newest known message as `after`
  * @param message the other fields of a SendMessageRequest
+ * @param {string[]} [fileNames] as for {@link send}
+ * @returns {string} the key of the entry
  */
-export function sendMessage(to, message) {
+export function sendMessage(to, message, fileNames) {
   const key = newKey();
   const request = { ...requestOf(message), ...(to.talk ? { talk: to.talk } : { people: to.people }) };
-  enqueue({ ...message, ...to, request, key, name: privateKey(`outbox ${key}`) });
+  enqueue({ ...message, ...to, request, key, name: privateKey(`outbox ${key}`), fileNames });
+  return key;
 }
 
 function confirmMessage(entry, message) {
@@ -251,6 +261,42 @@ function dropForeign() {
   [...entries.keys()].filter(isForeign).forEach(key => entries.delete(key));
 }
 
+// ------------------------------------------------------------ entries that wait for their files
+
+/** @param {{state: string}} entry */
+export const isPending = entry => entry.state === 'pending';
+
+/** Returns the pending posts and messages, oldest first. @returns {import('./compose/pending.js').Entry[]} */
+export const pending = () => waiting().filter(isPending);
+
+/** Stores a change of a pending entry. @param {object} entry @param {object} change */
+export function amend(entry, change) {
+  keep(entry, change);
+  tell('outbox');
+}
+
+/** Reserves an entry for this tab, unless another has it, and returns whether it did. @param {object} entry */
+export function reserve(entry) {
+  const now = Date.now();
+  if (isLeft || (entry.tab !== TAB && entry.lease >= now)) {
+    return false;
+  }
+  if (entry.lease < now + LEASE_MS / 2) {
+    keep(entry, { tab: TAB, lease: now + LEASE_MS });
+  }
+  return true;
+}
+
+/**
+ * Sends a pending entry. It keeps its key, so two tabs that release it at once create one post.
+ *
+ * @param {object} entry
+ * @param {{pictures: object[], documents?: object[]}} files
+ */
+export function release(entry, files) {
+  enqueue({ ...entry, ...files, request: { ...entry.request, ...requestOf(files) }, fileNames: undefined });
+}
+
 // ------------------------------------------------------------ wishes
 
 /** Returns the reader's last wish: true or false. Returns undefined if the cluster knows it for sure. */
@@ -286,11 +332,13 @@ function end(entry) {
 // ------------------------------------------------------------ sending
 
 /** Handles a refusal. The cluster has understood the entry, so repeating it is useless. */
-function refuse(entry, { message }) {
+function refuse(entry, { message, reason }) {
   if (!entry.reaction) {
-    keep(entry, { state: 'refused', problem: message });
+    keep(entry, { state: 'refused', problem: message, reason });
+    tell('outbox');
     tell('refused'); // the rule of a thread or conversation may have changed
-    say(isMessage(entry) ? t('Not sent: {message}', { message }) : t('Not posted: {message}', { message }));
+    const isShown = isOnScreen(document.querySelector(`[data-unsent="${entry.key}"] .problem`));
+    say(isMessage(entry) ? t('Not sent: {message}', { message }) : t('Not posted: {message}', { message }), isShown);
   } else if (isLast(entry)) {
     say(message);
     end(entry);
@@ -359,11 +407,13 @@ for (const [, entry] of entries) {
     forget(entry);
   }
 }
-addEventListener('pagehide', () =>
+addEventListener('pagehide', () => {
+  isLeft = true;
   waiting()
     .filter(entry => entry.tab === TAB)
-    .forEach(entry => keep(entry, { lease: 0 })),
-);
+    .forEach(entry => keep(entry, { lease: 0 }));
+});
+addEventListener('pageshow', () => (isLeft = false));
 bus.addEventListener('message', ({ detail }) => recognizeMessage(detail));
 bus.addEventListener('session', dropForeign);
 bus.addEventListener('session', pump);

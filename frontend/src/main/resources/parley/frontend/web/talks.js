@@ -247,10 +247,11 @@ async function newView(people, go) {
   });
   const unsent = unsentMessageList(
     entry => !entry.talk,
-    entry => {
-      addressees.names = entry.people;
-      form.edit(entry);
-      rule.draw();
+    async entry => {
+      if (await form.edit(entry)) {
+        addressees.names = entry.people;
+        rule.draw();
+      }
     },
   );
   addressees.input.addEventListener('keydown', event => {
@@ -284,7 +285,7 @@ async function newView(people, go) {
       connection: unsent.draw,
       community: rule.draw,
       begun: ({ detail: talk }) => {
-        if (element.isConnected && !form.elements.text.value) {
+        if (element.isConnected && !form.hasDraft()) {
           go(`/messages/${talk}#write`, { replace: true });
         } else {
           say(t('Message sent'));

@@ -81,6 +81,9 @@ setInterval(() => {
  */
 export const formatNumber = (number, options) => number.toLocaleString(locale, options);
 
+/** Returns a percentage such as 42%; empty without a value. @param {number} [part] from 0 to 1 */
+export const formatPercent = part => (part === undefined ? '' : formatNumber(part, { style: 'percent' }));
+
 const short = new Intl.NumberFormat(locale, { notation: 'compact' });
 
 /** Returns a short number: "950", "1.2K", and nothing for 0. */

@@ -1,9 +1,9 @@
 /** Shows the posts that the cluster does not have yet. */
-import { write } from './composer.js';
+import { rewrite } from './composer.js';
 import { h } from './dom.js';
 import { t } from './i18n/translate.js';
 import { isCut } from './net.js';
-import { discard, unsent } from './outbox.js';
+import { discard, isPending, unsent } from './outbox.js';
 import { avatar, nameLink } from './people.js';
 import { audienceMark } from './post/labels.js';
 import { contentOf } from './post/post.js';
@@ -15,19 +15,16 @@ import { contentOf } from './post/post.js';
  */
 export function unsentList(belongs = () => true) {
   const element = h('div', { class: 'outbox', 'data-outbox': true });
-  element.draw = () => element.replaceChildren(...unsent().filter(belongs).toReversed().map(unsentPost));
+  const isListed = entry => !isPending(entry) && belongs(entry);
+  element.draw = () => element.replaceChildren(...unsent().filter(isListed).toReversed().map(unsentPost));
   element.draw();
   return element;
 }
 
 function unsentPost(entry) {
-  const rewrite = () => {
-    write(entry);
-    discard(entry);
-  };
   return h(
     'article',
-    { class: 'post', 'data-state': entry.state, tabindex: '-1' },
+    { class: 'post', 'data-state': entry.state, 'data-unsent': entry.key, 'data-reason': entry.reason, tabindex: '-1' },
     h('span', { class: 'face' }, avatar(entry.author)),
     h(
       'header',
@@ -47,7 +44,7 @@ function unsentPost(entry) {
         { class: 'problem' },
         entry.problem,
         ' ',
-        h('button', { class: 'link', onclick: rewrite }, t('Edit')),
+        h('button', { class: 'link', onclick: () => rewrite(entry) }, t('Edit')),
         ' ',
         h('button', { class: 'link', onclick: () => discard(entry) }, t('Discard')),
       ),

@@ -77,6 +77,7 @@ export async function converted(pending, { signal, report }) {
   const user = me();
   const isWanted = () => !signal.aborted && me() === user;
   const cancel = () =>
+    me() === user && // after a sign-out, a pending post still needs its clip
     call('DELETE', path`/v1/users/${user}/clips/${pending.id}`).catch((/** @type {Error} */ error) =>
       console.info('The conversion continues, and hosts will remove its unused result.', error),
     );

@@ -9,7 +9,18 @@ import { documentLabel, formatSize } from './list.js';
 /** @typedef {import('./list.js').FileInfo} FileInfo */
 /** @typedef {FileInfo & {id: string, time: number}} Uploaded */
 /**
+ * @typedef {object} FileState
+ * @property {string} name empty if it is unknown
+ * @property {number} part how much is uploaded, from 0 to 1
+ * @property {string} [stage] describes a clip's conversion
+ * @property {string} [problem]
+ * @property {() => void} [retry] present if another attempt may succeed
+ */
+/**
  * @typedef {object} Item
+ * @property {DocumentUploads} owner changes with `takeFrom`
+ * @property {string} name
+ * @property {() => void} [retry]
  * @property {HTMLProgressElement} progress
  * @property {HTMLElement} problem
  * @property {HTMLElement} remove
@@ -109,6 +120,23 @@ export class DocumentUploads {
     }
   }
 
+  /** @returns {FileState[]} */
+  get states() {
+    return this.#items.map(({ name, uploaded, progress, problem, retry }) => ({
+      name,
+      part: uploaded ? 1 : Number(progress.getAttribute('value')),
+      problem: problem.firstChild?.textContent ?? undefined,
+      retry,
+    }));
+  }
+
+  /** Replaces the documents by those of `other`, whose uploads continue. @param {DocumentUploads} other */
+  takeFrom(other) {
+    this.documents = [];
+    this.#items = other.#items.splice(0).map(item => Object.assign(item, { owner: this }));
+    this.#list.append(...other.#list.children);
+  }
+
   choose() {
     this.#files.click();
   }
@@ -129,11 +157,12 @@ export class DocumentUploads {
    * @param {File} file
    */
   async #upload(item, file) {
+    item.retry = undefined;
     item.problem.textContent = problemOf(file);
     if (!item.problem.textContent) {
       item.progress.removeAttribute('value');
       item.progress.hidden = false;
-      this.#onchange();
+      item.owner.#onchange();
       const address = path`/v1/users/${me()}/documents` + query({ name: file.name });
       const progress = (/** @type {number} */ part) => item.progress.setAttribute('value', `${part}`);
       const body = file.slice(0, file.size, 'application/octet-stream'); // the device may not know the type
@@ -146,7 +175,7 @@ export class DocumentUploads {
       );
       item.progress.hidden = true;
     }
-    this.#onchange();
+    item.owner.#onchange();
   }
 
   /**
@@ -161,9 +190,10 @@ export class DocumentUploads {
     }
     item.problem.append(outdated ? t('You can add documents once all hosts are upgraded.') : message);
     if (status !== 400 && status !== 403 && status !== 413) {
+      item.retry = () => this.#upload(item, file);
       const onclick = () => {
         item.remove.focus();
-        this.#upload(item, file);
+        item.retry?.();
       };
       item.problem.append(' ', h('button', { type: 'button', class: 'link', onclick }, t('Try again')));
     }
@@ -176,14 +206,16 @@ export class DocumentUploads {
   #append(info) {
     const onclick = () => {
       item.controller.abort();
-      this.#items.splice(this.#items.indexOf(item), 1);
+      item.owner.#items.splice(item.owner.#items.indexOf(item), 1);
       const neighbour = row.nextElementSibling ?? row.previousElementSibling;
       (neighbour?.lastChild ?? row.closest('form').elements.text).focus();
       row.remove();
-      this.#onchange();
+      item.owner.#onchange();
     };
     const label = t('Remove {name}', { name: info.name });
     const item = {
+      owner: this,
+      name: info.name,
       progress: h('progress', { 'aria-label': t('Upload of {name}', { name: info.name }), hidden: true }),
       problem: h('span', { class: 'problem', role: 'alert' }),
       remove: h(

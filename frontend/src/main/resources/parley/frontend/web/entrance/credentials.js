@@ -32,26 +32,38 @@ export const explained = (answer, status, field, message) =>
     throw error.status === status ? wrong(field, message) : error;
   });
 
-/** Names this browser, so that people recognize it among their devices. */
+/** Names, by their signs in the user agent. The first match counts. */
+const BROWSERS = { Edg: 'Edge', OPR: 'Opera', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
+const SYSTEMS = {
+  Android: 'Android',
+  iPhone: 'iPhone',
+  iPad: 'iPad',
+  Windows: 'Windows',
+  Mac: 'macOS',
+  Linux: 'Linux',
+};
+
+/** Matches the result of {@link device}, and its translations. Passkeys have these, and sign-ins up to release 1.2. */
+const DEVICE = new RegExp(
+  `^(?:(${Object.values(BROWSERS).join('|')})|Browser|Navegador|Navigateur|Tarayıcı|متصفح)` +
+    `(?: (?:on |auf |en |sur |على |[(])(${Object.values(SYSTEMS).join('|')})[)]?)?$`,
+);
+
+/** Names this browser, so that people recognize it among their devices. Hosts store the name, so it is English. */
 export function device() {
-  const agent = navigator.userAgent;
-  const browser = [
-    ['Edg', 'Edge'],
-    ['OPR', 'Opera'],
-    ['Firefox', 'Firefox'],
-    ['Chrome', 'Chrome'],
-    ['Safari', 'Safari'],
-  ].find(([sign]) => agent.includes(sign));
-  const system = [
-    ['Android', 'Android'],
-    ['iPhone', 'iPhone'],
-    ['iPad', 'iPad'],
-    ['Windows', 'Windows'],
-    ['Mac', 'macOS'],
-    ['Linux', 'Linux'],
-  ].find(([sign]) => agent.includes(sign));
-  const name = browser?.[1] ?? t('Browser');
-  return system ? t('{browser} on {system}', { browser: name, system: system[1] }) : name;
+  const [browser = 'Browser', system] = [BROWSERS, SYSTEMS].map(
+    names => Object.entries(names).find(([sign]) => navigator.userAgent.includes(sign))?.[1],
+  );
+  return system ? `${browser} on ${system}` : browser;
+}
+
+/** Translates the name of a browser. A name that an app or a person has chosen stays. @param {string} stored */
+export function deviceName(stored) {
+  if (stored === 'Web browser (single sign-on)') {
+    return t('Web browser (single sign-on)'); // named by the host's SignInFlow
+  }
+  const [isBrowser, browser = t('Browser'), system] = DEVICE.exec(stored.replace(/\p{Cf}/gu, '')) ?? [];
+  return !isBrowser ? stored : system ? t('{browser} on {system}', { browser, system }) : browser;
 }
 
 /**

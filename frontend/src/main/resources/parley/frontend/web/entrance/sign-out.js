@@ -1,12 +1,20 @@
 /** Ends the session, after a warning about what is still unsent. */
+import { isUploaded, problemOf } from '../compose/pending.js';
 import { sure } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, query } from '../net.js';
-import { isLimited, unsent, unsentMessages } from '../outbox.js';
+import { isLimited, pending, unsent, unsentMessages } from '../outbox.js';
 import { me, renewing, setSession, token } from '../session.js';
 
 /** Signs the reader out, here or on all devices. @param {boolean} [everywhere] */
 export async function signOut(everywhere) {
+  const incomplete = pending().filter(entry => !isUploaded(entry));
+  if (
+    incomplete.some(entry => !problemOf(entry)) &&
+    !(await sure(t('A file is still uploading'), t('If you sign out now, it won’t be sent.'), t('Sign out')))
+  ) {
+    return;
+  }
   if (
     unsentMessages().length &&
     !(await sure(
@@ -28,7 +36,7 @@ export async function signOut(everywhere) {
     return;
   }
   if (
-    unsent().some(post => !isLimited(post)) &&
+    unsent().some(post => !isLimited(post) && !incomplete.includes(post)) &&
     !(await sure(
       t('You have unsent posts'),
       t('They stay in this browser, and will be sent when you sign in here again.'),

@@ -1,7 +1,7 @@
 /** Lists, adds, renames and removes the reader's passkeys. */
 import { community } from '../community.js';
 import { ask, field, h, say, wrong } from '../dom.js';
-import { device } from '../entrance/credentials.js';
+import { device, deviceName } from '../entrance/credentials.js';
 import { createPasskey, passkeysWork } from '../entrance/webauthn.js';
 import { rich, t } from '../i18n/translate.js';
 import { path, unlessGone } from '../net.js';
@@ -40,7 +40,7 @@ async function register({ label, endOtherSessions }) {
 async function add(factors) {
   const fields = [
     h('p', {}, t('Choose a name that you’ll recognize. Your browser then asks where to save the passkey.')),
-    labelField(device()),
+    labelField(deviceName(device())),
     otherSessionsChoice(factors),
   ];
   /** @type {Factors | undefined} */
@@ -58,7 +58,7 @@ async function add(factors) {
 const rename = ({ id, label }) =>
   ask(
     t('Rename passkey'),
-    [labelField(label)],
+    [labelField(deviceName(label))],
     t('Save'),
     (/** @type {object} */ body) => callFresh('PATCH', path`/passkeys/${id}`, body),
     'primary',
@@ -67,7 +67,7 @@ const rename = ({ id, label }) =>
 /** @param {Passkey} passkey @param {Factors} factors */
 const remove = ({ id, label }, factors) =>
   ask(
-    rich('Remove the passkey “{name}”?', { name: label }),
+    rich('Remove the passkey “{name}”?', { name: deviceName(label) }),
     [h('p', {}, t('It will no longer sign you in.')), lastFactorWarning(factors)],
     t('Remove'),
     () => unlessGone(callFresh('DELETE', path`/passkeys/${id}`)),
@@ -82,7 +82,7 @@ function passkeyRow(passkey, factors, change) {
     h(
       'span',
       {},
-      h('bdi', {}, label),
+      h('bdi', {}, deviceName(label)),
       h(
         'small',
         {},

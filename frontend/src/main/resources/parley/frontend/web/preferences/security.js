@@ -2,7 +2,7 @@
 import { community } from '../community.js';
 import { actionButton, field, form, h, say } from '../dom.js';
 import { emailSettings } from '../email/settings.js';
-import { explained, signIn } from '../entrance/credentials.js';
+import { deviceName, explained, signIn } from '../entrance/credentials.js';
 import { signOut } from '../entrance/sign-out.js';
 import { factorSettings, providerFactors } from '../factors/settings.js';
 import { rich, t } from '../i18n/translate.js';
@@ -72,7 +72,8 @@ const passwordSettings = mine =>
   h('section', {}, h('h2', {}, t('Password')), mine.hasPassword ? passwordForm(mine) : missingPassword(mine.name));
 
 /** @param {Token} token */
-function deviceRow({ id, device, current, createTime }) {
+function deviceRow({ id, device: stored = '', current, createTime }) {
+  const device = deviceName(stored);
   async function revoke() {
     await unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${id}`));
     row.closest('section').querySelector('h2').focus({ preventScroll: true });

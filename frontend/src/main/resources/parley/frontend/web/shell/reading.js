@@ -1,5 +1,6 @@
 /** What the page needs around every view with posts or people. A stranger in a closed community needs none of it. */
 import '../outbox.js'; // sends what an earlier visit left unsent
+import '../compose/tray.js'; // shows what waits for its files
 import '../notification/push.js'; // keeps the subscription in line with the session
 import { drawReceipts } from '../announcement/receipts.js';
 import { drawEdits } from '../edits.js';

@@ -188,6 +188,7 @@ export async function show(url, { back = false, place } = {}) {
   drawAccountNotice();
   view.shown?.();
   drawAround(view);
+  tell('view');
   if (me()) {
     painted()
       .then(loadAll)
