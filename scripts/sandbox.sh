@@ -2,7 +2,7 @@
 # Runs a program that parses users' files, with limits. The frontend calls this for ffmpeg.
 #
 #   sandbox.sh confined|unconfined CPU_SECONDS OUTPUT_BYTES INPUT OUTPUT PROGRAM ARGUMENT...
-#   sandbox.sh confined      only tests, within milliseconds, whether the system allows a sandbox
+#   sandbox.sh confined      only tests, within milliseconds, whether the system allows the namespaces
 #
 # A confined program has no network and no privileges. It can read the system's libraries and the file INPUT, and write only
 # the existing file OUTPUT. All paths are absolute. The status is 125 if the sandbox cannot be set up.

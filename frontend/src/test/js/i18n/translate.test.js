@@ -66,5 +66,6 @@ test("an error is explained by its reason, or else in the host's words", async (
     message('ACCOUNT_SUSPENDED', { rule: '1', rule_text: 'Be kind', contact: 'Ann' }),
     'Your account is suspended because of rule 1: “Be kind”. If you have questions: Ann',
   );
+  assert.match(message('CLIP_UNSUPPORTED', { encoding: 'AC-3' }), /the encoding AC-3\./);
   assert.deepEqual([message('OF_A_NEWER_RELEASE'), message()], ['raw', 'raw']);
 });

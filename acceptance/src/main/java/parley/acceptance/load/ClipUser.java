@@ -2,6 +2,7 @@ package parley.acceptance.load;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -14,6 +15,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ import parley.common.config.HostFolder;
 
 /** A user who uploads and plays videos over HTTP, at any host. For one thread. */
 public final class ClipUser {
+  /** A frontend converts a sample in this folder soon after its start. */
+  public static final String TRIAL_FOLDER = "parley-clip-0";
+
   private static final String PASSWORD = "a password for clips";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final ProgressWait PATIENCE =
@@ -78,8 +83,12 @@ public final class ClipUser {
     if (!Files.exists(uploads)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.walk(uploads)) {
-      return files.filter(Files::isRegularFile).map(file -> file.toFile().length()).toList();
+    try (Stream<Path> folders = Files.list(uploads)) {
+      return folders
+          .filter(folder -> !folder.endsWith(TRIAL_FOLDER))
+          .flatMap(folder -> Stream.ofNullable(folder.toFile().listFiles()).flatMap(Arrays::stream))
+          .map(File::length)
+          .toList();
     }
   }
 

@@ -62,6 +62,7 @@ interface LostClips extends Scenario {
 
   private boolean ffmpegRuns() {
     return hosts().startedProcesses().stream()
+        .filter(process -> !String.join(" ", process.command()).contains(ClipUser.TRIAL_FOLDER))
         .anyMatch(process -> process.command().get(0).endsWith("ffmpeg"));
   }
 }

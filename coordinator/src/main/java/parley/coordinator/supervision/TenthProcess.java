@@ -28,7 +28,7 @@ public final class TenthProcess implements AutoCloseable {
   }
 
   /** Decides when to run jobs, until it is finished or interrupted. */
-  interface Worker {
+  public interface Worker {
     void run() throws InterruptedException;
   }
 
@@ -43,14 +43,14 @@ public final class TenthProcess implements AutoCloseable {
   }
 
   /** Runs a worker on a thread of this name. */
-  synchronized void start(String name, Worker worker) {
+  public synchronized void start(String name, Worker worker) {
     Thread thread =
         new Thread(
             () -> {
               try {
                 worker.run();
               } catch (InterruptedException e) {
-                log.debug("The thread {} stops with its coordinator", name);
+                log.debug("The thread {} stops with its process", name);
               }
             },
             name);
@@ -65,7 +65,7 @@ public final class TenthProcess implements AutoCloseable {
    */
   public void pause(long ms) throws InterruptedException {
     if (closed.await(ms, TimeUnit.MILLISECONDS)) {
-      throw new InterruptedException("the coordinator stops");
+      throw new InterruptedException("the process stops");
     }
   }
 
@@ -79,7 +79,7 @@ public final class TenthProcess implements AutoCloseable {
   }
 
   /** Runs a job likewise, but with the given claim. */
-  boolean tryRun(Claim claim, Job job) throws IOException, InterruptedException {
+  public boolean tryRun(Claim claim, Job job) throws IOException, InterruptedException {
     return hostServes() && run(claim, new CompletableFuture<>(), job);
   }
 

@@ -73,7 +73,8 @@ public final class FrontendMain {
             ? Optional.of(challenges(config, host, process.folder()))
             : Optional.empty();
     Tls tls = tls(config, host, certificate, challenges);
-    Frontend frontend = start(process, host, stores, settings, tls);
+    TenthProcess tenth = new TenthProcess(process.arguments(), new ZooKeeperLock(config));
+    Frontend frontend = start(process, host, stores, settings, tls, converter(process, tenth));
     if (settings.asksAuthority()) {
       // Without port 80 the authority would refuse, and then answer nothing more for a while.
       tls.ports()
@@ -106,6 +107,7 @@ public final class FrontendMain {
           }
           address.ifPresent(ServiceAddress::close);
           drain(frontend);
+          tenth.close();
           zooKeeper.close();
         });
   }
@@ -145,7 +147,8 @@ public final class FrontendMain {
       Host host,
       Map<Integer, InetSocketAddress> stores,
       Settings settings,
-      Tls tls)
+      Tls tls,
+      ClipConverter converter)
       throws StartFailure {
     if (!settings.webProxies().isEmpty()
         && settings.webAddress().isEmpty()
@@ -167,7 +170,7 @@ public final class FrontendMain {
           new HostFiles(
               new PictureFolder(process.folder().pictures()),
               process.folder().uploads(),
-              converter(process)),
+              converter),
           operatorKey(process.folder(), host.at(settings.frontendPort())),
           tls,
           new HostView(
@@ -183,13 +186,14 @@ public final class FrontendMain {
     }
   }
 
-  private static ClipConverter converter(HostProcess process) {
+  private static ClipConverter converter(HostProcess process, TenthProcess tenth) {
     return FfmpegConverter.start(
         process.config().settings().clips(),
         new DiskReserve(process.config().settings().diskReserveBytes()),
         process.script("sandbox.sh"),
         System.getenv().getOrDefault("PATH", "/usr/bin"),
-        new TenthProcess(process.arguments(), new ZooKeeperLock(process.config())));
+        process.folder().uploads(),
+        tenth);
   }
 
   private static Tls tls(

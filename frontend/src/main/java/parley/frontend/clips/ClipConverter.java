@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Turns an uploaded video or sound file into one that plays everywhere and has no metadata. One
@@ -15,14 +17,15 @@ public interface ClipConverter {
    *
    * @param original stays the caller's, who deletes it
    * @param output where to write the MP4 file. The caller deletes it, also after a failure
-   * @param onStart runs when this job has got its turn in the cluster
+   * @param onAccepted runs when this job has got its turn in the cluster, and a probe has found no
+   *     fault in the file. A repeated attempt runs it again
    * @param cancelled ends the job and its process when it completes
    */
   record Job(
       Path original,
       ClipFormat format,
       Path output,
-      Runnable onStart,
+      Runnable onAccepted,
       CompletionStage<?> cancelled) {}
 
   /**
@@ -39,18 +42,29 @@ public interface ClipConverter {
    */
   Optional<String> problem();
 
+  /** Throws an {@link ApiError} if there is a {@link #problem}. */
+  default void requireEnabled() {
+    Optional<String> problem = problem();
+    if (problem.isPresent()) {
+      throw new ApiError(
+          ErrorReason.CLIPS_DISABLED,
+          "this server accepts no videos or sound files: " + problem.get());
+    }
+  }
+
   /**
-   * Refuses a file whose structure shows that it is truncated or too long. Starts no process, and
-   * reads little, so the user learns of it without waiting in the queue. Any thread may call.
+   * Refuses a file whose structure shows that it is truncated, too long or too large. Starts no
+   * process, and reads little, so the user learns of it without waiting in the queue. Any thread
+   * may call.
    *
-   * @throws parley.frontend.error.ApiError with a reason {@code CLIP_*}
+   * @throws ApiError with a reason {@code CLIP_*}
    */
   default void inspect(Path original, ClipFormat format) throws IOException {}
 
   /**
    * Waits for this host's turn in the cluster, and converts a file. Blocks for up to minutes.
    *
-   * @throws parley.frontend.error.ApiError if the file is at fault, with a reason {@code CLIP_*}
+   * @throws ApiError if the file is at fault, with a reason {@code CLIP_*}
    * @throws java.util.concurrent.CancellationException if the job was cancelled
    * @throws IOException if this host is at fault
    */

@@ -2,38 +2,43 @@ package parley.frontend.clips;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.frontend.clips.ClipProbe.Track;
+import parley.frontend.clips.ClipStructure.Crop;
 
 /**
- * Decides what a stored clip is like, as ffmpeg's options. They mean the same in ffmpeg 5.1 to 7.1,
- * and none contains a space.
+ * Decides what a stored clip is like, as ffmpeg's options. They are for ffmpeg 5.1 to 7.1, and none
+ * contains a space.
  */
 final class ClipEncoding {
-  static final Set<String> VIDEO_CODECS = Set.of("h264", "hevc", "vp8", "vp9", "av1");
-  static final Set<String> SOUND_CODECS =
+  /** Only these are ever decoded. */
+  private static final Set<String> CODECS =
       Set.of(
-          "aac",
-          "mp3",
-          "opus",
-          "vorbis",
-          "flac",
-          "alac",
-          "pcm_u8",
-          "pcm_s16le",
-          "pcm_s16be",
-          "pcm_s24le",
-          "pcm_s32le",
-          "pcm_f32le",
-          "pcm_alaw",
-          "pcm_mulaw");
+          ("h264 hevc vp8 vp9 av1 aac mp3 opus vorbis flac alac amr_nb amr_wb adpcm_ima_wav"
+                  + " adpcm_ms pcm_u8 pcm_s8 pcm_s16le pcm_s16be pcm_s24le pcm_s24be pcm_s32le"
+                  + " pcm_s32be pcm_f32le pcm_f32be pcm_f64le pcm_f64be pcm_alaw pcm_mulaw")
+              .split(" "));
 
-  /** ffprobe also opens the decoders of cover art and subtitles, and fails if it may not. */
-  static final String DECODERS =
-      String.join(",", VIDEO_CODECS)
-          + ","
-          + String.join(",", SOUND_CODECS)
-          + ",libdav1d,mp3float,mjpeg,png,mov_text,webvtt";
+  /** The other codecs' decoders have the codec's name. */
+  private static final Map<String, String> DECODER_NAMES =
+      Map.of("av1", "libdav1d,av1", "mp3", "mp3float,mp3", "amr_nb", "amrnb", "amr_wb", "amrwb");
+
+  /**
+   * ffprobe opens a decoder for every track, and fails if it may not. So it may also open those of
+   * cover art, surround sound and subtitles, which never get a frame.
+   */
+  static final String OPENED_DECODERS =
+      decoders(CODECS.stream())
+          + ",mjpeg,png,bmp,gif,tiff,webp,ac3,eac3,dca,truehd,mp2"
+          + ",mov_text,webvtt,text,srt,subrip,ssa,ass,cc_dec,dvdsub,dvbsub,pgssub";
+
+  /** Generates the sample of the trial, which is re-encoded because it has no color tags. */
+  static final String SAMPLE =
+      "-filter_complex testsrc2=s=64x64:d=0.2;sine=d=0.2 -c:v libx264 -threads 1 -f mp4";
 
   /** More threads shorten the wait little, and need more memory. */
   static final String THREADS = "-threads 2";
@@ -68,6 +73,10 @@ final class ClipEncoding {
   private static final String TONE_CURVE =
       "'st(0,5*pow(val/maxval,2.4));maxval*pow(if(lt(ld(0),0.5),ld(0),1-0.25/ld(0)),1/2.4)'";
 
+  /** Any other tag counts as none. Some phones write a reserved one on ordinary video. */
+  private static final Set<String> SCALABLE_COLOR_SPACES =
+      Set.of("unknown", "gbr", "bt709", "fcc", "bt470bg", "smpte170m", "smpte240m", "bt2020nc");
+
   private static final int SHORT_SIDE_MAX = 720;
   private static final int FRAME_RATE_MAX = 30;
   private static final int COPIED_BITS_PER_SECOND_MAX = 3_000_000;
@@ -77,7 +86,36 @@ final class ClipEncoding {
   /** With the index, the first frame then lies within the first megabyte. */
   private static final int FRAME_BYTES_MAX = 500_000;
 
+  /** H.264 pads its frames to whole blocks. */
+  private static final int BLOCK_PIXELS = 16;
+
   private ClipEncoding() {}
+
+  static boolean decodes(Track track) {
+    return CODECS.contains(track.text("codec_name"));
+  }
+
+  /** Returns the allowed decoders of some codecs, separated by commas. */
+  static String decoders(Stream<String> codecs) {
+    return codecs
+        .filter(CODECS::contains)
+        .map(codec -> DECODER_NAMES.getOrDefault(codec, codec))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns the name under which people know one of ffmpeg's codecs or decoders. */
+  static String displayName(String codec) {
+    return switch (codec) {
+      case "mpeg4" -> "MPEG-4 Part 2";
+      case "mpeg2video" -> "MPEG-2";
+      case "h263" -> "H.263";
+      case "mjpeg" -> "Motion JPEG";
+      case "prores" -> "ProRes";
+      case "ac3" -> "AC-3";
+      case "eac3" -> "E-AC-3";
+      default -> codec.replaceFirst("^lib", "").toUpperCase(Locale.ROOT);
+    };
+  }
 
   /** Returns a size that no output of this duration exceeds. */
   static long bytesMax(double seconds, boolean hasVideo) {
@@ -98,7 +136,7 @@ final class ClipEncoding {
 
   /** Returns whether a stream's header describes what {@link #video} would produce. */
   static boolean fits(Track track) {
-    Size size = Size.of(track);
+    Size size = Size.of(track, Optional.empty());
     return track.has("codec_name", "h264")
         && track.has("profile", "Constrained Baseline", "Main", "High")
         && track.number("level") <= 41
@@ -108,6 +146,7 @@ final class ClipEncoding {
         && track.has("color_transfer", "bt709")
         && track.has("color_primaries", "bt709")
         && track.rotation().isEmpty()
+        && !track.reportsCrop()
         && size.width == track.number("width")
         && size.height == track.number("height")
         && track.number("avg_frame_rate") <= FRAME_RATE_MAX + 0.5
@@ -136,29 +175,100 @@ final class ClipEncoding {
     return !packets.isEmpty();
   }
 
+  /**
+   * Returns whether a stream keeps its size, and has nothing but padding outside its visible area.
+   *
+   * @param keyFrames ffprobe's lines with the width and the height of each, before any cropping
+   */
+  static boolean showsWholeFrames(Track track, List<String> keyFrames) {
+    String size = padded(track.number("width")) + "," + padded(track.number("height")) + ",";
+    return !keyFrames.isEmpty()
+        && keyFrames.stream().allMatch(line -> line.isEmpty() || (line + ",").startsWith(size));
+  }
+
+  private static int padded(double pixels) {
+    return BLOCK_PIXELS * (int) Math.ceil(pixels / BLOCK_PIXELS);
+  }
+
+  /** Returns the options for the input of {@link #video}. */
+  static String decoding(Track track, Optional<Crop> crop) {
+    // Otherwise a decoder leaves up to 64 columns that were cropped on the left.
+    String options = "-flags:v +unaligned";
+    if (crop.isPresent() && track.reportsCrop()) {
+      options += " -apply_cropping codec";
+    }
+    if (track.probe().isFromFfmpeg7()
+        && !SCALABLE_COLOR_SPACES.contains(track.text("color_space"))) {
+      // The filters reject such a frame, so the tag must go before the decoder. 2 is "unspecified".
+      String filter = " -bsf:" + track.index() + " ";
+      options +=
+          " -colorspace:v 2"
+              + switch (track.text("codec_name")) {
+                case "h264", "hevc", "av1" ->
+                    filter + track.text("codec_name") + "_metadata=matrix_coefficients=2";
+                case "vp9" -> filter + "vp9_metadata=color_space=unknown";
+                default -> "";
+              };
+    }
+    return options;
+  }
+
   static String copy(Track track) {
     return "-map 0:" + track.index() + " -c:v copy" + PICTURES_ONLY;
   }
 
   /** ffmpeg turns the frames upright itself. A complex filter passes on no data of the stream. */
-  static String video(Track track) {
-    Size size = Size.of(track);
+  static String video(Track track, Optional<Crop> crop) {
+    Size size = Size.of(track, crop);
     double rate = track.number("avg_frame_rate");
     return String.format(
             Locale.ROOT,
-            "-filter_complex [0:%d]fps=%.3f,scale=%d:%d:%s,format=yuv420p,setsar=1,sidedata=delete,"
+            "-filter_complex [0:%d]%sfps=%.3f,%s%s:%s,format=yuv420p,pad=%d:%d:-1:-1,"
+                + "setsar=1,sidedata=delete,"
                 + "setparams=range=tv:colorspace=bt709:color_trc=bt709:color_primaries=bt709[v]"
                 + " -map [v] -c:v libx264 %s -preset veryfast -crf 24 -maxrate 2M -bufsize %d -g %d"
                 + " -color_range tv -colorspace bt709 -color_trc bt709 -color_primaries bt709",
             track.index(),
+            deinterlace(track),
             rate > 23 && rate < FRAME_RATE_MAX ? rate : FRAME_RATE_MAX,
+            crop.map(area -> crop(track, area)).orElse(""),
+            scale(size),
+            toBt709(track),
             size.width,
             size.height,
-            toBt709(track),
             THREADS,
             FRAME_BYTES_MAX * Byte.SIZE,
             2 * FRAME_RATE_MAX)
         + PICTURES_ONLY;
+  }
+
+  private static String deinterlace(Track track) {
+    if (!track.has("field_order", "tt", "bb", "tb", "bt")) {
+      return "";
+    }
+    // After a quarter turn, the fields are columns.
+    return track.isSideways() ? "transpose,yadif,transpose," : "yadif,";
+  }
+
+  /** The container describes the stored frames, but the filter gets upright ones. */
+  private static String crop(Track track, Crop area) {
+    return String.format(
+        Locale.ROOT,
+        "crop='min(iw,%.0f)':'min(ih,%.0f)':(iw-ow)/2%+.1f:(ih-oh)/2%+.1f:exact=1,",
+        track.isSideways() ? area.height() : area.width(),
+        track.isSideways() ? area.width() : area.height(),
+        area.right() * track.matrix(0, 0) + area.down() * track.matrix(1, 0),
+        area.right() * track.matrix(0, 1) + area.down() * track.matrix(1, 1));
+  }
+
+  /** Frames of the first one's shape fill the output. Others fit into it, as when a phone turns. */
+  private static String scale(Size size) {
+    return String.format(
+        Locale.ROOT,
+        "scale='2*max(1,round(%1$d/2*min(1,a/%3$.9f)))':'2*max(1,round(%2$d/2*min(1,%3$.9f/a)))'",
+        size.width,
+        size.height,
+        size.inputShape);
   }
 
   /** Returns the last options of the scaling filter, and any filters after it. */
@@ -187,21 +297,33 @@ final class ClipEncoding {
         : scaled;
   }
 
-  /** The upright size of the output, in square pixels. */
-  private record Size(int width, int height) {
-    static Size of(Track track) {
-      double aspect = track.number("sample_aspect_ratio");
-      double width = track.number("width") * (aspect > 0 ? aspect : 1);
+  /**
+   * The upright size of the output, in square pixels.
+   *
+   * @param inputShape the columns of the upright, cropped input, divided by its rows
+   */
+  private record Size(int width, int height, double inputShape) {
+    static Size of(Track track, Optional<Crop> crop) {
+      double columns = track.number("width");
       double height = track.number("height");
+      double aspect = track.number("sample_aspect_ratio");
+      if (crop.isPresent()) {
+        double displayed = aspect * columns / height;
+        columns = Math.min(columns, Math.rint(crop.get().width()));
+        height = Math.min(height, Math.rint(crop.get().height()));
+        // ffmpeg may take the size of the visible area for a request to squeeze the whole frame.
+        aspect = Math.abs(displayed * height / columns - 1) < 0.01 ? 1 : aspect;
+      }
+      double width = columns * (aspect > 0 ? aspect : 1);
       double scale =
           Math.min(
               1,
               Math.min(
                   LONG_SIDE_MAX / Math.max(width, height),
                   SHORT_SIDE_MAX / Math.min(width, height)));
-      return Math.abs(Math.round(track.rotation().orElse(0.0))) % 180 == 90
-          ? new Size(even(height * scale), even(width * scale))
-          : new Size(even(width * scale), even(height * scale));
+      return track.isSideways()
+          ? new Size(even(height * scale), even(width * scale), height / columns)
+          : new Size(even(width * scale), even(height * scale), columns / height);
     }
 
     private static int even(double pixels) {

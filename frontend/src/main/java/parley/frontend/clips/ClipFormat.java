@@ -12,11 +12,15 @@ import java.util.stream.Stream;
  * converter may use no other demuxer.
  */
 public enum ClipFormat {
-  /** Also MOV and M4A. HEIC and AVIF pictures have the same container. */
+  /** Also MOV, M4A and 3GP. HEIC and AVIF pictures have the same container. */
   MP4("mov", ".{4}(ftyp(?!he|mif|msf|avi)|moov|mdat|wide|free)"),
   WEBM("matroska", "\\x1a\\x45\\xdf\\xa3"),
   OGG("ogg", "OggS"),
   WAV("wav", "RIFF.{4}WAVE"),
+  AAC("aac", "\\xff[\\xf0\\xf1\\xf8\\xf9]"),
+  AMR("amr", "#!AMR(-WB)?\\n"),
+  FLAC("flac", "fLaC"),
+  /** An ID3 tag can also precede AAC or FLAC, which {@link ClipStructure} finds out. */
   MP3("mp3", "ID3|\\xff[\\xe2\\xe3\\xf2\\xf3\\xfa\\xfb]");
 
   /** {@link #of} needs so many bytes. */
@@ -29,7 +33,7 @@ public enum ClipFormat {
   public static final int FRAMES_PER_SECOND_MAX = 120;
 
   /** The formats as part of a sentence. */
-  public static final String NAMES = "MP4, MOV, WebM, M4A, MP3, Ogg or WAV";
+  public static final String NAMES = "MP4, MOV, WebM, M4A, MP3, AAC, AMR, FLAC, Ogg or WAV";
 
   /** The media types under which apps know these formats. */
   public static final List<String> MEDIA_TYPES =
@@ -42,6 +46,12 @@ public enum ClipFormat {
           "audio/x-m4a",
           "audio/mpeg",
           "audio/mp3",
+          "audio/aac",
+          "audio/amr",
+          "audio/amr-wb",
+          "audio/3gpp",
+          "audio/flac",
+          "audio/x-flac",
           "audio/ogg",
           "audio/webm",
           "audio/wav",

@@ -69,6 +69,7 @@ public final class ConversionQueue {
     private final String user;
     private final Spool.Entry files = spool.create();
     private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+    private final CompletableFuture<Optional<ApiError>> refusal = new CompletableFuture<>();
     private volatile boolean isConverting;
 
     // Both are null until the upload is complete.
@@ -90,18 +91,34 @@ public final class ConversionQueue {
       return files.inspect(writer.converter(), found);
     }
 
-    /** Queues the inspected original of a clip that is in the log. */
-    public void enqueue(Picture added) {
+    /**
+     * Queues the inspected original of a clip that is in the log.
+     *
+     * @return completes with the probe's refusal, or with none. If other clips go first, it has
+     *     none at once
+     */
+    public CompletionStage<Optional<ApiError>> enqueue(Picture added) {
       pending = added;
       waiting.add(this);
       startNext();
+      if (waiting.contains(this)) {
+        refusal.complete(Optional.empty());
+      }
+      return refusal;
     }
 
-    /** Deletes the original, unless it is queued. */
+    /** Deletes the original, and ends its conversion if that has begun. */
     public void abandon() {
       if (pending == null) {
         free();
+      } else {
+        cancel(this);
       }
+    }
+
+    private void accept() {
+      isConverting = true;
+      refusal.complete(Optional.empty());
     }
 
     private void free() {
@@ -111,6 +128,7 @@ public final class ConversionQueue {
     }
 
     private void fail(ApiError why) {
+      refusal.complete(Optional.of(why));
       failures.add(Map.entry(ticket(pending), why));
     }
   }
@@ -141,12 +159,7 @@ public final class ConversionQueue {
    * @throws ApiError if this host converts nothing, or if the user or the host has no place left
    */
   public Place admit(String user) {
-    Optional<String> problem = writer.converter().problem();
-    if (problem.isPresent()) {
-      throw new ApiError(
-          ErrorReason.CLIPS_DISABLED,
-          "this server accepts no videos or sound files: " + problem.get());
-    }
+    writer.converter().requireEnabled();
     if (places.stream().filter(place -> place.user.equals(user)).count() >= PER_USER_MAX) {
       throw new ApiError(
           ErrorReason.TOO_MANY_CONVERSIONS,
@@ -224,7 +237,7 @@ public final class ConversionQueue {
                   place.files.original(),
                   place.format,
                   place.files.output(),
-                  () -> place.isConverting = true,
+                  place::accept,
                   place.cancelled);
           thread.execute(
               () -> {

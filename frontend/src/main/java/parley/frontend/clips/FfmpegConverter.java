@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,12 +24,16 @@ import parley.coordinator.supervision.HelperProcess.Outcome;
 import parley.coordinator.supervision.HelperProcess.Result;
 import parley.coordinator.supervision.TenthProcess;
 import parley.frontend.clips.ClipProbe.Track;
+import parley.frontend.clips.ClipStructure.Crop;
 import parley.frontend.error.ApiError;
 import parley.proto.v1.ErrorReason;
 
 /**
  * Converts clips with ffprobe and ffmpeg, which run one after the other as the cluster's {@link
  * TenthProcess}, each in a {@link Sandbox}. {@link ClipEncoding} chooses their options.
+ *
+ * <p>A <i>trial</i> converts a generated sample, once the host serves, or earlier if a conversion
+ * fails through the host's fault. Only a trial turns clips or the sandbox off, so no upload can.
  */
 public final class FfmpegConverter implements ClipConverter {
   private static final Logger LOG = LoggerFactory.getLogger(FfmpegConverter.class);
@@ -40,6 +45,18 @@ public final class FfmpegConverter implements ClipConverter {
   private static final int CLAIMS_MAX = 60;
 
   private static final int RETRY_MS = 2_000;
+  private static final int TRIAL_POLL_MS = 5_000;
+
+  /** The cause of a failed trial may pass, as a full disk does. */
+  private static final int TRIAL_REPEAT_MS = 600_000;
+
+  private static final String FFMPEG =
+      "ffmpeg -v error -nostdin -y -filter_threads 1 -filter_complex_threads 1";
+
+  /**
+   * With an empty stream specifier, a list applies only to the decoders that ffprobe opens last.
+   */
+  private static final String FFPROBE_OPENS = "-codec_whitelist: " + ClipEncoding.OPENED_DECODERS;
 
   /** A recording that a phone stops at the limit is slightly longer. */
   private static final double SLACK_SECONDS = 0.5;
@@ -70,32 +87,55 @@ public final class FfmpegConverter implements ClipConverter {
   /** ffmpeg reports these, but succeeds. */
   private static final Pattern TRUNCATED = Pattern.compile("ended prematurely|partial file");
 
+  private static final Pattern NOT_OPENED =
+      Pattern.compile("Codec \\((\\w+)\\) not on whitelist.*\n.*Could not open codec");
+
   private final ClipSettings settings;
   private final DiskReserve reserve;
+  private final Path script;
   private final Path programs;
+  private final Path trialFolder;
   private final TenthProcess tenth;
-  private final CompletableFuture<Optional<Sandbox>> sandbox;
+  private volatile Verdict verdict = Verdict.UNTRIED;
+
+  /** The result of the last trial. */
+  private enum Verdict {
+    UNTRIED,
+    CONFINED,
+    UNCONFINED,
+    FAILED
+  }
 
   private FfmpegConverter(
-      ClipSettings settings, DiskReserve reserve, Path script, Path programs, TenthProcess tenth) {
+      ClipSettings settings,
+      DiskReserve reserve,
+      Path script,
+      Path programs,
+      Path uploads,
+      TenthProcess tenth) {
     this.settings = settings;
     this.reserve = reserve;
+    this.script = script;
     this.programs = programs;
+    this.trialFolder = uploads.resolve(Spool.TRIAL);
     this.tenth = tenth;
-    sandbox =
-        CompletableFuture.supplyAsync(
-            () -> chooseSandbox(script, settings.mode()),
-            trial -> new Thread(trial, "sandbox-trial").start());
   }
 
   /**
-   * Returns this host's converter at once, and tries the sandbox in the background.
+   * Returns this host's converter at once. Its trial runs in the background.
    *
    * @param script {@code sandbox.sh}
    * @param path the folders that may contain ffmpeg, as in {@code PATH}
+   * @param uploads the folder of the {@link Spool}
+   * @param tenth ends the trial when the caller closes it
    */
   public static ClipConverter start(
-      ClipSettings settings, DiskReserve reserve, Path script, String path, TenthProcess tenth) {
+      ClipSettings settings,
+      DiskReserve reserve,
+      Path script,
+      String path,
+      Path uploads,
+      TenthProcess tenth) {
     if (settings.mode() == ClipSettings.Mode.NO) {
       return ClipConverter.off("its operator has set clips=no");
     }
@@ -111,29 +151,80 @@ public final class FfmpegConverter implements ClipConverter {
       LOG.info("This host accepts no videos or sound files: {}.", problem);
       return ClipConverter.off(problem);
     }
-    return new FfmpegConverter(settings, reserve, script, programs.get(), tenth);
+    var converter = new FfmpegConverter(settings, reserve, script, programs.get(), uploads, tenth);
+    tenth.start("clip-trial", converter::repeatTrial);
+    return converter;
   }
 
-  private static Optional<Sandbox> chooseSandbox(Path script, ClipSettings.Mode mode) {
-    Sandbox confined = new Sandbox(script, true);
-    Optional<String> problem = confined.problem();
-    if (problem.isEmpty()) {
-      return Optional.of(confined);
-    } else if (mode == ClipSettings.Mode.UNCONFINED) {
-      LOG.warn("ffmpeg runs without a sandbox, as clips=unconfined allows: {}", problem.get());
-      return Optional.of(new Sandbox(script, false));
+  private boolean hasPassed() {
+    Verdict last = verdict;
+    return last == Verdict.CONFINED || last == Verdict.UNCONFINED;
+  }
+
+  private void repeatTrial() throws InterruptedException {
+    while (!hasPassed()) {
+      tenth.pause(verdict == Verdict.FAILED ? TRIAL_REPEAT_MS : TRIAL_POLL_MS);
+      try {
+        tenth.tryRun(Claim.YIELDING, this::runTrial);
+      } catch (IOException e) {
+        LOG.debug("The trial of ffmpeg is postponed: {}", e.toString());
+      }
     }
-    LOG.warn(
-        "This host accepts no videos or sound files, because ffmpeg cannot be confined ({}). Allow"
-            + " user namespaces, or set clips=unconfined; see design/operators/security.md.",
-        problem.get());
-    return Optional.empty();
+  }
+
+  /** Synchronized, because a thread that has lost the cluster's lock may still be cleaning up. */
+  private synchronized void runTrial(HelperProcess helper) throws Killed, InterruptedException {
+    if (hasPassed()) {
+      return;
+    }
+    Optional<String> failure = convertSample(helper, true);
+    if (failure.isEmpty()) {
+      verdict = Verdict.CONFINED;
+      LOG.info("ffmpeg has converted a sample in its sandbox.");
+    } else if (settings.mode() == ClipSettings.Mode.UNCONFINED
+        && convertSample(helper, false).isEmpty()) {
+      verdict = Verdict.UNCONFINED;
+      LOG.warn("ffmpeg runs without a sandbox, as clips=unconfined allows: {}", failure.get());
+    } else if (verdict != Verdict.FAILED) {
+      verdict = Verdict.FAILED;
+      LOG.warn(
+          "This host accepts no videos or sound files, because ffmpeg cannot convert a sample in"
+              + " its sandbox ({}). See 'The converter' in design/operators/security.md.",
+          failure.get());
+    }
+  }
+
+  /** Returns why the conversion has failed; empty if it has succeeded. */
+  private Optional<String> convertSample(HelperProcess helper, boolean confines)
+      throws Killed, InterruptedException {
+    Job job =
+        new Job(
+            trialFolder.resolve("original"),
+            ClipFormat.MP4,
+            trialFolder.resolve("output"),
+            () -> {},
+            helper.cancelled());
+    // The sample is tiny, and a disk that is nearly full says nothing about ffmpeg.
+    Conversion sample = new Conversion(job, new DiskReserve(1), helper, confines);
+    try {
+      Files.createDirectories(trialFolder);
+      sample.generateOriginal();
+      sample.run();
+      return Optional.empty();
+    } catch (Killed e) {
+      throw e;
+    } catch (IOException | ApiError e) {
+      return Optional.of(sample.failure.orElseGet(e::toString));
+    } finally {
+      Spool.deleteTree(trialFolder);
+    }
   }
 
   @Override
   public Optional<String> problem() {
-    return sandbox.isDone() && sandbox.join().isEmpty()
-        ? Optional.of("ffmpeg cannot be confined; the frontend's log tells its operator why")
+    return verdict == Verdict.FAILED
+        ? Optional.of(
+            "ffmpeg fails or cannot be confined; the frontend's log tells its operator why")
         : Optional.empty();
   }
 
@@ -144,32 +235,56 @@ public final class FfmpegConverter implements ClipConverter {
       throw damaged();
     }
     requireShort(found.seconds(), found.hasVideo());
+    if (found.videos().stream().anyMatch(video -> video.pixels() > ClipFormat.PIXELS_MAX)) {
+      throw tooComplex();
+    }
   }
 
   @Override
   public Converted convert(Job job) throws IOException, InterruptedException {
-    Sandbox chosen = sandbox.join().orElseThrow(() -> new IOException(problem().orElseThrow()));
-    Conversion conversion = new Conversion(job, chosen);
-    for (int claims = 0; claims < CLAIMS_MAX && conversion.starts < STARTS_MAX; claims++) {
+    AtomicReference<Converted> converted = new AtomicReference<>();
+    int kills = 0;
+    for (int claims = 0; claims < CLAIMS_MAX && kills < STARTS_MAX; claims++) {
       if (claims > 0) {
         tenth.pause(RETRY_MS);
       }
       try {
-        if (tenth.run(Claim.INTERRUPTING, job.cancelled(), conversion)) {
-          return conversion.converted;
+        if (tenth.run(
+            Claim.INTERRUPTING, job.cancelled(), helper -> converted.set(attempt(job, helper)))) {
+          return converted.get();
         }
       } catch (Killed e) {
+        kills++;
         LOG.info("The converter was killed, or found the data folder locked");
       } finally {
-        Files.deleteIfExists(conversion.scratch);
+        Files.deleteIfExists(scratch(job));
       }
       if (job.cancelled().toCompletableFuture().isDone()) {
         throw new CancellationException();
       }
     }
     throw new IOException(
-        "the converter was killed %d times, or ZooKeeper does not answer"
-            .formatted(conversion.starts));
+        "the converter was killed %d times, or ZooKeeper does not answer".formatted(kills));
+  }
+
+  private Converted attempt(Job job, HelperProcess helper)
+      throws IOException, InterruptedException {
+    if (verdict == Verdict.UNTRIED) {
+      try {
+        return new Conversion(job, reserve, helper, true).run();
+      } catch (Killed e) {
+        throw e;
+      } catch (IOException e) {
+        LOG.info("A conversion has failed before the trial of ffmpeg: {}", e.toString());
+        runTrial(helper);
+      }
+    }
+    requireEnabled();
+    return new Conversion(job, reserve, helper, verdict != Verdict.UNCONFINED).run();
+  }
+
+  private static Path scratch(Job job) {
+    return job.output().resolveSibling(job.output().getFileName() + ".scratch");
   }
 
   private int secondsMax(boolean hasVideo) {
@@ -193,7 +308,17 @@ public final class FfmpegConverter implements ClipConverter {
   private static ApiError unsupported() {
     return new ApiError(
         ErrorReason.CLIP_UNSUPPORTED,
-        "the file has no video or sound in a supported encoding; export it as MP4 with H.264");
+        "the file has no video or sound in a supported encoding; export it with H.264 or AAC");
+  }
+
+  private static ApiError unsupported(String codec) {
+    return codec.equals("unknown") || !codec.matches("\\w{1,24}")
+        ? unsupported()
+        : new ApiError(
+            ErrorReason.CLIP_UNSUPPORTED,
+            "Parley cannot read the encoding {encoding}; export the file with H.264 for video and"
+                + " AAC for sound",
+            ClipEncoding.displayName(codec));
   }
 
   private static ApiError tooComplex() {
@@ -202,107 +327,188 @@ public final class FfmpegConverter implements ClipConverter {
         "the file needs too much time or memory to convert; export it with a lower resolution");
   }
 
+  private static void requireUsableSize(Track video) {
+    double pixels = video.number("width") * video.number("height");
+    if (pixels > ClipFormat.PIXELS_MAX) {
+      throw tooComplex();
+    } else if (pixels < 1) {
+      throw damaged();
+    }
+  }
+
+  /** Returns the visible area of the used video track, if the container declares one. */
+  private static Optional<Crop> crop(ClipStructure.Summary structure, ClipProbe original) {
+    return original
+        .video()
+        .map(original.tracks("video").toList()::indexOf)
+        .flatMap(position -> structure.videos().stream().skip(position).findFirst())
+        .flatMap(ClipStructure.Video::crop);
+  }
+
+  /**
+   * Returns whether a result that is shorter than declared shows damage. A container's duration may
+   * include a long last frame, or samples that players skip. Its structure shows a truncation.
+   */
+  private static boolean promisesDuration(ClipFormat format, String errors) {
+    return switch (format) {
+      case MP3, FLAC, WAV -> true;
+      case WEBM, OGG -> errors.contains("[" + format.demuxer());
+      case MP4, AAC, AMR -> false;
+    };
+  }
+
+  /** A file, with the only demuxer and the only decoders that may read it. */
+  private record Input(Path file, ClipFormat format, String decoders) {}
+
   /** Ends an attempt that may succeed if it is repeated. */
   private static final class Killed extends IOException {}
 
-  /** The steps of one job. Each attempt repeats them all. */
-  private final class Conversion implements TenthProcess.Job {
+  /** The steps of one attempt at a job. */
+  private final class Conversion {
     private final Job job;
+    private final DiskReserve room;
+    private final HelperProcess helper;
     private final Sandbox box;
     private final Path scratch;
-    private int starts;
-    private HelperProcess helper;
-    private Converted converted;
 
-    Conversion(Job job, Sandbox box) {
+    /** The status and the messages of a program that has failed. */
+    private Optional<String> failure = Optional.empty();
+
+    Conversion(Job job, DiskReserve room, HelperProcess helper, boolean confines) {
       this.job = job;
-      this.box = box;
-      scratch = job.output().resolveSibling(job.output().getFileName() + ".scratch");
+      this.room = room;
+      this.helper = helper;
+      box = new Sandbox(script, confines);
+      scratch = scratch(job);
     }
 
-    @Override
-    public void run(HelperProcess turn) throws IOException, InterruptedException {
-      helper = turn;
-      if (starts++ == 0) {
-        job.onStart().run();
-      }
-      String warnings = probe(job.original(), job.format(), "-of flat", ClipProbe.ENTRIES);
-      ClipProbe original = ClipProbe.read(scratch);
+    void generateOriginal() throws IOException, InterruptedException {
+      Path noInput = Files.write(scratch, new byte[0]);
+      launch(
+          words(FFMPEG + " " + ClipEncoding.SAMPLE),
+          noInput,
+          job.original(),
+          CPU_SECONDS_MIN,
+          REPORT_BYTES_MAX);
+    }
+
+    Converted run() throws IOException, InterruptedException {
+      ClipStructure.Summary structure = ClipStructure.of(job.original(), job.format());
+      Input input = chooseDecoders(structure.format());
+      String warnings = probe(input, "-of flat", ClipProbe.ENTRIES);
+      ClipProbe original = ClipProbe.read(scratch, input.format());
       boolean hasVideo = original.video().isPresent();
       double declared = warnings.contains("Estimating duration") ? 0 : original.seconds();
       double secondsMin = declared - original.startSeconds();
       requireShort(secondsMin, hasVideo);
-      encode(original, declared);
+      original.video().ifPresent(FfmpegConverter::requireUsableSize);
+      if (declared == 0) {
+        requireNoLateFrame(input, original);
+      }
+      job.onAccepted().run();
+      String errors = encode(input, original, crop(structure, original), declared);
 
-      probe(job.output(), ClipFormat.MP4, "-of flat", ClipProbe.ENTRIES);
-      ClipProbe result = ClipProbe.read(scratch);
+      Input output = new Input(job.output(), ClipFormat.MP4, "h264,aac");
+      probe(output, "-of flat", ClipProbe.ENTRIES);
+      ClipProbe result = ClipProbe.read(scratch, output.format());
       double seconds = result.seconds();
       requireShort(seconds, hasVideo);
-      // MP4's structure shows a truncation, and its last frame may declare any duration.
-      boolean isShorter = job.format() != ClipFormat.MP4 && seconds < secondsMin - SLACK_SECONDS;
-      if (isShorter || seconds < 0.001 || result.video().isPresent() != hasVideo) {
+      boolean isCut =
+          seconds < secondsMin - SLACK_SECONDS && promisesDuration(input.format(), errors);
+      if (isCut
+          || TRUNCATED.matcher(errors).find()
+          || seconds < 0.001
+          || result.video().isPresent() != hasVideo) {
         throw damaged();
       }
       int width = side(result, "width", ClipEncoding.WAVEFORM_WIDTH);
       int height = side(result, "height", ClipEncoding.WAVEFORM_HEIGHT);
-      converted = new Converted(poster(hasVideo), width, height, (int) (seconds * 1000), !hasVideo);
+      return new Converted(
+          poster(output, hasVideo), width, height, (int) (seconds * 1000), !hasVideo);
     }
 
-    private void encode(ClipProbe original, double declared)
+    /** Lists the tracks without decoding any, and allows only the decoders of the used ones. */
+    private Input chooseDecoders(ClipFormat format) throws IOException, InterruptedException {
+      probe(new Input(job.original(), format, "none"), "-of flat", ClipProbe.ENTRIES);
+      List<Track> used = ClipProbe.read(scratch, format).used().toList();
+      if (used.isEmpty()) {
+        throw unsupported();
+      }
+      for (Track track : used) {
+        if (!ClipEncoding.decodes(track)) {
+          throw unsupported(track.text("codec_name"));
+        }
+      }
+      Stream<String> codecs = used.stream().map(track -> track.text("codec_name"));
+      return new Input(job.original(), format, ClipEncoding.decoders(codecs));
+    }
+
+    /** Looks for a frame beyond the limit, which is much faster than to convert up to there. */
+    private void requireNoLateFrame(Input input, ClipProbe original)
         throws IOException, InterruptedException {
+      boolean hasVideo = original.video().isPresent();
+      int lateSeconds = secondsMax(hasVideo) + 1;
+      Track track = original.used().findFirst().orElseThrow(FfmpegConverter::damaged);
+      String options =
+          "-map 0:%s -c copy -copyinkf -ss %s -frames 1 -f framecrc"
+              .formatted(track.index(), lateSeconds);
+      execute(FFMPEG, input, options, scratch, CPU_SECONDS_MIN, REPORT_BYTES_MAX);
+      if (report().stream().anyMatch(line -> line.startsWith("0,"))) {
+        requireShort(lateSeconds, hasVideo);
+      }
+    }
+
+    /** Writes the output, and returns the errors that ffmpeg has tolerated. */
+    private String encode(Input input, ClipProbe original, Optional<Crop> crop, double declared)
+        throws IOException, InterruptedException {
+      String program = FFMPEG;
       List<String> options = new ArrayList<>();
       boolean hasVideo = original.video().isPresent();
       if (hasVideo) {
-        options.add(videoOptions(original.video().get()));
+        Track video = original.video().get();
+        if (crop.isEmpty() && canCopy(input, video)) {
+          options.add(ClipEncoding.copy(video));
+        } else {
+          program += " " + ClipEncoding.decoding(video, crop);
+          options.add(ClipEncoding.video(video, crop));
+        }
       }
-      Optional<Track> sound = original.sound();
-      if (sound.isPresent()
-          ? !ClipEncoding.SOUND_CODECS.contains(sound.get().text("codec_name"))
-          : !hasVideo) {
-        throw unsupported();
-      }
-      sound.map(ClipEncoding::sound).ifPresent(options::add);
-      // Going beyond the limit reveals an overlong file that declares no duration, or a wrong one.
+      original.sound().map(ClipEncoding::sound).ifPresent(options::add);
+      // Going beyond the limit reveals an overlong file that declares a wrong duration.
       int cutSeconds = secondsMax(hasVideo) + 1;
       options.add("-t " + cutSeconds + " -max_error_rate 0.1 " + ClipEncoding.CONTAINER);
       double seconds = declared > 0 ? Math.min(declared, cutSeconds) : cutSeconds;
       long bytes = ClipEncoding.bytesMax(seconds, hasVideo);
-      Optional<String> refusal = reserve.refusal(job.output(), bytes);
+      Optional<String> refusal = room.refusal(job.output(), bytes);
       if (refusal.isPresent()) {
         throw new ApiError(
             ErrorReason.DISK_FULL, "the file can't be converted: this host has " + refusal.get());
       }
       long cpuSeconds = ((long) seconds) * (hasVideo ? CPU_SECONDS_PER_VIDEO_SECOND : 1);
-      String errors =
-          execute(
-              "ffmpeg -v error -nostdin -y -filter_complex_threads 1",
-              job.original(),
-              job.format(),
-              String.join(" ", options),
-              job.output(),
-              CPU_SECONDS_MIN + cpuSeconds,
-              bytes);
-      if (TRUNCATED.matcher(errors).find()) {
-        throw damaged();
-      }
+      return execute(
+          program,
+          input,
+          String.join(" ", options),
+          job.output(),
+          CPU_SECONDS_MIN + cpuSeconds,
+          bytes);
     }
 
-    private String videoOptions(Track video) throws IOException, InterruptedException {
-      double pixels = video.number("width") * video.number("height");
-      if (!ClipEncoding.VIDEO_CODECS.contains(video.text("codec_name"))) {
-        throw unsupported();
-      } else if (pixels > ClipFormat.PIXELS_MAX) {
-        throw tooComplex();
-      } else if (pixels < 1) {
-        throw damaged();
-      } else if (ClipEncoding.fits(video)) {
-        String options = "-of csv=p=0 -select_streams " + video.index();
-        probe(job.original(), job.format(), options, "packet=size,flags");
-        if (ClipEncoding.fits(Files.readAllLines(scratch, StandardCharsets.ISO_8859_1))) {
-          return ClipEncoding.copy(video);
-        }
+    private boolean canCopy(Input input, Track video) throws IOException, InterruptedException {
+      if (!ClipEncoding.fits(video)) {
+        return false;
       }
-      return ClipEncoding.video(video);
+      String options = "-of csv=p=0 -select_streams " + video.index();
+      probe(input, options, "packet=size,flags");
+      if (!ClipEncoding.fits(report())) {
+        return false;
+      }
+      probe(input, options + " -skip_frame nokey -flags2 +ignorecrop", "frame=width,height");
+      return ClipEncoding.showsWholeFrames(video, report());
+    }
+
+    private List<String> report() throws IOException {
+      return Files.readAllLines(scratch, StandardCharsets.ISO_8859_1);
     }
 
     private int side(ClipProbe result, String entry, int ofWaveform) {
@@ -313,11 +519,10 @@ public final class FfmpegConverter implements ClipConverter {
       return pixels;
     }
 
-    private byte[] poster(boolean hasVideo) throws IOException, InterruptedException {
+    private byte[] poster(Input clip, boolean hasVideo) throws IOException, InterruptedException {
       execute(
-          "ffmpeg -v error -nostdin -y -filter_threads 1 -filter_complex_threads 1",
-          job.output(),
-          ClipFormat.MP4,
+          FFMPEG,
+          clip,
           ClipEncoding.THREADS + " " + (hasVideo ? ClipEncoding.POSTER : ClipEncoding.WAVEFORM),
           scratch,
           4 * CPU_SECONDS_MIN,
@@ -329,13 +534,12 @@ public final class FfmpegConverter implements ClipConverter {
     }
 
     /** Writes a report to the scratch file, and returns ffprobe's warnings. */
-    private String probe(Path file, ClipFormat format, String options, String entries)
+    private String probe(Input input, String options, String entries)
         throws IOException, InterruptedException {
       return execute(
           "ffprobe -v warning",
-          file,
-          format,
-          options + " -show_entries " + entries + " -o",
+          input,
+          FFPROBE_OPENS + " " + options + " -show_entries " + entries + " -o",
           scratch,
           CPU_SECONDS_MIN,
           REPORT_BYTES_MAX);
@@ -343,27 +547,27 @@ public final class FfmpegConverter implements ClipConverter {
 
     /** Runs a program to its successful end, and returns its last messages. */
     private String execute(
-        String program,
-        Path input,
-        ClipFormat format,
-        String options,
-        Path output,
-        long cpuSeconds,
-        long outputBytes)
+        String program, Input input, String options, Path output, long cpuSeconds, long outputBytes)
         throws IOException, InterruptedException {
       List<String> command = words(program);
-      command.set(0, programs.resolve(command.get(0)).toString());
       command.addAll(
           words(
-              "-protocol_whitelist file -codec_whitelist %s -max_pixels %s -max_streams %s %s -f %s"
+              "-protocol_whitelist file -codec_whitelist %s -max_pixels:V %s -max_streams %s %s -f %s"
                   .formatted(
-                      ClipEncoding.DECODERS,
+                      input.decoders(),
                       ClipFormat.PIXELS_MAX,
                       ClipProbe.STREAMS_MAX,
                       ClipEncoding.THREADS,
-                      format.demuxer())));
-      command.addAll(List.of("-i", "file:" + input.toAbsolutePath()));
+                      input.format().demuxer())));
+      command.addAll(List.of("-i", "file:" + input.file().toAbsolutePath()));
       command.addAll(words(options));
+      return launch(command, input.file(), output, cpuSeconds, outputBytes);
+    }
+
+    private String launch(
+        List<String> command, Path input, Path output, long cpuSeconds, long outputBytes)
+        throws IOException, InterruptedException {
+      command.set(0, programs.resolve(command.get(0)).toString());
       command.add("file:" + output.toAbsolutePath());
       Files.write(output, new byte[0]);
       Result result =
@@ -375,20 +579,22 @@ public final class FfmpegConverter implements ClipConverter {
       } else if (result.outcome() == Outcome.POSTPONED) {
         throw new Killed();
       }
-      String failure =
+      String ending =
           "%s ended with status %d: %s"
               .formatted(command.get(0), result.status(), Printable.of(result.output()));
+      failure = Optional.of(ending);
       if (NOT_STARTED.contains(result.status()) || HOST_FAULT.matcher(result.output()).find()) {
-        throw new IOException(failure);
+        throw new IOException(ending);
       }
       // The messages can quote the file's metadata.
-      LOG.debug("{}", failure);
+      LOG.debug("{}", ending);
       if (result.outcome() == Outcome.TIMED_OUT
           || OVER_LIMIT.contains(result.status())
           || TOO_BIG.matcher(result.output()).find()) {
         throw tooComplex();
       }
-      throw result.output().contains("not on whitelist") ? unsupported() : damaged();
+      Matcher refused = NOT_OPENED.matcher(result.output());
+      throw refused.find() ? unsupported(refused.group(1)) : damaged();
     }
   }
 

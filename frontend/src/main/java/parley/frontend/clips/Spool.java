@@ -37,6 +37,9 @@ public final class Spool {
 
   private static final String PREFIX = "parley-clip-";
 
+  /** The name of the folder of the converter's trial. Uploads count from 1. */
+  static final String TRIAL = PREFIX + 0;
+
   private final Path folder;
   private final DiskReserve reserve;
   private final Executor thread;
@@ -147,7 +150,7 @@ public final class Spool {
         && Set.of("original", "output", "output.scratch").containsAll(List.of(files));
   }
 
-  private static void deleteTree(Path tree) {
+  static void deleteTree(Path tree) {
     try {
       if (Files.exists(tree)) {
         MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);

@@ -140,9 +140,14 @@ public final class ErrorTexts {
           Text.of("This picture is damaged or incomplete. Save it again, or choose another one.");
       case PICTURE_TOO_LARGE -> Text.of("This picture is too large. Choose a smaller one.");
       case CLIP_UNSUPPORTED ->
-          Text.of(
-              "Parley can’t read this kind of file. Choose a video in MP4, MOV or WebM, or sound in"
-                  + " M4A, MP3, Ogg or WAV.");
+          value.apply("encoding").isEmpty()
+              ? Text.of(
+                  "Parley can’t read this kind of file. Choose a video in MP4, MOV or WebM, or"
+                      + " sound in M4A, MP3, Ogg or WAV.")
+              : Text.of(
+                  "Parley can’t read the encoding {encoding}. Export the file with H.264 for video"
+                      + " and AAC for sound.",
+                  value.apply("encoding"));
       case CLIP_DAMAGED ->
           Text.of("This file is damaged or incomplete. Save it again, or choose another one.");
       case CLIP_TOO_LONG ->

@@ -148,7 +148,7 @@ export class Attachments {
 
   /** Lets the reader choose files. */
   choose() {
-    this.#files.accept = community.clipLimits ? 'image/*,video/*,audio/*,.m4a,.mp3,.wav' : 'image/*';
+    this.#files.accept = community.clipLimits ? 'image/*,video/*,audio/*,.m4a,.mp3,.wav,.aac,.amr,.flac' : 'image/*';
     this.#files.click();
   }
 

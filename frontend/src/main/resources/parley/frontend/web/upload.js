@@ -86,7 +86,8 @@ function givesTrueColours() {
 
 /** Returns whether a file is a video or a sound file. Not every system knows their types. */
 export const isClip = file =>
-  /^(video|audio)\//.test(file.type) || /\.(mp[34]|m4[av]|mov|webm|mkv|avi|wmv|mpe?g|3gp|og[ag]|opus|wav)$/i.test(file.name);
+  /^(video|audio)\//.test(file.type) ||
+  /\.(mp[34]|m4[av]|mov|webm|mkv|avi|wmv|mpe?g|3gp|og[ag]|opus|wav|aac|amr|flac)$/i.test(file.name);
 
 /**
  * Reads a file of any format that this browser can show.

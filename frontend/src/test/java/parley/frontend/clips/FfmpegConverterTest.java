@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -15,15 +15,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,20 +52,32 @@ class FfmpegConverterTest {
   private static final String BT709 =
       " -vf setparams=colorspace=bt709:color_trc=bt709:color_primaries=bt709 ";
 
+  /** A green area of 64 by 32 pixels at 16, 32 of a red frame, which could be stored as it is. */
+  private static final String FRAMED =
+      "-f lavfi -i color=lime:s=64x32:d=0.2,pad=96:64:16:32:red" + BT709;
+
   @TempDir private Path folder;
   private ClipSettings settings = new ClipSettings(Mode.UNCONFINED, 180, 600, 300);
   private DiskReserve reserve = new DiskReserve(1);
   private Path script = SCRIPT;
-  private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicInteger accepted = new AtomicInteger();
+  private final AtomicInteger turns = new AtomicInteger();
   private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
   private ClusterLock lock =
       (claim, lost, task) -> {
+        turns.incrementAndGet();
         task.run(lost);
         return true;
       };
 
+  @AutoClose private TenthProcess tenth;
+
   @BeforeEach
   void needsFfmpeg() {
+    tenth =
+        new TenthProcess(
+            new HostArguments(folder, 1, folder),
+            (claim, lost, task) -> lock.run(claim, lost, task));
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/ffmpeg")), "ffmpeg is not installed");
   }
 
@@ -86,11 +100,23 @@ class FfmpegConverterTest {
         .contains("codec_name=h264", "pix_fmt=yuv420p\n", "sample_aspect_ratio=1:1")
         .contains("color_space=bt709", "r_frame_rate=30/1", "codec_name=aac", "nb_streams=2");
     assertThat(text(output())).containsSubsequence("ftyp", "moov", "mdat");
-    assertThat(starts).hasValue(1);
+    assertThat(accepted).hasValue(1);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-f mp3", "-f ogg", "-c:a libopus -f ogg", "-f wav", "-f ipod"})
+  @ValueSource(
+      strings = {
+        "-f mp3",
+        "-f ogg",
+        "-c:a libopus -f ogg",
+        "-f wav",
+        "-f ipod",
+        "-f adts",
+        "-write_id3v2 1 -f adts",
+        "-f flac",
+        "-c:a pcm_s24be -f mov",
+        "-c:a adpcm_ima_wav -f wav"
+      })
   void soundBecomesM4aWithWaveform(String encoding) throws Exception {
     Converted clip = convert(generate(SOUND + "-metadata artist=Secret " + encoding));
 
@@ -109,12 +135,168 @@ class FfmpegConverterTest {
     assertThat(convert(original).durationMs()).isCloseTo(2_000, within(200));
   }
 
-  @Test
-  void coverArtIsNotVideo() throws Exception {
-    String cover = "-f lavfi -i color=s=64x64:r=1:d=1 -map 0 -map 1 -c:v mjpeg -f mp3";
+  @ParameterizedTest
+  @CsvSource({"AMR, 60, 31", "AMR-WB, 4, 17"})
+  void amrConverts(String signature, int mode, int frameBytes) throws Exception {
+    // Debian's ffmpeg cannot encode AMR. A frame lasts 20 ms.
+    String frame = Character.toString(mode) + "\0".repeat(frameBytes);
+    Path original =
+        Files.writeString(folder.resolve("note"), "#!" + signature + "\n" + frame.repeat(100));
+
+    assertThat(convert(original).durationMs()).isCloseTo(2_000, within(200));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mjpeg -f mp3",
+        "bmp -f mp3",
+        "png -s 3200x3200 -disposition:v attached_pic -f flac"
+      })
+  void coverArtIsNotVideo(String encoding) throws Exception {
+    String cover = "-f lavfi -i color=s=64x64:r=1:d=1 -map 0 -map 1 -c:v " + encoding;
 
     assertThat(convert(generate(SOUND + cover)).soundOnly()).isTrue();
     assertThat(describeOutput()).contains("nb_streams=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-c:a:1 ac3 -f mp4, 1",
+    "-disposition:a:0 0 -disposition:a:1 default -f mp4, 2",
+    "-disposition:a:0 0 -disposition:a:1 default -f matroska, 2",
+    "-c:a:0 eac3 -disposition:a default -f mp4, 2"
+  })
+  void publishesTheDefaultSoundAndIgnoresOtherTracks(String options, int channels)
+      throws Exception {
+    wrapSandbox("echo \"$@\" >>" + folder.resolve("commands"));
+
+    convert(generate(VIDEO + SOUND + "-map 0 -map 1 -map 1 -ac:a:1 2 " + options));
+
+    assertThat(describeOutput()).contains("nb_streams=2", "channels=" + channels);
+    assertThat(Files.readAllLines(folder.resolve("commands")))
+        .filteredOn(command -> command.contains("the original"))
+        .isNotEmpty()
+        .allMatch(command -> command.matches(".* -codec_whitelist (none|h264,(aac|vorbis)) .*"));
+  }
+
+  @Test
+  void disabledSoundIsNeitherPublishedNorTooLong() throws Exception {
+    settings = new ClipSettings(Mode.UNCONFINED, 2, 2, 300);
+    Path original = generate(VIDEO + "-f lavfi -i sine=d=4 -f mov");
+    patch(original, "tkhd", 7, "02");
+
+    assertThat(convert(original).soundOnly()).isFalse();
+    assertThat(describeOutput()).contains("nb_streams=1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-bsf:v h264_metadata=matrix_coefficients=3 -f mp4",
+        "-bsf:v h264_metadata=matrix_coefficients=8 -f mp4",
+        "-bsf:v h264_metadata=matrix_coefficients=3:colour_primaries=0:transfer_characteristics=3"
+            + " -f mp4",
+        "-c:v libx265 -x265-params log-level=none:pools=none -bsf:v"
+            + " hevc_metadata=matrix_coefficients=3 -f mp4"
+      })
+  void reservedAndRareColorTagsCountAsNone(String encoding) throws Exception {
+    Path original = generate("-f lavfi -i color=0x20c040:s=96x64:d=0.2 " + encoding);
+
+    assertColor(convert(original), new Color(0x20c040));
+  }
+
+  @Test
+  void storesNothingThatTheStreamCrops() throws Exception {
+    String crop = "-bsf:v h264_metadata=crop_top=32:crop_left=16:crop_right=16 -f mp4";
+
+    assertOnlyGreenIsStored(convert(generate(FRAMED + crop)), 64, 32);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 0, 1", "0, 1, -1, 0", "1, 0, 0, -1"})
+  void storesOnlyTheCleanApertureHoweverItIsTurned(int a, int b, int c, int d) throws Exception {
+    Path original = generate(FRAMED + "-f mp4");
+    patch(
+        original,
+        "tkhd",
+        44,
+        "%08x%08x%08x%08x%08x".formatted(a << 16, b << 16, 0, c << 16, d << 16));
+    ByteBuffer box = ByteBuffer.allocate(40).putInt(40).put("clap".getBytes(ISO_8859_1));
+    Stream.of(64, 32, 0, 16).forEach(pixels -> box.putInt(pixels).putInt(1));
+    String text = text(original);
+    int at = text.lastIndexOf("avcC") - 4;
+    String longer =
+        text.substring(0, at) + new String(box.array(), ISO_8859_1) + text.substring(at);
+    ByteBuffer file = ByteBuffer.wrap(longer.getBytes(ISO_8859_1));
+    Stream.of("moov", "trak", "mdia", "minf", "stbl", "stsd", "avc1")
+        .map(parent -> text.lastIndexOf(parent) - 4)
+        .forEach(size -> file.putInt(size, file.getInt(size) + box.capacity()));
+
+    Converted clip = convert(Files.write(original, file.array()));
+
+    assertOnlyGreenIsStored(clip, a == 0 ? 32 : 64, a == 0 ? 64 : 32);
+  }
+
+  @Test
+  void storesNothingThatWebmCrops() throws Exception {
+    Path original =
+        generate(
+            FRAMED
+                + "-c:v libvpx -colorspace bt709 -color_trc bt709 -color_primaries bt709"
+                + " -color_range tv -f webm");
+    // Margins at the top, left and right, and a void element, replace the element for colors.
+    String colors = "U\260";
+    int size = text(original).charAt(text(original).indexOf(colors) + 2);
+    String margins = "54bb8120" + "54cc8110" + "54dd8110" + "ec%02x".formatted(size - 11);
+    patch(original, colors + Character.toString(size), 0, margins);
+
+    assertOnlyGreenIsStored(convert(original), 64, 32);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"matroska", "mp4"})
+  void framesOfAnotherShapeArePadded(String format) throws Exception {
+    String recipe = "-f lavfi -i color=white:d=0.4:s=%s -bf 0" + BT709 + "-f h264";
+    byte[] wide = Files.readAllBytes(generate(recipe.formatted("64x32")));
+    byte[] tall = Files.readAllBytes(generate(recipe.formatted("32x64")));
+    Path both = Files.write(folder.resolve("both.h264"), Bytes.concat(wide, tall));
+
+    convert(generate("-fflags +genpts -r 25 -i " + both + " -c copy -f " + format));
+
+    assertThat(new Color(storedFrame(0).getRGB(0, 0)).getGreen()).isGreaterThan(200);
+    BufferedImage turned = storedFrame(0.6);
+    assertThat(new Color(turned.getRGB(20, 16)).getGreen()).isLessThan(50);
+    assertThat(new Color(turned.getRGB(32, 16)).getGreen()).isGreaterThan(200);
+  }
+
+  @Test
+  void interlacedVideoIsNotCombed() throws Exception {
+    convert(
+        generate(
+            "-f lavfi -i color=s=64x64:r=50:d=0.16,geq=16+30*N:128:128,tinterlace=interleave_top"
+                + " -flags +ildct+ilme -crf 5 -f mp4"));
+
+    BufferedImage frame = storedFrame(0.04);
+    assertThat(new Color(frame.getRGB(32, 32)).getGreen())
+        .isCloseTo(new Color(frame.getRGB(32, 33)).getGreen(), within(8));
+  }
+
+  @Test
+  void lastFrameMayLastLong() throws Exception {
+    Path original = generate("-f lavfi -i color=s=64x64:d=1 -c:v libvpx -f webm");
+    patch(original, "D\211\210", 3, Long.toHexString(Double.doubleToLongBits(4_900)));
+
+    assertThat(convert(original).durationMs()).isBetween(900, 5_000);
+  }
+
+  @Test
+  void opusMaySkipItsStart() throws Exception {
+    Path packets = Files.move(generate(SOUND + "-c:a libopus -f webm"), folder.resolve("packets"));
+    patch(packets, "OpusHead", 10, "ffff"); // In Ogg, this would break a checksum.
+
+    assertThat(convert(generate("-i " + packets + " -c copy -f ogg")).durationMs())
+        .isCloseTo(640, within(200));
   }
 
   @Test
@@ -202,7 +384,8 @@ class FfmpegConverterTest {
     SOUND + "-f wav, true",
     "-f lavfi -i anoisesrc=d=4 -f ogg, true",
     SOUND + "-f mp3, false",
-    VIDEO + "-c:v libvpx -f webm, false",
+    SOUND + "-f flac, false",
+    VIDEO + "-c:v libvpx -f webm, true",
     VIDEO + "-c:v libvpx -live 1 -f webm, false"
   })
   void truncatedFileFails(String recipe, boolean duringUpload) throws Exception {
@@ -210,17 +393,23 @@ class FfmpegConverterTest {
     Path cut = Files.write(folder.resolve("cut"), Arrays.copyOf(whole, whole.length * 6 / 10));
 
     assertFails(ErrorReason.CLIP_DAMAGED, () -> convert(cut));
-    assertThat(starts).hasValue(duringUpload ? 0 : 1);
+    assertThat(accepted).hasValue(duringUpload ? 0 : 1);
   }
 
   @ParameterizedTest
   @CsvSource({
     VIDEO + "-f mp4, 1, true",
-    VIDEO + "-c:v libvpx -live 1 -f webm, 1, false",
+    "-f lavfi -i color=s=64x64:d=3 -c:v libvpx -live 1 -f webm, 1, false",
     "-f lavfi -i sine=d=4 -f wav, 3, true",
-    "-f lavfi -i sine=d=4 -f mp3, 3, false"
+    "-f lavfi -i sine=d=4 -f mp3, 3, true",
+    "-f lavfi -i sine=d=4 -ar 8000 -ac 2 -f mp3, 3, true",
+    "-f lavfi -i sine=d=4 -f flac, 3, true",
+    "-f lavfi -i sine=d=4 -f ogg, 3, false",
+    "-f lavfi -i sine=d=5 -write_xing 0 -f mp3, 3, false",
+    "-f lavfi -i sine=d=5 -f adts, 3, false"
   })
-  void overlongFileFails(String recipe, String limit, boolean duringUpload) throws Exception {
+  void overlongFileFailsBeforeItsConversion(String recipe, String limit, boolean byHeaders)
+      throws Exception {
     settings = new ClipSettings(Mode.UNCONFINED, 1, 3, 300);
     Path original = generate(recipe);
 
@@ -231,20 +420,38 @@ class FfmpegConverterTest {
               assertThat(e.reason()).isEqualTo(ErrorReason.CLIP_TOO_LONG);
               assertThat(e.metadata()).containsEntry("limit", limit);
             });
-    assertThat(starts).hasValue(duringUpload ? 0 : 1);
+    assertThat(accepted).hasValue(0);
+    assertThat(turns).hasValue(byHeaders ? 0 : 1);
   }
 
   @ParameterizedTest
   @CsvSource({
-    VIDEO + "-c:v mpeg4 -f mp4, CLIP_UNSUPPORTED",
-    VIDEO + "-c:v mjpeg -f mov, CLIP_UNSUPPORTED",
-    SOUND + "-c:a ac3 -f mp4, CLIP_UNSUPPORTED",
-    "-f lavfi -i color=s=4096x2400:r=1:d=1 -preset ultrafast -f mp4, CLIP_TOO_COMPLEX"
+    VIDEO + "-c:v mpeg4 -f mov, MPEG-4 Part 2",
+    VIDEO + "-c:v mjpeg -f mov, Motion JPEG",
+    VIDEO + SOUND + "-c:a ac3 -f mp4, AC-3"
   })
-  void refusesOtherCodecsAndTooManyPixels(String recipe, ErrorReason reason) throws Exception {
+  void refusalNamesTheEncoding(String recipe, String encoding) throws Exception {
     Path original = generate(recipe);
 
-    assertFails(reason, () -> convert(original));
+    assertThatThrownBy(() -> convert(original))
+        .hasMessageContaining(encoding)
+        .isInstanceOfSatisfying(
+            ApiError.class,
+            e -> {
+              assertThat(e.reason()).isEqualTo(ErrorReason.CLIP_UNSUPPORTED);
+              assertThat(e.metadata()).containsEntry("encoding", encoding);
+            });
+    assertThat(accepted).hasValue(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mp4", "matroska"})
+  void tooManyPixelsAreRefusedWithoutAProcess(String format) throws Exception {
+    Path original =
+        generate("-f lavfi -i color=s=4096x2400:r=1:d=1 -preset ultrafast -f " + format);
+
+    assertFails(ErrorReason.CLIP_TOO_COMPLEX, () -> convert(original));
+    assertThat(turns).hasValue(0);
   }
 
   @Test
@@ -292,31 +499,74 @@ class FfmpegConverterTest {
 
   @Test
   void withoutSandboxOnlyTheSettingAllowsConversions() throws Exception {
-    script = folder.resolve("no-namespaces.sh");
-    Files.writeString(script, "#!/bin/sh\n[ $1 = unconfined ] && exec " + SCRIPT + " \"$@\"\n");
-    assertThat(script.toFile().setExecutable(true)).isTrue();
+    wrapSandbox("[ $1 = unconfined ] || { echo 'unshare: cannot change root directory'; exit 1; }");
     Path original = generate(SOUND + "-f wav");
     assertThat(convert(original).soundOnly()).isTrue();
 
     settings = new ClipSettings(Mode.YES, 180, 600, 300);
     ClipConverter strict = converter("/usr/bin");
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> strict.problem().isPresent());
-    assertThatThrownBy(() -> convert(original)).hasMessageContaining("cannot be confined");
+    assertFails(ErrorReason.CLIPS_DISABLED, () -> convert(strict, original));
+    assertThat(strict.problem()).get().asString().contains("cannot be confined");
+    assertThat(folder.resolve(Spool.TRIAL)).doesNotExist();
+  }
+
+  @Test
+  void failureOfOneFileDoesNotTurnClipsOff() throws Exception {
+    wrapSandbox("case $4 in *'the original') exit 125; esac");
+    Path original = generate(SOUND + "-f wav");
+    ClipConverter converter = converter("/usr/bin");
+
+    assertThatThrownBy(() -> convert(converter, original)).isInstanceOf(IOException.class);
+    assertThat(converter.problem()).isEmpty();
+  }
+
+  /** Runs a shell command before each call of the sandbox. */
+  private void wrapSandbox(String command) throws IOException {
+    script = folder.resolve("wrapper.sh");
+    Files.writeString(script, "#!/bin/sh\n" + command + "\nexec '" + SCRIPT + "' \"$@\"\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+  }
+
+  /** Overwrites bytes at an offset from the last occurrence of a text. */
+  private static void patch(Path file, String mark, int offset, String hex) throws IOException {
+    int at = text(file).lastIndexOf(mark);
+    assertThat(at).isNotNegative();
+    ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+    Files.write(file, bytes.put(at + offset, HexFormat.of().parseHex(hex)).array());
+  }
+
+  /** Returns a frame of the output, including what players would crop. */
+  private BufferedImage storedFrame(double seconds) throws IOException, InterruptedException {
+    String recipe =
+        "-flags2 +ignorecrop -i %s -ss %s -frames:v 1 -c:v png -f image2pipe"
+            .formatted(output(), seconds);
+    return ImageIO.read(generate(recipe).toFile());
+  }
+
+  private void assertOnlyGreenIsStored(Converted clip, int width, int height) throws Exception {
+    BufferedImage frame = storedFrame(0);
+    assertThat(List.of(clip.width(), clip.height(), frame.getWidth(), frame.getHeight()))
+        .containsExactly(width, height, width, height);
+    assertThat(Arrays.stream(frame.getRGB(0, 0, width, height, null, 0, width)).distinct())
+        .allMatch(pixel -> new Color(pixel).getGreen() > 150);
   }
 
   private ClipConverter converter(String path) {
-    TenthProcess tenth = new TenthProcess(new HostArguments(folder, 1, folder), lock);
-    return FfmpegConverter.start(settings, reserve, script, path, tenth);
+    return FfmpegConverter.start(settings, reserve, script, path, folder, tenth);
   }
 
   private Converted convert(Path original) throws IOException, InterruptedException {
+    return convert(converter("/usr/bin"), original);
+  }
+
+  private Converted convert(ClipConverter converter, Path original)
+      throws IOException, InterruptedException {
     ClipFormat format =
         ClipFormat.of(ByteString.copyFrom(Files.readAllBytes(original))).orElseThrow();
-    ClipConverter converter = converter("/usr/bin");
     converter.inspect(original, format);
     return converter.convert(
-        new ClipConverter.Job(original, format, output(), starts::incrementAndGet, cancelled));
+        new ClipConverter.Job(original, format, output(), accepted::incrementAndGet, cancelled));
   }
 
   private Path output() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -33,8 +32,9 @@ class SandboxTest {
   private Path output;
 
   @BeforeEach
-  void createFiles() throws IOException {
-    assumeThat(CONFINED.problem()).isEmpty();
+  void createFiles() throws Exception {
+    Process namespace = new ProcessBuilder(SCRIPT.toString(), "confined").start();
+    assumeThat(namespace.waitFor()).as("the system allows user namespaces").isZero();
     input = Files.writeString(data.resolve("the input"), "clip\n");
     output = Files.createFile(data.resolve("the output"));
     Files.writeString(data.resolve("key"), "secret\n");

@@ -27,6 +27,8 @@ public final class FakeConverter implements ClipConverter {
   private final List<Long> begun = new CopyOnWriteArrayList<>();
   private final Semaphore permits = new Semaphore(0);
   private volatile CompletableFuture<Void> change = new CompletableFuture<>();
+  private volatile CompletableFuture<Optional<RuntimeException>> probe =
+      CompletableFuture.completedFuture(Optional.empty());
   private volatile boolean isHolding;
   private volatile Optional<RuntimeException> failure = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
@@ -55,6 +57,12 @@ public final class FakeConverter implements ClipConverter {
   /** From now on, a conversion begins but does not end. */
   public void hold() {
     isHolding = true;
+  }
+
+  /** From now on, probes wait until the caller completes the result, with a refusal or none. */
+  public CompletableFuture<Optional<RuntimeException>> holdProbes() {
+    probe = new CompletableFuture<>();
+    return probe;
   }
 
   /** Lets one held conversion end. */
@@ -98,7 +106,12 @@ public final class FakeConverter implements ClipConverter {
   @Override
   public Converted convert(Job job) throws IOException {
     begun.add(Files.size(job.original()));
-    job.onStart().run();
+    await.accept(CompletableFuture.anyOf(probe, job.cancelled().toCompletableFuture()));
+    Optional<RuntimeException> refusal = probe.getNow(Optional.empty());
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+    job.onAccepted().run();
     CompletableFuture<?> cancelled = job.cancelled().toCompletableFuture();
     for (var next = change; isHolding && !cancelled.isDone() && !permits.tryAcquire(); ) {
       await.accept(CompletableFuture.anyOf(next, cancelled));

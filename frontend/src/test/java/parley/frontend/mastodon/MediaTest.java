@@ -18,15 +18,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.PictureFormats;
+import parley.frontend.error.ApiError;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.Simulation;
+import parley.proto.v1.ErrorReason;
 import parley.testing.Sampled;
 
 /** Apps upload pictures and clips, and show them in posts and as avatars. */
@@ -281,6 +284,17 @@ class MediaTest extends MastodonTest {
     assertThat(refusal(Simulation.finished(answer).join()))
         .startsWith("422")
         .contains("more than 300 MB");
+  }
+
+  @Test
+  void theUploadItselfFailsIfTheProbeRefusesTheFile() throws Exception {
+    var tooLong = new ApiError(ErrorReason.CLIP_TOO_LONG, "it is longer than {limit} s", 600);
+    cluster.converter().holdProbes().complete(Optional.of(tooLong));
+
+    assertThat(
+            refusal(send("POST /api/v2/media", new Form().file("file", FakeConverter.sound(99)))))
+        .startsWith("422")
+        .contains("longer than 600 s");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +29,17 @@ final class ClipUpload extends FileUpload<AddPictureRequest, Picture> {
 
   private static final int PROGRESS_BYTES = 256 << 10;
 
+  /**
+   * Bounds the wait for the probe. Some apps show only an error of the upload, and poll for ever
+   * after a later one.
+   */
+  private static final int PROBE_WAIT_MS = 3_000;
+
   private final PictureUploads uploads;
   private final ConversionQueue queue;
   private String description;
   private long announcedBytes;
+  private boolean isAnswered;
   private ByteString signature = ByteString.EMPTY;
 
   /** Completes when all received pieces are written, and fails if one was not. */
@@ -112,7 +120,7 @@ final class ClipUpload extends FileUpload<AddPictureRequest, Picture> {
 
   @Override
   void leavePlace() {
-    if (place != null) {
+    if (place != null && !isAnswered) {
       place.abandon();
     }
   }
@@ -161,8 +169,15 @@ final class ClipUpload extends FileUpload<AddPictureRequest, Picture> {
   }
 
   @Override
-  Picture onAdded(parley.log.Picture added) {
-    place.enqueue(added);
-    return PictureMethods.encode(added);
+  void onAdded(parley.log.Picture added) {
+    uploads.whenDone(place.enqueue(added), (refusal, never) -> guard(() -> finish(added, refusal)));
+    client().after(PROBE_WAIT_MS, () -> finish(added, Optional.empty()));
+  }
+
+  private void finish(parley.log.Picture added, Optional<ApiError> refusal) {
+    if (isPending()) {
+      isAnswered = true;
+      refusal.ifPresentOrElse(this::fail, () -> answer(PictureMethods.encode(added)));
+    }
   }
 }

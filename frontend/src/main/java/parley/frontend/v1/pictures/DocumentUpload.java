@@ -70,7 +70,7 @@ final class DocumentUpload extends BufferedUpload<AddDocumentRequest, Document> 
   }
 
   @Override
-  Document onAdded(Picture added) {
-    return Documents.encode(added.withAbout(name));
+  void onAdded(Picture added) {
+    answer(Documents.encode(added.withAbout(name)));
   }
 }

@@ -92,8 +92,8 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   /** Converts the received file on another thread. */
   abstract CompletionStage<Prepared> prepare();
 
-  /** Returns the reply for a file that is in the log. */
-  abstract R onAdded(Picture added);
+  /** Continues with a file that is in the log, and finally calls {@link #answer} or fails. */
+  abstract void onAdded(Picture added);
 
   static ByteString hash(byte[] file) {
     return ByteString.fromHex(PictureFolder.nameOf(file));
@@ -243,7 +243,12 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   }
 
   private void reply(long id) {
-    client().send(onAdded(picture.withUpload(id)));
+    onAdded(picture.withUpload(id));
+  }
+
+  /** Ends the stream with its only reply. */
+  final void answer(R reply) {
+    client().send(reply);
     end(Status.OK);
   }
 

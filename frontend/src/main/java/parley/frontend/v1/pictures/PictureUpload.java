@@ -73,7 +73,7 @@ final class PictureUpload extends BufferedUpload<AddPictureRequest, Picture> {
   }
 
   @Override
-  Picture onAdded(parley.log.Picture added) {
-    return PictureMethods.encode(added);
+  void onAdded(parley.log.Picture added) {
+    answer(PictureMethods.encode(added));
   }
 }

@@ -97,6 +97,11 @@ export function explain(reason, metadata) {
     case 'PICTURE_TOO_LARGE':
       return t('This picture is too large. Choose a smaller one.');
     case 'CLIP_UNSUPPORTED':
+      if (metadata.encoding) {
+        return t('Parley can’t read the encoding {encoding}. Export the file with H.264 for video and AAC for sound.', {
+          encoding: metadata.encoding,
+        });
+      }
       return t(
         'Parley can’t read this kind of file. Choose a video in MP4, MOV or WebM, or sound in M4A, MP3, Ogg or WAV.',
       );

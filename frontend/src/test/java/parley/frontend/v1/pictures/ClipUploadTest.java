@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +195,34 @@ class ClipUploadTest {
     assertThat(reason(() -> poll(tooLong))).isEqualTo(ErrorReason.CLIP_TOO_LONG);
     Status status = failure(() -> poll(tooLong));
     assertThat(status.getDescription()).isEqualTo("at most 180 s");
+  }
+
+  @Test
+  void anUploadWaitsBrieflyForItsProbeUnlessOtherClipsGoFirst() {
+    start();
+    var probe = converter.holdProbes();
+    UploadStream first = ann.uploadClip("ann", video(98));
+    settle();
+    upload(99);
+    assertThat(first.received()).isEmpty();
+
+    long id = first.picture().getId();
+    probe.complete(Optional.of(new ApiError(ErrorReason.CLIP_TOO_LONG, "too long")));
+    settle();
+    assertThat(reason(() -> poll(id))).isEqualTo(ErrorReason.CLIP_TOO_LONG);
+  }
+
+  @Test
+  void anUploadThatIsCancelledDuringItsProbeIsNotConverted() throws IOException {
+    start();
+    var unused = converter.holdProbes();
+    UploadStream upload = ann.uploadClip("ann", video(99));
+    runUntil(converter::begun, begun -> !begun.isEmpty());
+
+    upload.cancel();
+    settle();
+
+    assertThat(cluster.spooled()).isEmpty();
   }
 
   @Test
