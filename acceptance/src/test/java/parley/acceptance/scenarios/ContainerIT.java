@@ -8,6 +8,7 @@ import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
+import parley.acceptance.cluster.ProgressWait;
 
 /** Follows design/operators/installation.md with Podman. */
 @ExtendWith(Podman.class)
@@ -32,6 +34,12 @@ class ContainerIT {
         --add-host %3$s:%4$s --volume '%5$s:%5$s:ro' --env 'PARLEY_JAVA_OPTIONS=%6$s' localhost/parley
       """;
 
+  private static final String POST_CLIP =
+      """
+      ffmpeg -v error -f lavfi -i testsrc2=d=1 -f lavfi -i sine=d=1 /tmp/clip.mp4
+      parley post --timeout 600 ben --video /tmp/clip.mp4 clip
+      """;
+
   @TempDir Path folder;
 
   private record Container(String name, String address) implements Machine {
@@ -42,6 +50,15 @@ class ContainerIT {
 
     boolean isHealthy() throws IOException, InterruptedException {
       return Podman.start("podman", "healthcheck", "run", name).await(TIMEOUT).status() == 0;
+    }
+
+    void awaitTrial(String result) throws IOException, InterruptedException {
+      String find = "grep -h 'a sample in its sandbox' data/host*/log/frontend.log || true";
+      // A new host first makes its class archives, with low priority.
+      new ProgressWait(TIMEOUT)
+          .lookingEvery(Duration.ofSeconds(2))
+          .await(name + " has tried ffmpeg", () -> !run(find).isEmpty());
+      assertThat(run(find)).contains(result);
     }
 
     void postWhenHealthy(String text) throws IOException, InterruptedException {
@@ -61,6 +78,9 @@ class ContainerIT {
       Container first = start(network, 1, authority);
       setUp(first, authority);
       first.postWhenHealthy("after-setup");
+      first.awaitTrial("converted a sample in its sandbox");
+      first.run(POST_CLIP);
+      assertThat(first.run("parley timeline ben --posts")).contains("video", ".mp4");
 
       first.run("kill -KILL -1"); // Spares only this shell and the init process.
       first.postWhenHealthy("after-kill");
@@ -77,6 +97,7 @@ class ContainerIT {
       Container second = start(network, 2, authority);
       Container third = start(network, 3, authority);
       first.grow(second, third);
+      third.awaitTrial("cannot change root directory");
       Podman.run("podman stop --time 0 parley1");
       second.postWhenHealthy("after-growing");
       assertThat(second.run("parley timeline ben --posts"))
@@ -93,8 +114,11 @@ class ContainerIT {
     Container container = new Container("parley" + host, network.address(host));
     String namespace = String.join(" ", network.onHost(host, List.of("ip netns identify")));
     // The first host opens its ports as under Docker, and the others by Podman's alternative.
-    String capability = host == 1 ? "" : "--cap-add NET_BIND_SERVICE";
-    if (capability.isEmpty()) {
+    // The third lacks what the converter's sandbox needs.
+    String capabilities =
+        (host == 1 ? "" : "--cap-add NET_BIND_SERVICE")
+            + (host == 3 ? "" : " --cap-add SYS_CHROOT");
+    if (host == 1) {
       Podman.run(
           "nsenter --net=/run/netns/$(%s) sysctl net.ipv4.ip_unprivileged_port_start=80"
               .formatted(namespace));
@@ -107,7 +131,7 @@ class ContainerIT {
             network.address(1),
             folder.resolve("pebble.p12"),
             authority.javaOptions(),
-            capability));
+            capabilities));
     PATIENCE.await(
         "the volume is prepared",
         () -> container.run("ls zk-conf/ || true").contains("parley.conf"));
