@@ -25,6 +25,9 @@ class ProtoJsonTest {
   private static final JsonFormat.Printer REFERENCE =
       JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
 
+  /** A post may quote a post, so a draw needs a bound. */
+  private static final int DEPTH_MAX = 8;
+
   private final Random random = new Random(1);
 
   @ParameterizedTest
@@ -33,7 +36,7 @@ class ProtoJsonTest {
   void eachMessageOfTheInterfaceIsPrintedAsProtobufDoes(int draws) throws Exception {
     for (Descriptor type : User.getDescriptor().getFile().getMessageTypes()) {
       for (int i = 0; i < draws; i++) {
-        Message drawn = draw(type);
+        Message drawn = draw(type, 0);
         assertSame(drawn);
         if (type.equals(ListPostsResponse.getDescriptor())) {
           assertSame(ListPostsResponse.parseFrom(drawn.toByteString()));
@@ -54,7 +57,7 @@ class ProtoJsonTest {
         .hasToString(JsonParser.parseString(REFERENCE.print(message)).toString());
   }
 
-  private Message draw(Descriptor type) {
+  private Message draw(Descriptor type, int depth) {
     if (type.equals(Timestamp.getDescriptor())) {
       return Timestamp.newBuilder()
           .setSeconds(
@@ -64,18 +67,18 @@ class ProtoJsonTest {
     }
     Message.Builder message = DynamicMessage.newBuilder(type);
     for (FieldDescriptor field : type.getFields()) {
-      for (int count = random.nextInt(3); count > 0; count--) {
+      for (int count = depth < DEPTH_MAX ? random.nextInt(3) : 0; count > 0; count--) {
         if (field.isRepeated()) {
-          message.addRepeatedField(field, value(field));
+          message.addRepeatedField(field, value(field, depth));
         } else {
-          message.setField(field, value(field));
+          message.setField(field, value(field, depth));
         }
       }
     }
     return message.build();
   }
 
-  private Object value(FieldDescriptor field) {
+  private Object value(FieldDescriptor field, int depth) {
     return switch (field.getJavaType()) {
       case INT -> random.nextInt();
       case LONG -> random.nextLong();
@@ -89,7 +92,7 @@ class ProtoJsonTest {
               .getEnumType()
               .getValues()
               .get(random.nextInt(field.getEnumType().getValues().size()));
-      case MESSAGE -> draw(field.getMessageType());
+      case MESSAGE -> draw(field.getMessageType(), depth + 1);
     };
   }
 }
