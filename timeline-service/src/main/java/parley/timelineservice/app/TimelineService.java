@@ -141,6 +141,7 @@ final class TimelineService {
     StorageRepair repair = storageRepair(process, access, othersVote, random);
     ReplicaStorage storage = openStorage(repair, process, phases);
     phases.begin("network");
+    process.loading("network");
     FileWatch files =
         new FileWatch(
             process.folder(),
