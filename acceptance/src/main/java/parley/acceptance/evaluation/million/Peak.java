@@ -22,7 +22,7 @@ import parley.acceptance.load.UserPlans;
 
 /**
  * Offers the manual's peak for a million members, 700 pages and 83 writes a second, at any size.
- * Warms the hosts up first, kills the primary before the last turn, and checks every delivery and like.
+ * Warms the hosts up, kills the primary before the last turn, and checks every delivery and like.
  */
 record Peak(Testbed testbed) {
   private static final int PAGES_PER_SECOND = 700;
