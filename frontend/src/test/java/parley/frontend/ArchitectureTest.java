@@ -220,7 +220,7 @@ class ArchitectureTest {
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
-                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
+                  + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients"
                   + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|GroupDeletion|PollEndTask.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -252,7 +252,7 @@ class ArchitectureTest {
               // The caller's token and header, or the user's own notifications.
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount|UnreadNews.*"
                   // These read as the host, and check the caller's rights themselves.
-                  + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods|ReactionMethods"
+                  + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask.*|PublishTask|PinMethods|PolicyMethods)")
           .should()

@@ -29,6 +29,7 @@ import parley.common.config.Settings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.call.AccessControl;
+import parley.frontend.call.CommandWriter;
 import parley.frontend.call.Connections;
 import parley.frontend.call.FairRateLimit;
 import parley.frontend.call.FrontendServices;
@@ -278,13 +279,20 @@ public final class Frontend implements AutoCloseable {
         new PrimaryLink(
             loop, replicas, producerId, silentMs, producer, reads, presence, listener::onFenced);
     InputRules rules = new InputRules(settings.nameBytesMax(), settings.textBytesMax());
+    CommandWriter writer =
+        new CommandWriter(
+            producer,
+            new PostReferences(reads, reader, replicas::logFormat, producer),
+            replicas::logFormat,
+            host,
+            () -> AccessControl.ownNamesOnly(settings.ownNamesOnly(), timeline));
     AccessControl access =
         new AccessControl(
             timeline,
             reads,
             reader,
             presence,
-            new TokenRenewal(reader, producer, replicas.time(), replicas::logFormat),
+            new TokenRenewal(reader, writer, replicas.time(), replicas::logFormat),
             replicas::logFormat,
             operatorKey,
             settings.ownNamesOnly(),
@@ -294,9 +302,7 @@ public final class Frontend implements AutoCloseable {
             platform,
             timeline,
             presence,
-            producer,
-            new PostReferences(
-                timeline, reads, reader, replicas::logFormat, settings.batchBytesMax()),
+            writer,
             reads,
             reader,
             access,
@@ -357,7 +363,7 @@ public final class Frontend implements AutoCloseable {
         .ifPresent(source -> PreviewWorker.start(steps, role, source, transcoder, pictureSender));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
-        List.of(MessengerService.define(loop, services), parley.definition());
+        List.of(MessengerService.define(loop, services, parley::postDefaults), parley.definition());
     grpc = new GrpcServices(host, connections, definitions, conversions.service());
 
     if (!pages.isEmpty()) {

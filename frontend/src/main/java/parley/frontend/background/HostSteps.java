@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.call.Principal;
 import parley.frontend.call.Steps;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
@@ -33,7 +33,6 @@ import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.Profile;
@@ -50,9 +49,19 @@ import parley.proto.v1.ErrorReason;
  * without an answer, it throws {@link io.grpc.StatusRuntimeException}; commands may still take
  * effect.
  */
-public record HostSteps(FrontendLoop loop, FrontendServices services) implements Steps {
+public record HostSteps(FrontendLoop loop, FrontendServices services, boolean hasTimeout)
+    implements Steps {
   private static final Logger LOG = LoggerFactory.getLogger(HostSteps.class);
   private static final int TIMEOUT_MS = 20_000;
+
+  public HostSteps(FrontendLoop loop, FrontendServices services) {
+    this(loop, services, true);
+  }
+
+  /** Returns steps that wait until they are answered. */
+  public HostSteps withoutTimeout() {
+    return new HostSteps(loop, services, false);
+  }
 
   /** Reads state that the loop owns. */
   public <T> T onLoop(Supplier<T> read) {
@@ -161,51 +170,22 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   }
 
   /** Returns whether a command is within {@code batch.bytes.max}. */
-  public boolean fits(Command command) {
-    return onLoop(() -> services.producer().excessBytes(Deed.NONE, GroupRef.NONE, command) == 0);
+  public boolean fits(GroupRef group, Command command) {
+    return onLoop(() -> services.writer().producer().excessBytes(Deed.NONE, group, command) == 0);
   }
 
-  public Outcome submit(Command command) {
-    return submit(GroupRef.NONE, command);
-  }
-
-  public Outcome submit(GroupRef group, Command command) {
-    return await(result -> send(Deed.SIGN_ON, group, command, result));
-  }
-
-  /** Sends a command that the audit log attributes to {@code by}, instead of single sign-on. */
-  public Outcome submitAs(String by, Command command) {
-    return await(result -> send(by, GroupRef.NONE, command, result));
-  }
-
-  /** Sends a command in a principal's name: see {@link FrontendServices#commands}. */
-  public Outcome submitAs(Principal principal, String host, Destination to, Command command) {
-    return await(
-        result ->
-            services
-                .commands(principal, host, to, (sent, outcome, index) -> result.complete(outcome))
-                .ownedBy(Requester.of(result))
-                .add(command));
-  }
-
-  /** Waits for the outcome without a timeout. */
-  public Outcome submitUntilAnswered(Command command) {
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    loop.execute(
-        () -> Requester.of(result).guard(() -> send(Deed.SIGN_ON, GroupRef.NONE, command, result)));
-    return join(result);
+  /** Unless the write names its sender, the audit log attributes it to single sign-on. */
+  @Override
+  public List<CommandResult> submitAll(Write write) {
+    Write own = write.byHost(Deed.SIGN_ON);
+    int count = own.commands().size();
+    return step(
+        (job, then) -> services.writer().send(own, job, CommandResult.collect(count, then)));
   }
 
   /** Ends those of a user's tokens that still exist, with their streams and push subscriptions. */
   public void removeTokens(String user, Stream<Command.Token> tokens) {
     tokens.forEach(token -> submit(new Command.RemoveToken(user, token.digest())));
-  }
-
-  private void send(String by, GroupRef group, Command command, CompletableFuture<Outcome> result) {
-    services
-        .hostCommands(by, group, (sent, outcome, index) -> result.complete(outcome))
-        .ownedBy(Requester.of(result))
-        .add(command);
   }
 
   private <T> T join(CompletableFuture<T> result) {
@@ -221,7 +201,7 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) implements
   public <T> T await(Consumer<CompletableFuture<T>> step) {
     CompletableFuture<T> result = new CompletableFuture<>();
     // Timers can't be cancelled, and this one must not keep the answer in memory.
-    AtomicReference<Future<T>> pending = new AtomicReference<>(result);
+    AtomicReference<Future<T>> pending = new AtomicReference<>(hasTimeout ? result : null);
     loop.execute(
         () -> {
           loop.after(

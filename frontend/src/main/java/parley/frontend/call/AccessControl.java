@@ -226,6 +226,10 @@ public final class AccessControl implements AccessListener {
 
   /** Returns whether only members may read. Until the settings are known, that may be so. */
   public boolean isClosed() {
+    return isClosed(timeline);
+  }
+
+  private static boolean isClosed(AppliedTimeline timeline) {
     return timeline.settings().map(CommunitySettings::closed).orElse(true);
   }
 
@@ -250,7 +254,12 @@ public final class AccessControl implements AccessListener {
 
   /** Returns whether nobody may act in a name without a password. */
   public boolean ownNamesOnly() {
-    return ownNamesOnly || isClosed();
+    return ownNamesOnly(ownNamesOnly, timeline);
+  }
+
+  /** Does the same for the parts that this class depends on. */
+  public static boolean ownNamesOnly(boolean setting, AppliedTimeline timeline) {
+    return setting || isClosed(timeline);
   }
 
   /** Finds the principal behind a call. */

@@ -1,9 +1,12 @@
 package parley.frontend.call;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import parley.frontend.replicas.CommandLane;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Precondition;
 import parley.log.RecordKind;
@@ -12,17 +15,13 @@ import parley.log.RecordKind;
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
  *
  * @param host the name under which an operator acts, see {@link Deed#isHost}
- * @param rule the reason for deeds, see {@link Deed}
- * @param defaults see {@link Precondition#defaults}
  */
 record CommandSender(
-    AccessControl access,
+    BooleanSupplier ownNamesOnly,
     IntSupplier logFormat,
     Principal principal,
     String host,
-    int rule,
-    Destination to,
-    long defaults)
+    Write write)
     implements CommandLane.Sender {
 
   /**
@@ -31,6 +30,9 @@ record CommandSender(
    */
   @Override
   public boolean isRefused(Command command) {
+    if (write.sender().orElseThrow() instanceof Write.Frontend) {
+      return false;
+    }
     if (RecordKind.missingFor(command, logFormat.getAsInt()).isPresent()) {
       return true;
     }
@@ -40,63 +42,70 @@ record CommandSender(
     boolean hasOwnProof =
         command instanceof Command.CreateUser create && !create.password().isEmpty()
             || command instanceof Command.SetPassword set && !set.link().isEmpty();
-    return access.ownNamesOnly() && !hasOwnProof && !isAuthenticated(command);
+    return ownNamesOnly.getAsBoolean() && !hasOwnProof && !isAuthenticated(command);
   }
 
   @Override
-  public boolean isAuthenticated(Command command) {
+  public Entry entry(long producerId, long sequence, Command command) {
+    // A picture belongs to its user, even if it is kept from a group's post.
+    GroupRef group = command instanceof Command.AddPicture ? GroupRef.NONE : write.to().group();
+    return new Entry(
+        producerId,
+        sequence,
+        isAuthenticated(command),
+        deed(command),
+        group,
+        precondition(command),
+        command);
+  }
+
+  private boolean isAuthenticated(Command command) {
     return principal.mayActAs(command.user()) || isCheck(command) || !deed(command).isNone();
   }
 
-  @Override
-  public Deed deed(Command command) {
-    if (!to.group().isNone() || to.isDeed() && command instanceof Command.AddLinks) {
+  Deed deed(Command command) {
+    if (!write.to().group().isNone()
+        || write.to().isDeed() && command instanceof Command.AddLinks) {
       return deedByRole();
     }
     if (isAnnouncement(command)) {
       boolean isOwn = principal.administers() && principal.mayActAs(command.user());
-      return isOwn ? new Deed(command.user(), rule) : Deed.NONE;
+      return isOwn ? new Deed(command.user(), write.rule()) : Deed.NONE;
     }
     if (!principal.administers()
         || !Deed.isPossibleFor(command)
-        || !access.hasCommunity()
+        || logFormat.getAsInt() < EntryCodec.COMMUNITY_FORMAT
         || isCheck(command)) {
       return Deed.NONE;
     }
     if (principal instanceof Principal.SignedIn administrator) {
       boolean isOwn = administrator.mayActAs(command.user()) && !Deed.isNeededFor(command);
-      return isOwn ? Deed.NONE : new Deed(administrator.name(), rule);
+      return isOwn ? Deed.NONE : new Deed(administrator.name(), write.rule());
     }
-    return new Deed(host, rule);
+    return new Deed(host, write.rule());
   }
 
   /** Names the caller's token wherever the entry has its authority from that token. */
-  @Override
-  public Precondition precondition(Command command) {
+  private Precondition precondition(Command command) {
     long token =
         principal instanceof Principal.SignedIn caller
                 && (caller.mayActAs(command.user()) || !deed(command).isNone())
             ? caller.lease().index
             : 0;
-    return new Precondition(token, defaults);
+    return new Precondition(token, write.defaults());
   }
 
   /** Names the caller. The state machine checks the caller's role or standing. */
   private Deed deedByRole() {
-    if (!to.isDeed() || principal instanceof Principal.Anybody) {
+    if (!write.to().isDeed() || principal instanceof Principal.Anybody) {
       return Deed.NONE;
     }
-    return new Deed(principal instanceof Principal.SignedIn user ? user.name() : host, rule);
-  }
-
-  /** A picture belongs to its user, even if it is kept from a group's post. */
-  @Override
-  public GroupRef group(Command command) {
-    return command instanceof Command.AddPicture ? GroupRef.NONE : to.group();
+    return new Deed(
+        principal instanceof Principal.SignedIn user ? user.name() : host, write.rule());
   }
 
   private boolean isAnnouncement(Command command) {
-    return to.isDeed() && command instanceof Command.Post;
+    return write.to().isDeed() && command instanceof Command.Post;
   }
 
   private static boolean isCheck(Command command) {

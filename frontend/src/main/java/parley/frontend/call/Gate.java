@@ -199,7 +199,7 @@ public final class Gate implements AccessListener {
     } else if (audience != Audience.ADMINISTRATORS) {
       return Optional.empty();
     } else if (!access.hasCommunity()) {
-      return Optional.of(FrontendServices.notYet(EntryCodec.COMMUNITY_FORMAT));
+      return Optional.of(FormatFeatures.notYet(EntryCodec.COMMUNITY_FORMAT));
     }
     return principal.administers()
         ? Optional.empty()

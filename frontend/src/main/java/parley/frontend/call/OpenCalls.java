@@ -1,6 +1,7 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -22,11 +23,15 @@ public final class OpenCalls {
   /** The limit at a small frontend. One connection of gRPC can carry many calls. */
   static final int CALLS_MAX = 10_000;
 
+  /** The limit for calls that wait with a post, whose texts need memory. */
+  public static final int POSTS_MAX = 10_000;
+
   /** In the order in which they arrived. */
   private final Set<OpenCall> calls = new LinkedHashSet<>();
 
   private final FairQuota<String, OpenCall> fairQuota;
 
+  private final Set<OpenCall> posts = new HashSet<>();
   private final long waitMs;
   private final BooleanSupplier room;
 
@@ -73,9 +78,15 @@ public final class OpenCalls {
     return calls.add(call);
   }
 
+  /** Counts a call that waits as a post. Returns false if there are too many. */
+  boolean addPost(OpenCall call) {
+    return posts.contains(call) || (posts.size() < POSTS_MAX && posts.add(call));
+  }
+
   /** Removes a call that no longer waits. */
   public void remove(OpenCall call) {
     if (calls.remove(call)) {
+      posts.remove(call);
       fairQuota.remove(call.address(), call);
     }
   }

@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +12,15 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
+import parley.log.Command;
 import parley.log.RecordKind;
 import parley.proto.store.Profile;
 import parley.proto.store.RecordsReply;
 
 /**
- * The blocking reads that request handlers and background work share. Each runs on the loop while
- * its caller waits, and includes at least what this frontend has applied. Call {@link #sync} before
- * the first one.
+ * The blocking reads and writes that request handlers and background work share. Each runs on the
+ * loop while its caller waits, and includes at least what this frontend has applied. Call {@link
+ * #sync} before the first one.
  */
 public interface Steps {
   FrontendServices services();
@@ -46,6 +48,19 @@ public interface Steps {
   /** Does the same for another reader. */
   default <T> T ask(Reader reader, Query<T> query) {
     return step((requester, then) -> services().ask(reader, query, requester, then));
+  }
+
+  /** Sends a write, and waits for the results of all its commands. */
+  List<CommandResult> submitAll(Write write);
+
+  /** Does the same, and returns the result of the last command. */
+  default CommandResult submit(Write write) {
+    return Iterables.getLast(submitAll(write));
+  }
+
+  /** Does the same for a command that needs no options. */
+  default CommandResult submit(Command command) {
+    return submit(Write.of(command));
   }
 
   /** Reads an account without any check of the reader. */

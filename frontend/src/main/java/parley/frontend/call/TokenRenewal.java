@@ -1,22 +1,16 @@
 package parley.frontend.call;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import parley.frontend.error.Requester;
 import parley.frontend.replicas.ClusterTime;
-import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.CommandProducer;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.GroupRef;
-import parley.log.Outcome;
 import parley.proto.store.AccountRequest;
 
 /**
@@ -31,7 +25,7 @@ public final class TokenRenewal {
   private static final int UNDER_WAY_MAX = 1_000;
 
   private final ReplicaReader replicas;
-  private final CommandProducer producer;
+  private final CommandWriter writer;
   private final ClusterTime time;
   private final IntSupplier logFormat;
   private int underWay;
@@ -40,9 +34,9 @@ public final class TokenRenewal {
    * @param logFormat the newest format that commands may have
    */
   public TokenRenewal(
-      ReplicaReader replicas, CommandProducer producer, ClusterTime time, IntSupplier logFormat) {
+      ReplicaReader replicas, CommandWriter writer, ClusterTime time, IntSupplier logFormat) {
     this.replicas = replicas;
-    this.producer = producer;
+    this.writer = writer;
     this.time = time;
     this.logFormat = logFormat;
   }
@@ -101,16 +95,14 @@ public final class TokenRenewal {
   }
 
   private void submit(Command.RenewToken renew, TokenLease lease) {
-    CommandLane.References none =
-        (commands, requester, then) ->
-            then.accept(new CommandLane.Found(List.copyOf(commands), Optional.empty()));
-    OutcomeListener listener =
-        (sent, outcome, index) -> {
+    writer.send(
+        Write.of(renew).byFrontend(),
+        Requester.essential(),
+        result -> {
           underWay--;
-          if (outcome == Outcome.DONE || outcome == Outcome.ALREADY_FOLLOWING) {
+          if (result.succeeded()) {
             lease.expiresMs = Math.max(lease.expiresMs, renew.expiresMs());
           }
-        };
-    producer.commands(none, new BackgroundSender(GroupRef.NONE), listener).add(renew);
+        });
   }
 }

@@ -4,15 +4,13 @@ import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.OutcomeListener;
-import parley.log.Command;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -43,6 +41,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
   private String client;
 
   private Runnable onGone = NOTHING;
+  private Runnable takeBack = NOTHING;
   private Runnable onEnd = NOTHING;
 
   UnaryCall(
@@ -101,36 +100,41 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
 
   /**
    * Sets the task to run if the call ends without a reply, because the client left or waited too
-   * long. Set it once the call has added commands: it then waits for their outcomes, even if its
-   * caller is shut out.
+   * long. The call then waits for its result, as after a write, even if its caller is shut out.
    */
   public void onGone(Runnable task) {
     onGone = task;
   }
 
   /**
-   * Takes back the commands of this call, which has ended without a reply. HTTP clients repeat a
-   * request at another host, often without a key, so their commands are not resent either.
+   * Sends a write, by default in the caller's name, and takes it back if the client leaves. HTTP
+   * clients repeat a request at another host, often without a key, so their commands are not resent
+   * either.
    *
-   * @return see {@link CommandLane#withdraw}
+   * @throws ApiError if the write is too large, or exceeds a limit for posts
    */
-  public int withdraw(CommandLane lane) {
-    return call.getAttributes().get(Connections.HTTP) == null ? lane.withdraw() : lane.abandon();
-  }
-
-  /** Sends a command in the caller's name. */
-  public CommandLane submit(Destination to, Command command, OutcomeListener listener) {
-    return submit(services.commands(caller(), "", to, listener), List.of(command));
-  }
-
-  /** Sends commands through a lane, and withdraws them if the client leaves. */
-  public CommandLane submit(CommandLane lane, List<? extends Command> commands) {
-    if (isPending()) {
-      lane.ownedBy(this);
-      onGone(() -> withdraw(lane));
-      commands.forEach(lane::add);
+  public void submit(Write wanted, Consumer<CommandResult> listener) {
+    if (done) {
+      return;
     }
-    return lane;
+    Write write = wanted.by(caller()).via(host());
+    services.writer().checkSize(write);
+    if (write.isPost()) {
+      takePost(write.commands().get(0).user());
+    }
+    CommandLane lane = services.writer().send(write, this, listener);
+    takeBack = call.getAttributes().get(Connections.HTTP) == null ? lane::withdraw : lane::abandon;
+  }
+
+  private void takePost(String author) {
+    if (!services.openCalls().addPost(this)) {
+      throw ApiError.of(OpenCalls.TOO_MANY);
+    }
+    long waitMs = services.fairRateLimit().postWaitMs(author, address());
+    if (waitMs > 0) {
+      throw services.fairRateLimit().postRefusal(waitMs);
+    }
+    services.fairRateLimit().takePost(author, address());
   }
 
   /** Sets the task to run when the call ends in any way. */
@@ -191,6 +195,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
   public void giveUp(Status status) {
     Runnable gone = onGone;
     fail(status);
+    takeBack.run();
     gone.run();
   }
 
@@ -265,7 +270,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     /** A command may have taken effect just before. The state machine refuses later ones. */
     @Override
     public void onShutOut(Status why) {
-      if (onGone == NOTHING) {
+      if (onGone == NOTHING && takeBack == NOTHING) {
         refuse(why);
       }
     }
@@ -300,6 +305,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
 
   private void leave() {
     if (finish()) {
+      takeBack.run();
       onGone.run();
     }
   }

@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.CommandResult;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Bugs;
 import parley.frontend.pictures.PictureFile;
@@ -22,7 +23,6 @@ import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.replicas.PictureSender;
 import parley.log.Command;
-import parley.log.Outcome;
 import parley.log.Picture;
 import parley.proto.store.Clip;
 import parley.proto.v1.ErrorReason;
@@ -44,9 +44,9 @@ public record ClipWriter(
   Optional<ApiError> write(String user, Picture pending, ClipConverter.Job job) {
     try {
       Picture ready = store(pending, converter.convert(job), job.output());
-      Outcome outcome =
-          host.submitUntilAnswered(new Command.AddPicture(user, ready, pending.upload()));
-      return outcome == Outcome.DONE ? Optional.empty() : Optional.of(Conversions.LOST);
+      CommandResult result =
+          host.withoutTimeout().submit(new Command.AddPicture(user, ready, pending.upload()));
+      return result.isDone() ? Optional.empty() : Optional.of(Conversions.LOST);
     } catch (ApiError e) {
       return Optional.of(e);
     } catch (CancellationException | StatusRuntimeException e) {

@@ -3,14 +3,14 @@ package parley.frontend.hw2;
 import io.grpc.Status;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 import parley.frontend.call.AccessControl;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.Refusals;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
+import parley.frontend.call.Write;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.Subscriber;
@@ -21,11 +21,12 @@ import parley.frontend.error.Requester;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.LoggedPost;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
+import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.hw2.Message;
 import parley.proto.store.HistoryReply;
@@ -49,18 +50,24 @@ import parley.proto.store.HistoryRequest;
  * <p>A client that half-closes early still gets the history, but no live posts. Posts that were
  * taken are committed, however the stream ends. Owned by the loop.
  */
-final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener, Requester {
+final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   private static final String FIRST_TEXT = "Set Stream";
   private static final String USER_NAME = "user name";
 
-  private static final Logger LOG = LoggerFactory.getLogger(Chat.class);
+  /** If the defaults cannot be read, the posts that were taken must not become more public. */
+  private static final More UNLISTED =
+      new More(More.NONE.message().toBuilder().setUnlisted(true).build());
 
   private final FrontendServices services;
   private final StreamCall<Message, byte[]> client;
   private final CommandLane commands;
+  private final Function<String, Query<More>> postDefaults;
 
   private State state = State.AWAITING_NAME;
   private String name;
+
+  /** What the user's defaults add to each post, as of the opening. */
+  private More defaults = More.NONE;
 
   /** Whether the user is known to exist. This can be known before the primary confirms it. */
   private boolean mayPost;
@@ -87,10 +94,15 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener,
     CLOSED
   }
 
-  Chat(FrontendServices services, StreamCall<Message, byte[]> client) {
+  Chat(
+      FrontendServices services,
+      Function<String, Query<More>> postDefaults,
+      StreamCall<Message, byte[]> client) {
     this.services = services;
     this.client = client;
-    this.commands = services.commands(client.caller(), this).ownedBy(client);
+    this.postDefaults = postDefaults;
+    this.commands = services.writer().send(Write.of().by(client.caller()), client, this::onResult);
+    commands.pause();
     services.budget().addStream();
     request(1);
   }
@@ -228,18 +240,15 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener,
             .enterChat(client.connection(), name, counted -> guard(() -> onOnline(counted)));
   }
 
-  @Override
-  public void onOutcome(Command command, Outcome outcome, long index) {
+  private void onResult(CommandResult result) {
     underWay--;
-    services.budget().release((Command.Post) command);
-    if (outcome == Outcome.INVALID_USER) {
+    services.budget().release((Command.Post) result.command());
+    if (result.is(Outcome.INVALID_USER)) {
       onUnknownUser();
-    } else if (outcome == Outcome.NOT_PROVEN) {
+    } else if (result.is(Outcome.NOT_PROVEN)) {
       end(Replies.mayNotActAs(client.caller(), name));
-    } else if (outcome == Outcome.NOT_STAFF) {
-      end(Status.PERMISSION_DENIED.withDescription(Refusals.postReserved().getMessage()));
-    } else if (outcome != Outcome.DONE) {
-      LOG.error("A post by '{}' came to nothing: {}.", name, outcome);
+    } else if (!result.succeeded()) {
+      end(result.error().status().withCause(null));
     }
     maybeRequest();
     maybeLeave();
@@ -257,7 +266,27 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener,
     become(State.FINDING_USER);
     // A user who is online here exists, and may post even while there is no primary.
     mayPost = services.presence().isHeld(name);
+    readDefaults();
     services.access().find(name, this, this::onKnown, this::onUnknownUser);
+  }
+
+  /** The read may outlast the stream, because the posts that were taken wait for it. */
+  private void readDefaults() {
+    Requester posts =
+        Requester.of(
+            () -> isPending() || underWay > 0,
+            why -> {
+              abort(why);
+              onDefaults(UNLISTED);
+            });
+    Runnable read =
+        () -> services.ask(client.reader(), postDefaults.apply(name), posts, this::onDefaults);
+    services.reads().whenCurrent(posts, read);
+  }
+
+  private void onDefaults(More found) {
+    defaults = found;
+    commands.resume(post -> ((Command.Post) post).with(found));
   }
 
   private void onPost(Message message) {
@@ -278,7 +307,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener,
     underWay++;
     services.budget().take(post);
     services.fairRateLimit().takePost(name, client.address());
-    commands.add(post);
+    commands.add(post.with(defaults));
   }
 
   private void onOnline(UserPresence counted) {

@@ -1,10 +1,13 @@
 package parley.frontend.hw2;
 
 import io.grpc.ServerServiceDefinition;
+import java.util.function.Function;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.Query;
+import parley.log.More;
 import parley.proto.hw2.MessengerServerGrpc;
 
 /** Connects each method of {@code hw2.MessengerServer} with the class that answers it. */
@@ -12,7 +15,8 @@ public final class MessengerService {
   private MessengerService() {}
 
   /** Returns the service for the server. */
-  public static ServerServiceDefinition define(FrontendLoop loop, FrontendServices services) {
+  public static ServerServiceDefinition define(
+      FrontendLoop loop, FrontendServices services, Function<String, Query<More>> postDefaults) {
     UnaryMethods unaryMethods = new UnaryMethods(services);
     return new ServiceBuilder(MessengerServerGrpc.getServiceDescriptor(), loop, services)
             .patient()
@@ -25,7 +29,7 @@ public final class MessengerService {
             .stream(
                 MessengerServerGrpc.getChatMethod(),
                 new EncodedMarshaller(),
-                call -> new Chat(services, call))
+                call -> new Chat(services, postDefaults, call))
             .build();
   }
 }

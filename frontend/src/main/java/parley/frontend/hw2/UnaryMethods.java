@@ -3,14 +3,13 @@ package parley.frontend.hw2;
 import io.grpc.Status;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.call.Write;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.presence.UserPresence;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.PrivateAccount;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -157,34 +156,27 @@ final class UnaryMethods {
       call.fail(FrontendServices.NO_ROOM);
     } else {
       call.submit(
-          Destination.COMMUNITY,
-          command,
-          (done, outcome, index) -> {
-            switch (outcome) {
+          Write.of(command),
+          result -> {
+            switch (result.outcome()) {
               case INVALID_USER -> invalid.run();
               case NOT_PROVEN -> call.fail(Replies.mayNotActAs(call.caller(), follower));
-              default -> call.reply(reply(text.apply(outcome)));
+              default -> call.reply(reply(text.apply(result.outcome())));
             }
           });
     }
   }
 
   private void create(UnaryCall<?, Reply> call, String name, UserPresence presence) {
-    CommandLane commands =
-        call.submit(
-            Destination.COMMUNITY,
-            new Command.CreateUser(name),
-            (command, outcome, index) -> {
-              call.reply(reply(Replies.login(outcome, name)));
-              if (outcome != Outcome.DONE && outcome != Outcome.USER_EXISTS) {
-                leaveAgain(presence);
-              }
-            });
-    call.onGone(
-        () -> {
-          commands.withdraw();
-          leaveAgain(presence);
+    call.submit(
+        Write.of(new Command.CreateUser(name)),
+        result -> {
+          call.reply(reply(Replies.login(result.outcome(), name)));
+          if (!result.isDone() && !result.is(Outcome.USER_EXISTS)) {
+            leaveAgain(presence);
+          }
         });
+    call.onGone(() -> leaveAgain(presence));
   }
 
   /** Ends a presence whose client never learned of it. */

@@ -205,7 +205,7 @@ record MailWorker(
     Result result = send(job.owner(), mail);
     if (result.isFinal()) {
       var state = result.status() == Status.SENT ? MailJob.State.SENT : MailJob.State.FAILED;
-      host.submitUntilAnswered(job.finish(state));
+      host.withoutTimeout().submit(job.finish(state));
     }
     return result;
   }

@@ -180,8 +180,9 @@ final class NewsOffers implements NewsSource {
   /** The log refuses the write only for a removed or suspended member, whom the sender skips. */
   private static MailProgress store(HostSteps host, String member, MailProgress.Builder next) {
     MailProgress progress = next.setCluster(host.cluster()).build();
-    host.submitUntilAnswered(
-        RecordKind.MAIL_STATE.put(member, 0, progress.toByteString(), Command.RecordWrite.ANY));
+    host.withoutTimeout()
+        .submit(
+            RecordKind.MAIL_STATE.put(member, 0, progress.toByteString(), Command.RecordWrite.ANY));
     return progress;
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.net.UrlEscapers;
 import java.security.MessageDigest;
 import java.util.Optional;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.CommandResult;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.mail.AddressBook;
@@ -14,7 +15,6 @@ import parley.frontend.web.PlainPage;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.StoredEmail;
 import parley.proto.store.RecordsReply;
@@ -49,11 +49,11 @@ record UnsubscribePage(HostSteps host) {
       if (stored.isEmpty()) {
         return gone(request);
       }
-      Outcome outcome = clearSwitches(request.part("user"), stored.get());
-      if (outcome == Outcome.DONE) {
+      CommandResult.Kind result = clearSwitches(request.part("user"), stored.get());
+      if (result == CommandResult.Kind.DONE) {
         return notice(
             request, Text.of("You are unsubscribed. You can turn emails on again in Settings."));
-      } else if (outcome != Outcome.OUT_OF_SEQUENCE) {
+      } else if (result != CommandResult.Kind.CONFLICT) {
         return gone(request);
       }
     }
@@ -61,13 +61,13 @@ record UnsubscribePage(HostSteps host) {
   }
 
   /** The write is conditional, so that it cannot bring back a replaced address. */
-  private Outcome clearSwitches(String user, RecordsReply.Record stored) {
+  private CommandResult.Kind clearSwitches(String user, RecordsReply.Record stored) {
     StoredEmail email = AddressBook.decode(stored);
     StoredEmail off =
         email.toBuilder().clearAnnouncements().clearMessages().clearMentions().build();
     return off.equals(email)
-        ? Outcome.DONE
-        : host.submit(RecordKind.EMAIL.put(user, 0, off.toByteString(), stored.getIndex()));
+        ? CommandResult.Kind.DONE
+        : host.submit(RecordKind.EMAIL.put(user, 0, off.toByteString(), stored.getIndex())).kind();
   }
 
   private Optional<RecordsReply.Record> find(Request request) {

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
@@ -186,8 +187,7 @@ final class Entitlements {
   /** Stores a record without a value. Returns false during an upgrade. */
   private boolean mark(String user, RecordKind kind, long key) {
     return host.knows(kind.format())
-        && host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY))
-            == Outcome.DONE;
+        && host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY)).isDone();
   }
 
   private boolean grants(ClaimRule rule, Person person) {
@@ -222,11 +222,9 @@ final class Entitlements {
 
   private void setRole(String user, GroupRef group, GroupRole role) {
     boolean keepsHigher = role.isMember();
-    Outcome outcome =
-        host.submit(
-            group,
-            new Command.SetMembership(
-                user, user, role, keepsHigher, ByteString.EMPTY, List.of(), 0));
+    Command set =
+        new Command.SetMembership(user, user, role, keepsHigher, ByteString.EMPTY, List.of(), 0);
+    Outcome outcome = host.submit(Write.of(set).moderating(group)).outcome();
     if (outcome == Outcome.LAST_MANAGER) {
       LOG.warn(
           "oidc.groups can't remove '{}' from '{}': make another member a manager first",

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.CommandResult;
 import parley.frontend.replicas.Queries;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 
 /**
@@ -77,7 +77,7 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
     }
     // This follows the removals, so that the provider's retry finishes the work after a crash.
     for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
-      if (finish(user, logout.id(), earlier) != Outcome.OUT_OF_SEQUENCE) {
+      if (!finish(user, logout.id(), earlier).isConflict()) {
         return;
       }
       host.sync();
@@ -104,7 +104,7 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
    * Stores the id, which also makes the primary check the account. If two hosts used one refresh
    * token, the provider would refuse the second, and so sign the person out.
    */
-  private Outcome finish(String user, String id, Finished earlier) {
+  private CommandResult finish(String user, String id, Finished earlier) {
     String ids =
         Stream.concat(Stream.of(id), earlier.ids.stream())
             .distinct()

@@ -10,7 +10,7 @@ import parley.common.config.OidcSettings;
 import parley.frontend.background.HostSteps;
 import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
-import parley.log.Outcome;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.proto.records.StoredRefreshToken;
 import parley.proto.store.RecordsReply;
@@ -54,7 +54,7 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
       return false;
     }
     Command write = write(user, token, Command.RecordWrite.ANY);
-    return host.submit(write) == Outcome.DONE && write instanceof Command.Put;
+    return host.submit(write).isDone() && write instanceof Command.Put;
   }
 
   /**
@@ -65,7 +65,7 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
     boolean isNew = !token.isEmpty() && !token.equals(used.token);
     if (isNew && (settings.refreshRotates() || isAging(used, token))) {
       // After a timeout, the next check could read the used token, which the provider refuses.
-      host.submitUntilAnswered(write(used.user, token, used.index));
+      host.withoutTimeout().submit(write(used.user, token, used.index));
     }
   }
 
@@ -107,7 +107,7 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
             .toByteString();
     if (value.size() <= KIND.valueBytesMax()) {
       Command put = KIND.put(user, 0, value, replaces);
-      if (host.fits(put)) {
+      if (host.fits(GroupRef.NONE, put)) {
         return put;
       }
     }

@@ -16,9 +16,9 @@ import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.pictures.UnreadablePictureException;
 import parley.frontend.replicas.PictureSender;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
-import parley.log.Outcome;
 import parley.log.Picture;
 
 /** Fetches the preview of one post, and stores it. Blocks, as {@link HostSteps} does. */
@@ -48,14 +48,14 @@ record PreviewWriter(
             .findFirst()
             .flatMap(drawn -> read(index, link).flatMap(it -> store(it.post().author(), drawn)));
     LinkPreview preview = new LinkPreview(page.url(), page.title(), page.description(), picture);
-    Outcome outcome = Outcome.OUT_OF_SEQUENCE;
-    for (int i = 0; i < ATTEMPTS_MAX && outcome == Outcome.OUT_OF_SEQUENCE; i++) {
-      outcome =
+    boolean isDue = true;
+    for (int i = 0; i < ATTEMPTS_MAX && isDue; i++) {
+      isDue =
           read(index, link)
               .map(current -> amendment(index, current, preview))
-              .filter(host::fits)
-              .map(host::submit)
-              .orElse(Outcome.NO_SUCH_POST);
+              .filter(edit -> host.fits(GroupRef.NONE, edit))
+              .map(edit -> host.submit(edit).isConflict())
+              .orElse(false);
     }
   }
 
@@ -96,7 +96,7 @@ record PreviewWriter(
             name, drawn.width(), drawn.height(), drawn.file().length, drawn.blurhash());
     ByteString file = UnsafeByteOperations.unsafeWrap(drawn.file());
     boolean isStored = host.await(result -> pictures.send(name, file, new Storing(result)));
-    return isStored && host.submit(new Command.AddPicture(author, picture, 0)) == Outcome.DONE
+    return isStored && host.submit(new Command.AddPicture(author, picture, 0)).isDone()
         ? Optional.of(picture)
         : Optional.empty();
   }

@@ -5,13 +5,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import parley.frontend.error.Requester;
 import parley.log.Command;
-import parley.log.Deed;
 import parley.log.Entry;
-import parley.log.GroupRef;
 import parley.log.Outcome;
-import parley.log.Precondition;
 
 /**
  * Keeps the commands of one stream or call in order until the producer takes them. Lanes take
@@ -19,6 +17,8 @@ import parley.log.Precondition;
  * them. All later commands of its lane wait behind it. Owned by the loop.
  */
 public final class CommandLane {
+  private static final Verdict NOT_PROVEN = new Verdict.Decided(Outcome.NOT_PROVEN);
+
   private final CommandProducer producer;
   private final References references;
   private final Sender sender;
@@ -30,8 +30,8 @@ public final class CommandLane {
   /** Commands behind the ready ones: a post with references, and all that came after it. */
   private final ArrayDeque<Command> held = new ArrayDeque<>();
 
-  /** The answer that refuses the first held command; null if there is none. */
-  private Found refusal;
+  /** The verdict that refuses the first held command; null if there is none. */
+  private Verdict refusal;
 
   /** The number of commands that are ready, or sent and not answered. */
   private int unanswered;
@@ -40,6 +40,7 @@ public final class CommandLane {
   private long lastSubmission;
 
   private boolean isAbandoned;
+  private boolean isPaused;
 
   private Requester owner = Requester.essential();
 
@@ -49,19 +50,8 @@ public final class CommandLane {
     /** Returns whether a command gets {@link Outcome#NOT_PROVEN} without being sent. */
     boolean isRefused(Command command);
 
-    /** See {@link Entry#authenticated}. */
-    boolean isAuthenticated(Command command);
-
-    /** See {@link Entry#deed}. */
-    Deed deed(Command command);
-
-    /** See {@link Entry#group}. */
-    GroupRef group(Command command);
-
-    /** See {@link Entry#precondition}. */
-    default Precondition precondition(Command command) {
-      return Precondition.NONE;
-    }
+    /** Returns the command with its sender's authority and conditions. */
+    Entry entry(long producerId, long sequence, Command command);
   }
 
   /** Finds the users and posts that new posts refer to. */
@@ -81,18 +71,9 @@ public final class CommandLane {
    * The answer to {@link References#find}.
    *
    * @param commands the first commands, completed with their references, ready to be sent
-   * @param refusal the outcome of the command after these, if it must not be sent
-   * @param denial makes the refusal one for {@link OutcomeListener#onDenied}
+   * @param refusal the verdict on the command after these, if it must not be sent
    */
-  public record Found(List<Command> commands, Optional<Outcome> refusal, Optional<Denial> denial) {
-    public Found(List<Command> commands, Optional<Outcome> refusal) {
-      this(commands, refusal, Optional.empty());
-    }
-
-    Found(List<Command> commands, Denial denial) {
-      this(commands, Optional.of(Outcome.NOT_IN_GROUP), Optional.of(denial));
-    }
-  }
+  public record Found(List<Command> commands, Optional<Verdict> refusal) {}
 
   CommandLane(
       CommandProducer producer, References references, Sender sender, OutcomeListener listener) {
@@ -111,23 +92,35 @@ public final class CommandLane {
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
   public void add(Command command) {
     if (sender.isRefused(command)) {
-      listener.onOutcome(command, Outcome.NOT_PROVEN, 0);
+      listener.onOutcome(command, NOT_PROVEN, 0);
       return;
     }
     producer.onTaken(command);
-    if (held.isEmpty() && !PostReferences.areIn(command)) {
+    if (!isPaused && held.isEmpty() && !PostReferences.areIn(command)) {
       makeReady(command);
       return;
     }
     held.add(command);
-    if (held.size() == 1) {
+    if (!isPaused && held.size() == 1) {
       findReferences();
     }
   }
 
+  /** Makes a new lane hold its commands until {@link #resume}. */
+  public void pause() {
+    isPaused = true;
+  }
+
+  /** Changes the commands that have waited, and sends them. */
+  public void resume(UnaryOperator<Command> change) {
+    List<Command> waited = held.stream().map(change).toList();
+    withdraw();
+    isPaused = false;
+    waited.forEach(this::add);
+  }
+
   /**
-   * Takes back the commands without a sequence. The others will be committed. Do not add commands
-   * afterwards.
+   * Takes back the commands without a sequence. The others will be committed.
    *
    * @return how many commands were taken back; their listener learns nothing of them
    */
@@ -178,7 +171,7 @@ public final class CommandLane {
             held.poll();
             makeReady(command);
           }
-          refusal = found.refusal().isPresent() ? found : null;
+          refusal = found.refusal().orElse(null);
           if (refusal == null && !held.isEmpty()) {
             findReferences();
           }
@@ -190,7 +183,7 @@ public final class CommandLane {
   private void onLookupFailed(Status why) {
     owner.abort(why);
     if (!held.isEmpty()) {
-      refusal = new Found(List.of(), Optional.of(Outcome.NOT_PROVEN));
+      refusal = NOT_PROVEN;
       maybeRefuse();
     }
   }
@@ -203,24 +196,20 @@ public final class CommandLane {
     if (refusal == null || unanswered > 0) {
       return;
     }
-    Found why = refusal;
+    Verdict why = refusal;
     refusal = null;
     Command refused = held.poll();
     producer.onRefused();
     if (!held.isEmpty()) {
       findReferences();
     }
-    if (why.denial().isEmpty()) {
-      owner.guard(() -> listener.onOutcome(refused, why.refusal().orElseThrow(), 0));
-    } else {
-      owner.guard(() -> listener.onDenied(refused, why.denial().get()));
-    }
+    owner.guard(() -> listener.onOutcome(refused, why, 0));
   }
 
   /** Passes an outcome on to the listener: see {@link OutcomeListener#onOutcome}. */
   void onOutcome(Command command, Outcome outcome, long index) {
     unanswered--;
-    owner.guard(() -> listener.onOutcome(command, outcome, index));
+    owner.guard(() -> listener.onOutcome(command, new Verdict.Decided(outcome), index));
     maybeRefuse();
   }
 
@@ -231,15 +220,7 @@ public final class CommandLane {
 
   /** Returns the entry for the next command, which stays in the lane. */
   Entry peek(long producerId, long sequence) {
-    Command next = ready.peek();
-    return new Entry(
-        producerId,
-        sequence,
-        sender.isAuthenticated(next),
-        sender.deed(next),
-        sender.group(next),
-        sender.precondition(next),
-        next);
+    return sender.entry(producerId, sequence, ready.peek());
   }
 
   /** Removes the next command, for the submission that begins at this sequence. */

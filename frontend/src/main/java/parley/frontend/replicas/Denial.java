@@ -4,7 +4,7 @@ import java.util.Optional;
 import parley.proto.store.PostRules;
 
 /** Why a frontend refuses a post or an edit that the log would accept. */
-public sealed interface Denial {
+public sealed interface Denial extends Verdict {
   /** The text names a group, and the post is not in it. */
   record GroupNamed(String group) implements Denial {}
 

@@ -12,21 +12,17 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
-import parley.log.Precondition;
 import parley.log.Standing;
 import parley.log.TextLinks;
 import parley.proto.store.GroupMembersReply;
-import parley.proto.store.HistoryReply;
 import parley.proto.store.PostRules;
 import parley.proto.store.Profile;
 
@@ -36,19 +32,11 @@ import parley.proto.store.Profile;
  * everything that was committed before. Owned by the loop.
  *
  * @param logFormat see {@link Replicas#logFormat}
- * @param submissionBytesMax see {@link CommandProducer}
  */
 public record PostReferences(
-    AppliedTimeline timeline,
-    ReadIndex reads,
-    ReplicaReader replicas,
-    IntSupplier logFormat,
-    int submissionBytesMax) {
+    ReadIndex reads, ReplicaReader replicas, IntSupplier logFormat, CommandProducer producer) {
   /** The mentions of this many posts fit into one question. */
   static final int POSTS_MAX = Queries.PROFILES_MAX / TextLinks.NAMES_MAX;
-
-  /** Looks for a repeated post among this many of its author's newest posts. */
-  private static final int NEWEST = 1_024;
 
   /** Returns whether a command has references. Few posts do. */
   static boolean areIn(Command command) {
@@ -122,7 +110,6 @@ public record PostReferences(
     private final Origin origin;
     private final Requester requester;
     private final Consumer<CommandLane.Found> then;
-    private final long asOf = timeline.appliedIndex();
 
     /**
      * Names of users by the names in the texts. Case does not matter: a sentence may begin with
@@ -167,8 +154,7 @@ public record PostReferences(
                     return Lookup.rules(answered);
                   });
       // The author can only mention and answer what the author sees.
-      Runnable refuse =
-          () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
+      Runnable refuse = () -> answer(List.of(), new Verdict.Decided(Outcome.NOT_PROVEN));
       Reader author = Reader.of(commands.get(0).user(), refuse);
       replicas.ask(
           readsGroups() && !origin.group().isNone() ? author.withGroups() : author,
@@ -211,7 +197,7 @@ public record PostReferences(
       for (Command command : commands) {
         Optional<String> named = otherGroupIn(text(command));
         if (named.isPresent()) {
-          refuse(command, new CommandLane.Found(complete, new Denial.GroupNamed(named.get())));
+          refuse(complete, command, new Denial.GroupNamed(named.get()));
           return;
         }
 
@@ -229,14 +215,14 @@ public record PostReferences(
         // audience never changes, so neither check can race.
         if (more.isReply() && (place.isNone() || !place.group().equals(origin.group()))
             || more.isQuote() && (quoted.isNone() || !quoted.group().isNone())) {
-          refuse(post, new CommandLane.Found(complete, Optional.of(Outcome.NO_SUCH_POST)));
+          refuse(complete, post, new Verdict.Decided(Outcome.NO_SUCH_POST));
           return;
         }
         PostRules thread = answered.rules(more.replyTo());
         Optional<Denial> denial =
             Denial.inThread(thread).or(() -> Denial.ofQuote(answered.rules(more.quoteOf())));
         if (denial.isPresent()) {
-          refuse(post, new CommandLane.Found(complete, denial.get()));
+          refuse(complete, post, denial.get());
           return;
         }
         More placed =
@@ -291,31 +277,28 @@ public record PostReferences(
      *       would be lost.
      * </ol>
      */
-    private void refuse(Command command, CommandLane.Found refusal) {
+    private void refuse(List<Command> complete, Command command, Verdict why) {
       if (!(command instanceof Command.Post post)) {
-        then.accept(refusal);
+        answer(complete, why);
         return;
       }
-      Consumer<Outcome> instead =
-          outcome -> then.accept(new CommandLane.Found(refusal.commands(), Optional.of(outcome)));
       Outcome unknown = origin.group().isNone() ? Outcome.INVALID_USER : Outcome.NO_SUCH_GROUP;
-      Consumer<HistoryReply> decide =
-          newest -> {
-            if (newest.getUnknownUser()) {
-              instead.accept(unknown);
-            } else if (LoggedPost.all(newest).stream()
-                .map(LoggedPost::post)
-                .anyMatch(it -> it.author().equals(post.author()) && it.key().equals(post.key()))) {
-              instead.accept(Outcome.ALREADY_POSTED);
-            } else {
-              then.accept(refusal);
-            }
-          };
       replicas.ask(
-          Reader.HOST.withGroups(),
-          Queries.newestPosts(post.author(), origin.group(), asOf, NEWEST),
+          Reader.HOST,
+          ResentPosts.of(post, origin.group()),
           requester,
-          decide);
+          found -> {
+            if (found.isEmpty()) {
+              answer(complete, new Verdict.Decided(unknown));
+            } else {
+              boolean isResent = found.get().containsKey(post.key().sequence());
+              answer(complete, isResent ? new Verdict.Decided(Outcome.ALREADY_POSTED) : why);
+            }
+          });
+    }
+
+    private void answer(List<Command> complete, Verdict onNext) {
+      then.accept(new CommandLane.Found(complete, Optional.of(onNext)));
     }
 
     private boolean readsGroups() {
@@ -347,15 +330,6 @@ public record PostReferences(
 
   /** Leaves room for the deed of an announcement. */
   private boolean fits(Command command, GroupRef group) {
-    Entry largest =
-        new Entry(
-            -1,
-            Long.MAX_VALUE,
-            true,
-            new Deed(command.user(), 0),
-            group,
-            Precondition.LARGEST,
-            command);
-    return EntryCodec.encode(List.of(largest)).length <= submissionBytesMax;
+    return producer.excessBytes(new Deed(command.user(), 0), group, command) == 0;
   }
 }

@@ -15,6 +15,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.mail.MailSender;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.push.PushSettings;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.accounts.FormerMemberMethods;
 import parley.frontend.v1.accounts.LinkedAccountMethods;
 import parley.frontend.v1.accounts.Passwords;
@@ -72,7 +73,6 @@ import parley.frontend.v1.relations.MuteMethods;
 import parley.frontend.v1.retention.RetentionMethods;
 import parley.frontend.v1.scheduled.ScheduleMethods;
 import parley.frontend.v1.steps.Handlers;
-import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.frontend.v1.talks.DeleteMessageMethod;
@@ -88,6 +88,8 @@ import parley.frontend.v1.timelines.TagHistoryMethod;
 import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.log.More;
 import parley.proto.archive.FormerMembersGrpc;
 import parley.proto.records.MailJob;
 import parley.proto.signon.LinkedAccountsGrpc;
@@ -118,12 +120,12 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(LockMethods.CALLS, s -> new LockMethods(s.pages)),
           new Feature<>(
               PostMethods.CALLS,
-              s -> new PostMethods(s.services, s.personal, s.handlers, s.sender)),
+              s -> new PostMethods(new PostPipeline(s.services, s.personal, s.handlers))),
           new Feature<>(
               PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
-          new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages, s.sender)),
+          new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
-          new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal, s.sender)),
+          new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
           new Feature<>(PolicyMethods.CALLS, s -> new PolicyMethods(s.pages)),
@@ -167,7 +169,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),
           new Feature<>(ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
           new Feature<>(PushMethods.CALLS, s -> new PushMethods(s.pushKeys, s.pushSettings)),
-          new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks, s.sender)),
+          new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks)),
           new Feature<>(DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),
           new Feature<>(TalkMethods.CALLS, s -> new TalkMethods(s.talks, s.pages)),
           new Feature<>(GroupMethods.CALLS, s -> new GroupMethods(s.pages)),
@@ -208,7 +210,6 @@ public final class ParleyService implements AutoCloseable {
   private final Pages pages;
   private final EditedPostReader editedPosts;
   private final Passwords passwords;
-  private final PostSender sender;
   private final TalkReader talks;
   private final Inboxes inboxes;
   private final NoticeRouter notices;
@@ -242,7 +243,6 @@ public final class ParleyService implements AutoCloseable {
     this.editedPosts = new EditedPostReader(loop, services, personal);
     this.pages = new Pages(loop, services, personal);
     this.passwords = new Passwords(services.platform(), loop);
-    this.sender = new PostSender();
     this.talks = new TalkReader(personal);
     this.notices =
         new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);
@@ -277,6 +277,11 @@ public final class ParleyService implements AutoCloseable {
   public void requireAllNotices(String user, CompletionStage<?> until) {
     loop.execute(() -> notices.widen(user));
     until.thenRunAsync(() -> notices.narrow(user), loop);
+  }
+
+  /** Reads what a user's defaults add to a bare text, as of the applied index. */
+  public Query<More> postDefaults(String user) {
+    return personal.of(user).map(rules -> More.NONE.withPlainFieldsOf(rules.defaults()));
   }
 
   /** Returns the reader behind notification mails. */

@@ -21,9 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.error.Requester;
 import parley.log.Command;
-import parley.log.Deed;
 import parley.log.EntryCodec;
-import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.store.Entries;
@@ -63,7 +61,7 @@ class CommandProducerTest {
               (command, outcome, index) -> {
                 String text = ((Command.Post) command).text();
                 answered.get(name).add(text);
-                if (outcome == Outcome.NO_SUCH_POST) {
+                if (outcome.equals(new Verdict.Decided(Outcome.NO_SUCH_POST))) {
                   refused.add(name + text);
                 }
               }));
@@ -104,31 +102,23 @@ class CommandProducerTest {
 
   private record Stranger() implements CommandLane.Sender {
     @Override
-    public GroupRef group(Command command) {
-      return GroupRef.NONE;
-    }
-
-    @Override
     public boolean isRefused(Command command) {
       return false;
     }
 
     @Override
-    public boolean isAuthenticated(Command command) {
-      return false;
-    }
-
-    @Override
-    public Deed deed(Command command) {
-      return Deed.NONE;
+    public parley.log.Entry entry(long producerId, long sequence, Command command) {
+      return new parley.log.Entry(producerId, sequence, command);
     }
   }
 
   /** Answers late, and finds that some replies answer a post that is gone. */
   private void find(List<Command> commands, Requester requester, Consumer<CommandLane.Found> then) {
     List<Command> complete = commands.stream().takeWhile(command -> !isRefused(command)).toList();
-    Optional<Outcome> refusal =
-        complete.size() < commands.size() ? Optional.of(Outcome.NO_SUCH_POST) : Optional.empty();
+    Optional<Verdict> refusal =
+        complete.size() < commands.size()
+            ? Optional.of(new Verdict.Decided(Outcome.NO_SUCH_POST))
+            : Optional.empty();
     questions.add(() -> then.accept(new CommandLane.Found(complete, refusal)));
   }
 

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
@@ -19,7 +21,6 @@ import parley.frontend.v1.factors.SecondFactorCheck;
 import parley.frontend.v1.factors.SecondFactorCheck.Proven;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -93,9 +94,11 @@ public record LinkedAccountMethods(Passwords passwords) {
     call.requireRoom("users");
     String taken =
         "The username '{name}' is taken. Choose another one, or enter its password if it is yours.";
-    return call.submitAs(
-            Principal.ANYBODY,
-            Command.CreateUser.linked(user.name(), new Command.Profile(displayName, ""), identity))
+    return call.submit(
+            Write.of(
+                    Command.CreateUser.linked(
+                        user.name(), new Command.Profile(displayName, ""), identity))
+                .by(Principal.ANYBODY))
         .failWith(
             CallError.ofUser(ErrorReason.NAME_TAKEN, taken, user),
             Outcome.USER_EXISTS,
@@ -125,10 +128,17 @@ public record LinkedAccountMethods(Passwords passwords) {
     ByteString guard = addGuardLink(call, name);
     call.sync();
     if (call.account(name).filter(now -> now.hasCredentialsOf(proven.account())).isPresent()) {
-      call.submitAs(
-              Principal.ANYBODY,
-              new Command.SetPassword(
-                  name, Identity.LOCKED_PASSWORD, guard, identity, false, 0, proven.factorIndex()))
+      call.submit(
+              Write.of(
+                      new Command.SetPassword(
+                          name,
+                          Identity.LOCKED_PASSWORD,
+                          guard,
+                          identity,
+                          false,
+                          0,
+                          proven.factorIndex()))
+                  .by(Principal.ANYBODY))
           .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
           .check(Outcome.NOT_INVITED, Outcome.IDENTITY_TAKEN);
     }
@@ -138,8 +148,9 @@ public record LinkedAccountMethods(Passwords passwords) {
   private static ByteString addGuardLink(Call call, String name) {
     ByteString digest = CommunityReader.digest(call, UUID.randomUUID().toString());
     long untilMs = call.services().time().nowMs() + GUARD_MS;
-    call.submitAsHost(
-            Deed.SIGN_ON, new Command.AddLinks(List.of(digest), name, 1, untilMs, call.cluster()))
+    call.submit(
+            Write.of(new Command.AddLinks(List.of(digest), name, 1, untilMs, call.cluster()))
+                .byHost(Deed.SIGN_ON))
         .failWith(InvitationMethods.MANY_LINKS, Outcome.TOO_MANY)
         .failWith(SignInMethods.WRONG, Outcome.INVALID_USER)
         .check();

@@ -7,9 +7,11 @@ import java.util.function.Consumer;
 import parley.common.InvitationCode;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
@@ -107,15 +109,14 @@ public record SignInMethods(Passwords passwords) {
     Command.Token stored =
         new Command.Token(token.digest(), device, 0, expiresMs, session, proven.factorIndex() != 0);
     boolean isAdded =
-        call.submitAs(userNamed(name), new Command.AddToken(name, stored))
-                .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
-                .outcome()
-            == Outcome.DONE;
+        call.submit(Write.of(new Command.AddToken(name, stored)).by(userNamed(name)))
+            .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
+            .isDone();
     call.sync();
     PrivateAccount account = call.account(name).orElseThrow(() -> WRONG);
     if (isAdded && !account.hasCredentialsOf(proven.account())) {
       // The token may come after the change of the password in the log, and must not count.
-      call.submitAs(userNamed(name), new Command.RemoveToken(name, token.digest()));
+      call.submit(Write.of(new Command.RemoveToken(name, token.digest())).by(userNamed(name)));
       throw WRONG;
     }
     refuseSuspended(call, account);
@@ -246,13 +247,13 @@ public record SignInMethods(Passwords passwords) {
             0,
             call.knows(EntryCodec.STRICT_FORMAT) ? checkedIndex : 0);
     String needed = "the new_password is empty; an administrator needs one";
-    call.submitAs(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY, set)
+    call.submit(Write.of(set).by(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY))
         .failWith(
             new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
         .failWith(linkRefused(call, code), Outcome.NOT_INVITED)
         .failWith(KEEPS_PASSWORD, Outcome.NEEDS_SECOND_FACTOR)
         .failWith(LINKED, Outcome.ALREADY_LINKED)
-        .failWith(WRONG, Outcome.OUT_OF_SEQUENCE)
+        .failWith(WRONG, CommandResult.Kind.CONFLICT)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.

@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
@@ -16,7 +18,6 @@ import parley.frontend.v1.community.InvitationJobs;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -51,7 +52,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     CommunityReader.checkCode(request.getInvitation());
     InputRules.checkChars(
         "join_reason", request.getJoinReason(), Command.SetJoinReason.TEXT_CHARS_MAX);
-    services.checkFits("join_reason", call.caller(), joinReason(request));
+    call.checkSize(Write.of(joinReason(request)).sizedBy("join_reason"));
     if (!request.getInvitation().isEmpty()
         && call.caller() instanceof Principal.SignedIn caller
         && caller.standing() == Standing.WAITING
@@ -74,16 +75,17 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     Optional<Job> mail = InvitationJobs.ofLink(call, request.getInvitation());
     Principal newUser = SignInMethods.userNamed(user.name());
     CommandResult sent =
-        call.submitIfFits(
-            "about", new Command.CreateUser(user.name(), profile, hash, link, told, 0));
-    if (sent.outcome() == Outcome.USER_EXISTS && isWaitingWithLink(call, request)) {
+        call.submit(
+            Write.of(new Command.CreateUser(user.name(), profile, hash, link, told, 0))
+                .sizedBy("about"));
+    if (sent.is(Outcome.USER_EXISTS) && isWaitingWithLink(call, request)) {
       useLink(call, user, request);
-    } else if (sent.outcome() != Outcome.DONE) {
-      throw refusal(sent.outcome(), user, request);
+    } else if (!sent.isDone()) {
+      throw refusal(sent, user, request);
     } else {
       if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
         // Every outcome is fine: the log keeps the reason only if the user waits.
-        call.submitAs(newUser, joinReason(request));
+        call.submit(Write.of(joinReason(request)).by(newUser));
       }
       EarlierLinks.of(call, mail).use(call, newUser, user.name());
     }
@@ -152,16 +154,16 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     List<String> told = CommunityReader.withManagers(call, request.getInvitation(), List.of());
     Optional<Job> mail = InvitationJobs.ofLink(call, request.getInvitation());
     Principal holder = SignInMethods.userNamed(user.name());
-    call.submitAs(holder, new Command.UseLink(user.name(), link, told, 0))
+    call.submit(Write.of(new Command.UseLink(user.name(), link, told, 0)).by(holder))
         .failWith(notInvited(request), Outcome.NOT_INVITED)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .failWith(taken(user), Outcome.NOT_PROVEN)
-        .check(Outcome.ALREADY_FOLLOWING);
+        .check();
     EarlierLinks.of(call, mail).use(call, holder, user.name());
   }
 
-  private ApiError refusal(Outcome outcome, NamedUser user, CreateUserRequest request) {
-    return switch (outcome) {
+  private ApiError refusal(CommandResult sent, NamedUser user, CreateUserRequest request) {
+    return switch (sent.outcome()) {
       case USER_EXISTS -> taken(user);
       case USER_REMOVED ->
           CallError.ofUser(
@@ -176,7 +178,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
       case NOT_INVITED -> notInvited(request);
       case NOT_PROVEN -> Passwords.missing("password");
       case TOO_MANY -> MANY_WAIT;
-      default -> CallError.unexpected(outcome);
+      default -> sent.error();
     };
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.Profiles;
@@ -69,9 +70,9 @@ public record UserMethods(Pages pages) {
 
   /** Returns false if the profile has changed since it was read. */
   private static boolean submit(Call call, NamedUser user, Command command, int rule) {
-    return call.submit(command, rule)
+    return call.submit(Write.of(command).underRule(rule))
         .failWith(CallError.noUser(user), Outcome.INVALID_USER, Outcome.USER_REMOVED)
-        .check(Outcome.OUT_OF_SEQUENCE);
+        .checkOrConflict();
   }
 
   private User get(Call call, GetUserRequest request) {

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.HostPictures;
@@ -164,7 +165,7 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
         .map(CommunityReply.Asset::getContent)
         .orElse(ByteString.EMPTY)
         .equals(content)) {
-      call.submitIfFits(field, kind.set(content)).asAdministrator().check();
+      call.submit(Write.of(kind.set(content)).sizedBy(field)).asAdministrator().check();
     }
   }
 

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import parley.common.InvitationCode;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.clips.ConversionQueue;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
@@ -20,7 +22,6 @@ import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Asset;
@@ -214,7 +215,7 @@ public record CommunityMethods(
         throw LOCKS_OUT;
       }
       Command set = new Command.SetCommunity(wanted, view.settingsIndex());
-      if (call.submitIfFits("rules", set).asAdministrator().check(Outcome.OUT_OF_SEQUENCE)) {
+      if (call.submit(Write.of(set).sizedBy("rules")).asAdministrator().checkOrConflict()) {
         return encode(current(call, ""), call.caller(), "");
       }
     }
@@ -249,20 +250,20 @@ public record CommunityMethods(
     }
     CommandResult sent =
         call.submit(
-            new Command.SetStanding(user.name(), standing, request.getMembershipEnded()),
-            request.getRule());
-    if (sent.outcome() == Outcome.INVALID_USER) {
+            Write.of(new Command.SetStanding(user.name(), standing, request.getMembershipEnded()))
+                .underRule(request.getRule()));
+    if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
       throw needsPassword(user);
     }
-    sent.asAdministrator().check(Outcome.ALREADY_FOLLOWING);
+    sent.asAdministrator().check();
     return Profiles.current(call, user, "");
   }
 
   private User setStaff(Call call, SetStaffRequest request) {
     NamedUser user = call.user("name", request.getName());
     CommandResult sent = call.submit(new Command.SetStaff(user.name(), request.getStaff()));
-    if (sent.outcome() == Outcome.INVALID_USER) {
+    if (sent.is(Outcome.INVALID_USER)) {
       throw Profiles.current(call, user, "").getHasPassword()
           ? new ApiError(
               ErrorReason.USER_INACTIVE,
@@ -270,7 +271,7 @@ public record CommunityMethods(
               user.name())
           : needsPassword(user);
     }
-    sent.asAdministrator().check(Outcome.ALREADY_FOLLOWING);
+    sent.asAdministrator().check();
     return Profiles.current(call, user, "");
   }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
@@ -17,7 +17,6 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
 import parley.log.GroupRole;
-import parley.log.Outcome;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailJob.EarlierLink;
 import parley.proto.store.CommunityReply;
@@ -107,9 +106,9 @@ public final class EarlierLinks {
           new Command.SetMembership(
               name, name, GroupRole.MEMBER, true, link, group.reply().getManagersList(), 0);
       if (isUsed) {
-        call.submitAs(Principal.OPERATOR, new Destination(group.ref(), true), join);
+        call.submit(Write.of(join).by(Principal.OPERATOR).moderating(group.ref()));
       } else {
-        isUsed = call.submitAs(holder, Destination.of(group.ref()), join).outcome() == Outcome.DONE;
+        isUsed = call.submit(Write.of(join).by(holder).in(group.ref())).isDone();
       }
     }
   }

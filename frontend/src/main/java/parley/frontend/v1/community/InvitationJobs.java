@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.MailJobs.Job;
@@ -80,7 +81,10 @@ public final class InvitationJobs {
     ByteString language =
         Preferences.newBuilder().setDeviceLocale(job.value().getLanguage()).build().toByteString();
     // The account exists, so no outcome may fail the sign-up. Settings shows a missing address.
-    call.submitAs(newUser, RecordKind.EMAIL.put(name, 0, email, Command.RecordWrite.NEW));
-    call.submitAs(newUser, RecordKind.PREFERENCES.put(name, 0, language, Command.RecordWrite.NEW));
+    call.submit(
+        Write.of(RecordKind.EMAIL.put(name, 0, email, Command.RecordWrite.NEW)).by(newUser));
+    call.submit(
+        Write.of(RecordKind.PREFERENCES.put(name, 0, language, Command.RecordWrite.NEW))
+            .by(newUser));
   }
 }

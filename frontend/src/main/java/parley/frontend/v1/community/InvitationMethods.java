@@ -7,11 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.common.InvitationCode;
 import parley.frontend.call.Audience;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
@@ -146,7 +148,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             services.timeline().cluster(),
             exactNames(call, request.getGroupsList()),
             request.getLabelsList());
-    call.submitTo(new Destination(GroupRef.NONE, true), "links", command)
+    call.submit(Write.of(command).moderating(GroupRef.NONE).sizedBy("links"))
         .failWith(CallError.noUser(new NamedUser("for_user", wish.forUser())), Outcome.INVALID_USER)
         .failWith(MANY_LINKS, Outcome.TOO_MANY)
         .failWith(
@@ -208,7 +210,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             .toList();
     for (String name : groups) {
       if (found.stream().noneMatch(name::equalsIgnoreCase)) {
-        throw GroupAccess.noGroup("groups", name);
+        throw AudienceErrors.noGroup("groups", name);
       }
     }
     return found;
@@ -332,11 +334,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   }
 
   private static void submit(Call call, Destination to, Command.RemoveLinks remove) {
-    call.submitTo(to, "index", remove)
-        .in(to.group())
+    call.submit(Write.of(remove).to(to).sizedBy("index"))
         .asAdministrator()
         .failWith(notFound(remove.index()), Outcome.NO_SUCH_POST)
-        .check(Outcome.ALREADY_FOLLOWING);
+        .check();
   }
 
   private static ApiError notFound(long index) {

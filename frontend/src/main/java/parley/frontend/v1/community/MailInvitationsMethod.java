@@ -17,6 +17,7 @@ import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
@@ -94,8 +95,9 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
       throw MANY_JOBS;
     }
     if (!request.getValidateOnly()) {
-      call.submitAll(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList(), 0)
-          .forEach(result -> result.check(Outcome.NOT_FOLLOWING));
+      call.submitAll(
+              Write.of(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList()))
+          .forEach(result -> result.check());
       Table<String, Job, CommunityReply.Invitation> byAddress = HashBasedTable.create();
       working.forEach(
           (job, invitation) ->
@@ -216,7 +218,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
           MailJobs.queue(
               call.cluster(), invitation.getBy(), InvitationJobs.key(call, job.getCode()), job));
     }
-    call.submitAll(commands, 0)
+    call.submitAll(Write.of(commands))
         .forEach(result -> result.failWith(MANY_JOBS, Outcome.TOO_MANY).check());
   }
 }

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.LoggedPost;
@@ -25,8 +27,8 @@ import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpenReports;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
@@ -101,7 +103,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     List<String> told = CommunityReader.toTell(CommunityReader.readAsHost(call, ""), about);
     Command.Report report =
         new Command.Report(user.name(), about, evidence.indexes(), text, evidence.copy(), told, 0);
-    CommandResult sent = call.submitIfFits("posts", report);
+    CommandResult sent = call.submit(Write.of(report).sizedBy("posts"));
     sent.failWith(noUser(request), Outcome.INVALID_USER)
         .failWith(MANY_REPORTS, Outcome.TOO_MANY)
         .check();
@@ -201,7 +203,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   private ListReportsResponse list(Call call, ListReportsRequest request) {
     int size = Math.min(AT_ONCE, PageSize.of(request.getPageSize()));
     Stretch stretch = pages.range(call, ResumeToken.REPORTS, request.getPageToken());
-    List<Long> rest = call.openReports(stretch.upTo(), size + 1);
+    List<Long> rest = OpenReports.upTo(call, stretch.upTo(), size + 1);
     List<Long> wanted = rest.subList(0, Math.min(size, rest.size()));
     Lookup.Found found = call.ask(new Lookup().commands(wanted).withReportedGroups());
     ListReportsResponse.Builder page = ListReportsResponse.newBuilder();

@@ -2,6 +2,7 @@ package parley.frontend.v1.community;
 
 import java.util.List;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
@@ -9,7 +10,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -55,13 +55,11 @@ public record ResetSecondFactorsMethod() {
         .noteSecondFactorReset(account.reply().getSecondFactorsIndex());
     CommandResult sent = call.submit(new Command.RemoveSecondFactors(user.name(), 0));
     call.sync();
-    if (sent.outcome() == Outcome.NOT_PROVEN && call.caller().administers()) {
+    if (sent.is(Outcome.NOT_PROVEN) && call.caller().administers()) {
       throw operatorsOnly(user);
     }
     boolean changed =
-        sent.asAdministrator()
-            .failWith(CallError.noUser(user), Outcome.INVALID_USER)
-            .check(Outcome.NOT_FOLLOWING);
+        sent.asAdministrator().failWith(CallError.noUser(user), Outcome.INVALID_USER).check();
     return ResetSecondFactorsResponse.newBuilder().setChanged(changed).build();
   }
 

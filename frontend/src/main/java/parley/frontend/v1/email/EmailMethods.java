@@ -19,7 +19,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
@@ -183,7 +182,7 @@ public final class EmailMethods {
 
   private static void endVerification(EmailRecords records) {
     records.update(requests -> requests.clearPending().clearAttempts());
-    records.write(MailJobs.cancel(records.user(), VERIFICATION_JOB)).check(Outcome.NOT_FOLLOWING);
+    records.write(MailJobs.cancel(records.user(), VERIFICATION_JOB)).check();
   }
 
   private static InvalidInput wrongCode() {

@@ -13,7 +13,9 @@ import org.slf4j.LoggerFactory;
 import parley.common.InvitationCode;
 import parley.common.UserHandle;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.OpenCalls;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Bugs;
 import parley.frontend.mail.AddressBook;
@@ -23,7 +25,6 @@ import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
@@ -108,23 +109,25 @@ final class PasswordResets {
       }
       List<Long> timesMs = MailLimits.withRequest(old.getResetMsList(), host.nowMs());
       MailRequests counted = old.toBuilder().clearResetMs().addAllResetMs(timesMs).build();
-      Outcome outcome = host.submitAs(Deed.MAIL_RESET, EmailRecords.replace(user, stored, counted));
-      if (outcome != Outcome.OUT_OF_SEQUENCE) {
-        return outcome == Outcome.DONE;
+      CommandResult result =
+          host.submit(
+              Write.of(EmailRecords.replace(user, stored, counted)).byHost(Deed.MAIL_RESET));
+      if (!result.isConflict()) {
+        return result.isDone();
       }
       host.sync();
     }
   }
 
   private boolean submit(String user, Command command) {
-    Outcome outcome = host.submitAs(Deed.MAIL_RESET, command);
-    if (outcome != Outcome.DONE) {
+    CommandResult result = host.submit(Write.of(command).byHost(Deed.MAIL_RESET));
+    if (!result.isDone()) {
       LOG.warn(
           "The password reset for {} has failed: {} has the outcome {}",
           user,
           command.getClass().getSimpleName(),
-          outcome);
+          result.outcome());
     }
-    return outcome == Outcome.DONE;
+    return result.isDone();
   }
 }

@@ -9,7 +9,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
@@ -40,7 +39,7 @@ public record ProviderAddressMethod() {
             Preferences.newBuilder().setDeviceLocale(request.getLanguage()).build().toByteString();
         records
             .write(RecordKind.PREFERENCES.put(records.user(), 0, language, Command.RecordWrite.NEW))
-            .check(Outcome.OUT_OF_SEQUENCE);
+            .checkOrConflict();
       } else if (isUnset) {
         records.update(requests -> requests.setSuggestedAddress(address));
       }

@@ -13,13 +13,12 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
-import parley.log.GroupRef;
-import parley.log.Outcome;
 
 /**
  * Issues values that every frontend recognizes for ten minutes, and that nobody else can read,
@@ -48,7 +47,7 @@ record Challenges(ByteString key, long nowMs) {
       Command set =
           new Command.SetChallengeKey(
               Secrets.random(KEY_BYTES), view.reply().getChallengeKeyIndex());
-      call.submitAsFrontend(GroupRef.NONE, set).check(Outcome.OUT_OF_SEQUENCE);
+      call.submit(Write.of(set).byFrontend()).checkOrConflict();
       call.sync();
     }
   }

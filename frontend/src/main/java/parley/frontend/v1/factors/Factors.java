@@ -5,12 +5,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.StoredValues;
 import parley.frontend.v1.steps.Call;
-import parley.frontend.v1.steps.CommandResult;
 import parley.log.Command;
-import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.proto.records.FactorUsage;
 import parley.proto.records.StoredFactors;
@@ -91,8 +91,8 @@ record Factors(
               new Command.RemoveSecondFactors(user, account.reply().getSecondFactorsIndex())));
     }
     Command set = command(read.getOperatorOnly());
-    call.services().checkFits("passkey", call.caller(), set);
-    return saved(call, call.submitAsFrontend(GroupRef.NONE, set));
+    call.checkSize(Write.of(set).sizedBy("passkey"));
+    return saved(call, call.submit(Write.of(set).byFrontend()));
   }
 
   /** Does the same for the usage alone. It needs no token, and works during a suspension. */
@@ -100,12 +100,12 @@ record Factors(
     Command use =
         new Command.UseSecondFactors(
             user, usage.toByteString(), account.reply().getSecondFactorsIndex());
-    return saved(call, call.submitAsFrontend(GroupRef.NONE, use));
+    return saved(call, call.submit(Write.of(use).byFrontend()));
   }
 
   /** Does the same, and keeps administrators from removing the factors. */
   OptionalLong saveForOperatorOnly(Call call) {
-    return saved(call, call.submitAsFrontend(GroupRef.NONE, command(true)));
+    return saved(call, call.submit(Write.of(command(true)).byFrontend()));
   }
 
   private Command command(boolean operatorOnly) {
@@ -120,11 +120,7 @@ record Factors(
 
   private static OptionalLong saved(Call call, CommandResult result) {
     call.sync();
-    return result.check(
-            Outcome.OUT_OF_SEQUENCE,
-            Outcome.NOT_FOLLOWING,
-            Outcome.ALREADY_LINKED,
-            Outcome.INVALID_USER)
+    return result.checkOrConflict(Outcome.ALREADY_LINKED, Outcome.INVALID_USER)
         ? OptionalLong.of(result.index())
         : OptionalLong.empty();
   }

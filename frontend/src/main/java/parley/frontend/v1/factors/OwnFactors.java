@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.pages.PostMapping;
@@ -107,7 +108,7 @@ record OwnFactors(Call call, NamedUser user) {
             .filter(token -> !token.digest().equals(ownToken()))
             .map(token -> new Command.RemoveToken(user.name(), token.digest()))
             .toList();
-    call.submitAll(others, 0).forEach(result -> result.check(Outcome.NO_SUCH_TOKEN));
+    call.submitAll(Write.of(others)).forEach(result -> result.check(Outcome.NO_SUCH_TOKEN));
     call.sync();
   }
 

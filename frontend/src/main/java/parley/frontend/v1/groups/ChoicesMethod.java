@@ -6,6 +6,7 @@ import com.google.protobuf.Int64Value;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.InputRules;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.v1.personal.RelationshipMethods;
@@ -40,7 +41,7 @@ public record ChoicesMethod() {
     GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     NamedUser user = new NamedUser("user", GroupAccess.requireUser(call, request.getUser()));
     if (!group.isMember()) {
-      throw GroupAccess.notMember(group.ref());
+      throw AudienceErrors.notMember(group.ref());
     }
     long key = group.ref().id();
     OwnRecords<BoolValue> hidden = HIDDEN.open(call, user);

@@ -1,13 +1,14 @@
 package parley.frontend.v1.groups;
 
 import java.util.List;
-import parley.frontend.call.Destination;
+import parley.frontend.call.AudienceErrors;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -48,10 +49,9 @@ public record GroupDeletion() {
         newestPosts(call, group).stream()
             .<Command>map(it -> Command.RemovePost.of(it.post(), it.index(), false, format))
             .toList();
-    for (CommandResult removal : call.submitAll(new Destination(group, true), removals, 0)) {
+    for (CommandResult removal : call.submitAll(Write.of(removals).moderating(group))) {
       removal
-          .in(group)
-          .failWith(GroupAccess.notManager(group), Outcome.NOT_PROVEN)
+          .failWith(AudienceErrors.notManager(group), Outcome.NOT_PROVEN)
           .check(Outcome.NO_SUCH_POST, Outcome.INVALID_USER);
     }
     // A change of the settings allows posts again, so they must stay the same from here on.
@@ -70,7 +70,7 @@ public record GroupDeletion() {
       HistoryReply found =
           call.ask(Reader.HOST.withGroups(), Queries.newestPosts("", group, upTo, POSTS_PER_CALL));
       if (found.getUnknownUser()) {
-        throw GroupAccess.noGroup("group", group.name());
+        throw AudienceErrors.noGroup("group", group.name());
       }
       if (found.getPostsCount() > 0) {
         return LoggedPost.all(found);

@@ -2,9 +2,11 @@ package parley.frontend.v1.groups;
 
 import com.google.common.primitives.Ints;
 import java.util.List;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
@@ -83,10 +85,16 @@ public record GroupMethods(Pages pages) {
             ErrorReason.GROUP_LIMIT_REACHED,
             "you are in too many groups to create '{group}': leave one first",
             name);
-    call.submitIfFits(
-            "about",
-            new Command.CreateGroup(
-                user, name, request.getDisplayName(), request.getAbout(), request.getClosed(), 0))
+    call.submit(
+            Write.of(
+                    new Command.CreateGroup(
+                        user,
+                        name,
+                        request.getDisplayName(),
+                        request.getAbout(),
+                        request.getClosed(),
+                        0))
+                .sizedBy("about"))
         .failWith(taken, Outcome.USER_EXISTS, Outcome.USER_REMOVED, Outcome.NAME_TOO_SIMILAR)
         .failWith(tooMany, Outcome.TOO_MANY)
         .failWith(RESERVED, Outcome.NOT_STAFF)
@@ -201,10 +209,9 @@ public record GroupMethods(Pages pages) {
   }
 
   private static boolean submit(Call call, Destination to, Command settings) {
-    return call.submitTo(to, "about", settings)
-        .in(to.group())
-        .failWith(GroupAccess.notManager(to.group()), Outcome.NOT_PROVEN)
-        .check(Outcome.OUT_OF_SEQUENCE);
+    return call.submit(Write.of(settings).to(to).sizedBy("about"))
+        .failWith(AudienceErrors.notManager(to.group()), Outcome.NOT_PROVEN)
+        .checkOrConflict();
   }
 
   private static Command settings(
@@ -245,7 +252,7 @@ public record GroupMethods(Pages pages) {
     GroupView group = GroupAccess.find(call, request.getGroup());
     GroupAccess.requireReader(call, "");
     if (!group.isMember()) {
-      throw GroupAccess.notMember(group.ref());
+      throw AudienceErrors.notMember(group.ref());
     }
     Viewer viewer = Viewer.find(call, request.getViewer());
     HistoryRequest.Builder which =
@@ -272,7 +279,7 @@ public record GroupMethods(Pages pages) {
                     stretch,
                     size,
                     details,
-                    () -> GroupAccess.notMember(group.ref()),
+                    () -> AudienceErrors.notMember(group.ref()),
                     then));
     return ListPostsResponse.newBuilder()
         .addAllParents(page.parents())

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import parley.frontend.call.AudienceErrors;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
@@ -22,7 +25,6 @@ import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
@@ -84,11 +86,11 @@ public record MemberMethods(Pages pages) {
           group.reply().getClosed() && code.isEmpty() ? GroupRole.REQUESTED : GroupRole.MEMBER;
       List<String> told = group.reply().getClosed() ? group.reply().getManagersList() : List.of();
       CommandResult sent =
-          call.submitTo(
-              Destination.of(group.ref()),
-              "group",
-              new Command.SetMembership(user, user, role, true, link, told, 0));
-      if (sent.outcome() == Outcome.NOT_INVITED && !group.reply().getClosed()) {
+          call.submit(
+              Write.of(new Command.SetMembership(user, user, role, true, link, told, 0))
+                  .in(group.ref())
+                  .sizedBy("group"));
+      if (sent.is(Outcome.NOT_INVITED) && !group.reply().getClosed()) {
         // The group was closed meanwhile, which happens only once.
         return join(call, request);
       }
@@ -122,7 +124,7 @@ public record MemberMethods(Pages pages) {
         new Command.SetMembership(
             sender(call, to, member), member.name(), role, keepsHigher, ByteString.EMPTY, told, 0);
     return SetGroupMemberResponse.newBuilder()
-        .setChanged(check(call.submitTo(to, "member", command), group, member))
+        .setChanged(check(call.submit(Write.of(command).to(to).sizedBy("member")), group, member))
         .build();
   }
 
@@ -199,7 +201,7 @@ public record MemberMethods(Pages pages) {
     Command command =
         new Command.SetMembership(sender(call, to, member), member.name(), GroupRole.NONE);
     return RemoveGroupMemberResponse.newBuilder()
-        .setChanged(check(call.submitTo(to, "member", command), group, member))
+        .setChanged(check(call.submit(Write.of(command).to(to).sizedBy("member")), group, member))
         .build();
   }
 
@@ -239,11 +241,10 @@ public record MemberMethods(Pages pages) {
             "'{group}' has too many members or requests, or '{name}' is in too many groups",
             name,
             member.name());
-    return sent.in(group.ref())
-        .failWith(CallError.unmet("GROUP", member.field(), last), Outcome.LAST_MANAGER)
+    return sent.failWith(CallError.unmet("GROUP", member.field(), last), Outcome.LAST_MANAGER)
         .failWith(full, Outcome.TOO_MANY)
         .failWith(CallError.noUser(member), Outcome.INVALID_USER)
-        .check(Outcome.ALREADY_FOLLOWING);
+        .check();
   }
 
   private ListGroupMembersResponse list(Call call, ListGroupMembersRequest request) {
@@ -253,7 +254,7 @@ public record MemberMethods(Pages pages) {
     if (request.getRequests()) {
       GroupAccess.manage(call, "", group);
     } else if (!group.isMember() && !call.caller().administers()) {
-      throw GroupAccess.notMember(group.ref());
+      throw AudienceErrors.notMember(group.ref());
     }
     GroupMembersReply found =
         call.ask(

@@ -1,14 +1,9 @@
 package parley.frontend.v1.pages;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import parley.frontend.call.InputRules;
-import parley.frontend.call.InvalidInput;
-import parley.frontend.error.ApiError;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
@@ -20,88 +15,13 @@ import parley.log.TextLinks;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.PolicyChange;
 import parley.proto.v1.Boost;
-import parley.proto.v1.CreatePostRequestOrBuilder;
 import parley.proto.v1.LinkPreview;
 import parley.proto.v1.Post;
-import parley.proto.v1.Preferences;
 import parley.proto.v1.Quote;
 
 /** Converts posts between {@code parley.v1} and the log. */
 public final class PostMapping {
   private PostMapping() {}
-
-  /**
-   * Converts the text of a request to a command.
-   *
-   * @param timeField the request's field with the time
-   * @throws InvalidInput if no calendar has the time
-   */
-  public static Command.Post command(
-      String author,
-      String text,
-      String timeField,
-      Timestamp time,
-      boolean hasTime,
-      long writer,
-      long sequence) {
-    Command.Post post =
-        new Command.Post(
-            author,
-            text,
-            time.getSeconds(),
-            time.getNanos(),
-            hasTime,
-            new Command.PostKey(writer, sequence));
-    if (post.seconds() != time.getSeconds() || post.nanos() != time.getNanos()) {
-      throw new InvalidInput(
-          timeField,
-          "the %s of %d seconds and %d nanos is out of range; the nearest valid time is %s"
-              .formatted(
-                  timeField,
-                  time.getSeconds(),
-                  time.getNanos(),
-                  Instant.ofEpochSecond(post.seconds(), post.nanos())));
-    }
-    return post;
-  }
-
-  /**
-   * Reads the additions to a post's text, except for its pictures.
-   *
-   * @param path the path of the request's fields, such as "post."
-   * @throws InvalidInput if no post can have one of them
-   */
-  public static More readMore(String path, MessageOrBuilder request) {
-    More more = More.NONE.withPlainFieldsOf(request);
-    InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
-    InputRules.checkIndexIfAny(path + "quote_of", more.quoteOf());
-    // Detaching would erase the announcement's correction, and with it the newer read receipts.
-    if (more.isQuote()
-        && request instanceof CreatePostRequestOrBuilder post
-        && post.getAnnounce()) {
-      throw new InvalidInput(
-          path + "quote_of", "an announcement can't quote: write the post's address into its text");
-    }
-    return checked(path, more);
-  }
-
-  /** Throws {@link InvalidInput} if no post can have these additions. */
-  public static More checked(String path, More more) {
-    More.Flaw flaw = more.flaw().orElse(null);
-    if (flaw != null) {
-      String field = path + flaw.field();
-      throw new InvalidInput(
-          field, "the %s %s %s".formatted(field, ApiError.quote(flaw.value()), flaw.reason()));
-    }
-    return more;
-  }
-
-  /** Applies the author's defaults to the fields that the request for a new post lacks. */
-  public static More withDefaults(More requested, MessageOrBuilder request, Preferences defaults) {
-    return defaults.getSerializedSize() == 0
-        ? requested
-        : requested.withPlainFieldsOf(defaults).withPlainFieldsOf(request);
-  }
 
   /**
    * Converts a time of the log.

@@ -8,8 +8,10 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.pictures.UnreadablePictureException;
 import parley.frontend.replicas.CommandLane;
@@ -73,7 +75,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   FileUpload(UserNames userNames, PictureUploads uploads, StreamCall<Q, R> client) {
     super(userNames, client);
     this.uploads = uploads;
-    this.commands = services.commands(client.caller(), this::onOutcome).ownedBy(client);
+    this.commands = services.writer().send(Write.of().by(caller()), this, this::onResult);
     client.request(1);
   }
 
@@ -229,13 +231,11 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
     }
   }
 
-  private void onOutcome(Command command, Outcome outcome, long index) {
-    if (outcome == Outcome.NOT_PROVEN) {
-      fail(CallError.mayNotActAs(caller(), user.name()));
-    } else if (outcome != Outcome.DONE) {
-      fail(CallError.noUser(user));
-    } else if (index > 0) {
-      reply(index);
+  private void onResult(CommandResult result) {
+    if (!result.isDone()) {
+      fail(result.is(Outcome.NOT_PROVEN) ? result.error() : CallError.noUser(user));
+    } else if (result.index() > 0) {
+      reply(result.index());
     } else {
       // Another primary has answered, which does not know the index.
       whenCurrent(() -> UploadedPictures.findId(this, picture.file(), this::reply));

@@ -3,13 +3,13 @@ package parley.frontend.v1.pictures;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
-import parley.frontend.v1.steps.CommandResult;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Picture;
@@ -82,9 +82,10 @@ final class PictureDeletion {
           removeInGroup(found.group(index), removal);
         }
       } else if (use instanceof Command.Put put && UploadedPictures.isPostWith(put, file)) {
-        call.submitAs(
-            Principal.OPERATOR,
-            RecordKind.SCHEDULED_POST.drop(put.owner(), put.key(), Command.RecordWrite.ANY));
+        call.submit(
+            Write.of(
+                    RecordKind.SCHEDULED_POST.drop(put.owner(), put.key(), Command.RecordWrite.ANY))
+                .by(Principal.OPERATOR));
         others++;
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
@@ -115,7 +116,7 @@ final class PictureDeletion {
   }
 
   private void removeInGroup(GroupRef group, Command removal) {
-    call.submitAll(new Destination(group, true), List.of(removal), rule).get(0).asAdministrator();
+    call.submit(Write.of(removal).moderating(group).underRule(rule)).asAdministrator();
     others++;
   }
 
@@ -133,6 +134,6 @@ final class PictureDeletion {
 
   /** Fails only on a refusal, because somebody else may have removed a post meanwhile. */
   private void submit(List<Command> commands) {
-    call.submitAll(commands, rule).forEach(CommandResult::asAdministrator);
+    call.submitAll(Write.of(commands).underRule(rule)).forEach(CommandResult::asAdministrator);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import parley.common.PictureFolder;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.clips.Conversions;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
@@ -152,11 +153,9 @@ public record PictureMethods(MessageReader messages, Conversions conversions) {
             .map(pending -> pending.withDescription(picture))
             .toList();
     described.forEach(pending -> pending.checkSize(call, "description"));
-    return call.submitAll(described.stream().map(PendingPost::put).toList(), 0).stream()
+    return call.submitAll(Write.of(described.stream().map(PendingPost::put).toList())).stream()
         .allMatch(
-            put ->
-                put.failWith(CallError.noUser(user), Outcome.INVALID_USER)
-                    .check(Outcome.OUT_OF_SEQUENCE));
+            put -> put.failWith(CallError.noUser(user), Outcome.INVALID_USER).checkOrConflict());
   }
 
   private void requireUnposted(Call call, NamedUser user, ByteString file) {

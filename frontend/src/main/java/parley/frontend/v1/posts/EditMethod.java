@@ -6,6 +6,8 @@ import com.google.protobuf.util.Timestamps;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.call.AudienceErrors;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -16,21 +18,20 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Viewer;
-import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.PostSender;
-import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.Draft;
+import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Outcome;
-import parley.log.Picture;
 import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
@@ -50,7 +51,7 @@ import parley.proto.v1.UpdatePostRequest;
  *   <li>If its caller still waited, this frontend would read the post and decide again.
  * </ol>
  */
-public record EditMethod(Pages pages, PostSender sender) {
+public record EditMethod(Pages pages) {
   public static final List<Rpc<EditMethod>> CALLS =
       List.of(
           Rpc.of(
@@ -69,18 +70,17 @@ public record EditMethod(Pages pages, PostSender sender) {
           "replaces",
           "'replaces' is not a valid time: send the post's edit_time, or else its create_time");
     }
-    call.rules().checkPost("", request.getText(), request.getWarning());
-    UploadedPictures.checkShown(request.getPicturesList());
-    PostMapping.readMore("", request); // Refuses bad input before any read.
+    Draft draft = DraftRules.validate(call.rules(), Draft.of(request));
     call.sync();
     Viewer viewer = new Viewer(author.name(), call.actAs(author).id(), true);
-    Post post = PostMapping.encode(edit(call, author, request));
+    Post post = PostMapping.encode(edit(call, draft, request));
     return pages.detailed(call, viewer, List.of(post)).get(0);
   }
 
-  private LoggedPost edit(Call call, NamedUser author, UpdatePostRequest request) {
+  private LoggedPost edit(Call call, Draft draft, UpdatePostRequest request) {
+    NamedUser author = draft.user();
     long index = request.getIndex();
-    String text = request.getText();
+    String text = draft.text();
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
@@ -93,15 +93,11 @@ public record EditMethod(Pages pages, PostSender sender) {
       Command.Post post = found.post();
       GroupRef group = found.group();
       More before = More.decode(post.more());
-      More wanted =
-          PostMapping.readMore(
-              "",
-              request.getKeepLanguage()
-                  ? request.toBuilder().setLanguage(before.language())
-                  : request);
-      List<Picture> shown =
-          UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
-      More more = LinkPreview.keptFrom(post, text, wanted.withPictures(shown).withPlaceOf(before));
+      More wanted = PostPipeline.resolveFiles(call, draft, before.pictures()).more();
+      if (request.getKeepLanguage()) {
+        wanted = new More(wanted.message().toBuilder().setLanguage(before.language()).build());
+      }
+      More more = LinkPreview.keptFrom(post, text, wanted.withPlaceOf(before));
       // The command's lane adds the mentions later.
       if (post.text().equals(text)
           && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
@@ -110,16 +106,10 @@ public record EditMethod(Pages pages, PostSender sender) {
       // Otherwise people could go on quarrelling in their old replies.
       Optional<Denial> denial = Denial.inThread(answer.rules(index));
       if (denial.isPresent()) {
-        throw PostingRights.refusal("", denial.get());
+        throw AudienceErrors.of("", denial.get());
       }
       checkVersion(request, post);
-      if (CharMatcher.whitespace().matchesAllOf(text)
-          && shown.isEmpty()
-          && more.documents().isEmpty()
-          && !more.isQuote()) {
-        String why = "the post would be empty: write something, add a picture, or delete the post";
-        throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
-      }
+      DraftRules.checkNotEmpty(text, more, "write something, add a picture, or delete the post");
       if (before.poll().isPresent()
           && !(keeps(post.text(), text) && keeps(before.warning(), more.warning()))) {
         requireNoVotes(call, author, index);
@@ -127,14 +117,9 @@ public record EditMethod(Pages pages, PostSender sender) {
       if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
         more = more.withAnnouncement(true, mayAnnounce(call, author, group));
       }
-      CommandResult edit =
-          sender.submit(
-              call,
-              Destination.of(group),
-              new Command.EditPost(post.author(), index, text, more, readIndex));
-      if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
-          .in(group)
-          .check(Outcome.OUT_OF_SEQUENCE)) {
+      Command command = new Command.EditPost(post.author(), index, text, more, readIndex);
+      CommandResult edit = call.submit(PostPipeline.write(command).in(group));
+      if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER).checkOrConflict()) {
         Command.Post after = post.after((Command.EditPost) edit.command());
         return new LoggedPost(
             index, before.isAnnouncement() ? after.asAnnouncement() : after, group);

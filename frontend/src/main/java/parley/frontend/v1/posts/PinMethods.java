@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import parley.frontend.call.Destination;
+import parley.frontend.call.AudienceErrors;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.LoggedPost;
@@ -20,7 +22,6 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
@@ -70,9 +71,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
               ErrorReason.LIMIT_REACHED,
               "at most {limit} posts can be pinned: unpin one first",
               put.limit());
-      submit(call, user, group, put)
-          .failWith(tooMany, Outcome.TOO_MANY)
-          .check(Outcome.OUT_OF_SEQUENCE);
+      submit(call, user, group, put).failWith(tooMany, Outcome.TOO_MANY).checkOrConflict();
     }
     return PinPostResponse.getDefaultInstance();
   }
@@ -101,7 +100,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
       throw new InvalidInput("index", "you can pin only your own posts to your profile");
     }
     if (!group.isNone() && !GroupAccess.find(call, group.name()).isManager()) {
-      throw GroupAccess.notManager(group);
+      throw AudienceErrors.notManager(group);
     }
     return group;
   }
@@ -118,12 +117,11 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   private static void drop(Call call, NamedUser user, GroupRef group, long index) {
     submit(call, user, group, RecordKind.PIN.drop(user.name(), index, Command.RecordWrite.ANY))
-        .check(Outcome.NOT_FOLLOWING);
+        .check();
   }
 
   private static CommandResult submit(Call call, NamedUser user, GroupRef group, Command command) {
-    return call.submitTo(Destination.of(group), "user", command)
-        .in(group)
+    return call.submit(Write.of(command).in(group).sizedBy("user"))
         .failWith(CallError.noUser(user), Outcome.INVALID_USER);
   }
 

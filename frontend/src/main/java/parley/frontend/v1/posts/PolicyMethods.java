@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import parley.frontend.call.Destination;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.LoggedPost;
@@ -18,10 +19,10 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.DraftRules;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -74,13 +75,13 @@ public record PolicyMethods(Pages pages) {
     NamedUser author = call.user("author", request.getAuthor());
     long index = request.getIndex();
     InputRules.checkIndex("index", index);
-    PostMapping.readMore("", request); // Refuses bad input before any read.
+    DraftRules.checkPlainFields("", More.NONE.withPlainFieldsOf(request));
     OwnRecords<PolicyChange> changes = CHANGES.open(call, author);
     LoggedPost found =
         call.ask(call.readerAs(author.name()), Lookup.post(index))
             .filter(it -> it.post().author().equals(author.name()))
             .orElseThrow(() -> CallError.noPost("index", author.name(), index));
-    PostMapping.checked("", More.decode(found.post().more()).withPlainFieldsOf(request));
+    DraftRules.checkPlainFields("", More.decode(found.post().more()).withPlainFieldsOf(request));
     PolicyChange change = change(request, found.group().isNone());
     if (change.getSerializedSize() > 0) {
       changes.makeRoom(index, all -> deleted(call, all.keySet()));
@@ -150,7 +151,7 @@ public record PolicyMethods(Pages pages) {
     if (!moderates(call, group)) {
       throw group.isNone()
           ? CallError.notAdministrator(call.caller())
-          : GroupAccess.notManager(group);
+          : AudienceErrors.notManager(group);
     }
     if (!request.getReopen() && !call.caller().administers()) {
       call.requireRoom("closed threads");
@@ -158,12 +159,10 @@ public record PolicyMethods(Pages pages) {
     PostRules rules = found.rules(index);
     Command close =
         new Command.CloseThread(rules.getRootAuthor(), rules.getRoot(), !request.getReopen());
-    call.submitAll(new Destination(group, true), List.of(close), request.getRule())
-        .get(0)
+    call.submit(Write.of(close).moderating(group).underRule(request.getRule()))
         .failWith(OWN_THREAD, Outcome.INVALID_USER)
-        .in(group)
         .asAdministrator()
-        .check(Outcome.ALREADY_FOLLOWING);
+        .check();
     return CloseThreadResponse.getDefaultInstance();
   }
 

@@ -1,9 +1,10 @@
 package parley.frontend.v1.posts;
 
 import java.util.List;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
@@ -112,8 +113,8 @@ public record PollMethods() {
             tally.poll.endsMs(),
             tally.checkedIndex,
             0);
-    return call.submitTo(Destination.of(post.group()), "choices", vote)
-        .failWith(repeated, Outcome.ALREADY_POSTED)
+    return call.submit(Write.of(vote).in(post.group()).sizedBy("choices"))
+        .failWith(repeated, CommandResult.Kind.DUPLICATE)
         .failWith(late, Outcome.POLL_ENDED)
         .failWith(
             CallError.noPost("index", post.index()),
@@ -121,7 +122,7 @@ public record PollMethods() {
             Outcome.INVALID_USER,
             Outcome.NO_SUCH_GROUP,
             Outcome.NOT_IN_GROUP)
-        .check(Outcome.OUT_OF_SEQUENCE);
+        .checkOrConflict();
   }
 
   /** Reads as the caller. The index may be that of a boost. */

@@ -2,28 +2,28 @@ package parley.frontend.v1.posts;
 
 import io.grpc.Status;
 import java.util.List;
-import parley.frontend.call.Destination;
-import parley.frontend.call.FrontendServices;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.Refusals;
 import parley.frontend.call.StreamCall;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Denial;
-import parley.frontend.replicas.OutcomeListener;
-import parley.frontend.v1.pages.PollMapping;
-import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
-import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
+import parley.frontend.v1.writing.Draft;
+import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
-import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.v1.ErrorReason;
@@ -41,8 +41,7 @@ import parley.proto.v1.StreamPostsResponse;
  * not read acknowledgements cannot send further posts. The text is kept only until the post has an
  * index. Posts that were taken are committed, even if the stream breaks.
  */
-public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResponse>
-    implements OutcomeListener {
+public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResponse> {
   public static final List<Rpc<Rpc.Opener<StreamPostsRequest, StreamPostsResponse>>> CALLS =
       List.of(
           Rpc.stream(
@@ -79,9 +78,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     this.personal = personal;
     this.loop = loop;
     this.commands =
-        services
-            .commands(client.caller(), client.host(), Destination.COMMUNITY, this)
-            .ownedBy(client);
+        services.writer().send(Write.of().by(caller()).via(client.host()), this, this::onResult);
     services.budget().addStream();
     request(1);
   }
@@ -120,31 +117,19 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
           "the post.sequence is %d; the first post of a writer has 1"
               .formatted(post.getSequence()));
     }
-    services.rules().checkPost("post.", post.getText(), post.getWarning());
     if (state() == State.REFUSING) {
       return;
     }
-    More more = PostMapping.withDefaults(PostMapping.readMore("post.", post), post, defaults);
-    if (post.hasPoll()) {
-      PollMapping.check("post.poll", post.getPoll());
-      more = more.withPoll(PollMapping.start(post.getPoll(), services.time().nowMs()));
-    }
-    Command.Post command =
-        PostMapping.command(
-                author,
-                post.getText(),
-                "post.author_time",
-                post.getAuthorTime(),
-                post.hasAuthorTime(),
-                writer,
-                post.getSequence())
-            .with(more);
-    if (!services.knows(more.format())) {
-      fail(FrontendServices.notYet(more.format()));
-      return;
-    }
-    if (post.hasPoll()) {
-      services.checkFits("post.text", caller(), command);
+    Draft draft = DraftRules.validate(services.rules(), Draft.of(post, author, writer));
+    Command.Post command = PostPipeline.assemble(draft, defaults, services.time().nowMs());
+    // Each format and each valid batch.bytes.max allow a bare text.
+    if (!command.more().isEmpty()) {
+      int format = More.decode(command.more()).format();
+      if (!services.knows(format)) {
+        fail(FormatFeatures.notYet(format));
+        return;
+      }
+      services.writer().checkSize(Write.of(command).by(caller()).sizedBy("post.text"));
     }
     take(command);
     maybeRequest();
@@ -160,39 +145,22 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     loop.atEndOfTurn(acknowledge);
   }
 
-  @Override
-  public void onOutcome(Command command, Outcome outcome, long index) {
-    Command.Post post = (Command.Post) command;
+  private void onResult(CommandResult result) {
+    Command.Post post = (Command.Post) result.command();
+    long sequence = post.key().sequence();
     services.budget().release(post);
     if (state() != State.OPEN) {
       return;
     }
-    switch (outcome) {
-      case DONE -> {
-        if (index > 0) {
-          acknowledgements.addPlaced(post.key().sequence(), index);
-        } else {
-          acknowledgements.addEarlier(post.key().sequence());
-        }
-      }
-      case ALREADY_POSTED -> acknowledgements.addEarlier(post.key().sequence());
-      case INVALID_USER -> refuse(CallError.noUser(new NamedUser("opening.author", author)));
-      case NOT_PROVEN -> refuse(CallError.mayNotActAs(caller(), author));
-      case NOT_STAFF -> refuse(Refusals.postReserved());
-      case NO_SUCH_POST -> refuse(CallError.noReferredPost("post.", post));
-      case OUT_OF_SEQUENCE -> refuse(CallError.outOfSequence(SEQUENCE, post.key().sequence()));
-      default -> refuse(CallError.unexpected(outcome));
+    if (result.index() > 0) {
+      acknowledgements.addPlaced(sequence, result.index());
+    } else if (result.succeeded()) {
+      acknowledgements.addEarlier(sequence);
+    } else {
+      refusal = result.isConflict() ? CallError.outOfSequence(SEQUENCE, sequence) : refusal(result);
+      become(State.REFUSING);
     }
     loop.atEndOfTurn(acknowledge);
-  }
-
-  @Override
-  public void onDenied(Command command, Denial why) {
-    services.budget().release((Command.Post) command);
-    if (state() == State.OPEN) {
-      refuse(refusal(why));
-      loop.atEndOfTurn(acknowledge);
-    }
   }
 
   /**
@@ -200,9 +168,12 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
    * changed, and only NOT_FOUND keeps released libraries from giving its sequence to their next
    * post.
    */
-  private static ApiError refusal(Denial why) {
-    ApiError error = PostingRights.refusal("post.", why);
-    return why instanceof Denial.Rule rule
+  private ApiError refusal(CommandResult result) {
+    if (result.is(Outcome.INVALID_USER)) {
+      return CallError.noUser(new NamedUser("opening.author", author));
+    }
+    ApiError error = PostingRights.refusal("post.", result);
+    return result.verdict() instanceof Denial.Rule rule
         ? new ApiError(ErrorReason.POST_NOT_FOUND, error.status().getDescription())
             .at(rule == Denial.Rule.QUOTES_LIMITED ? "post.quote_of" : "post.reply_to")
         : error;
@@ -218,11 +189,6 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     become(State.OPEN);
     maybeRequest();
     maybeEnd();
-  }
-
-  private void refuse(ApiError error) {
-    refusal = error;
-    become(State.REFUSING);
   }
 
   private void take(Command.Post post) {
@@ -253,15 +219,20 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private void maybeFind() {
     if (acknowledgements.maybeSearch()) {
       long upTo = acknowledgements.mustFindUpTo();
-      new ResentPostLookup(this, author, GroupRef.NONE, writer)
-          .find(
-              // Without this limit, the stream's own new posts could hide the earlier ones.
-              acknowledgements::mustFindBefore,
-              found -> {
-                acknowledgements.onFound(found, upTo);
-                loop.atEndOfTurn(acknowledge);
-              });
+      whenCurrent(() -> find(upTo));
     }
+  }
+
+  private void find(long upTo) {
+    // Without this limit, the stream's own new posts could hide the earlier ones.
+    ask(
+        reader(),
+        ResentPosts.ofWriter(author, writer, acknowledgements.mustFindBefore()),
+        found -> {
+          acknowledgements.onFound(
+              found.orElseThrow(() -> CallError.noUser(new NamedUser("author", author))), upTo);
+          loop.atEndOfTurn(acknowledge);
+        });
   }
 
   private void maybeRequest() {

@@ -2,6 +2,7 @@ package parley.frontend.v1.posts;
 
 import java.util.List;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
@@ -96,10 +97,12 @@ public record QuoteMethods(Pages pages) {
         throw noQuote;
       }
       More detached = more.withQuoteDetached();
-      call.submitAsFrontend(
-              found.group(), Command.EditPost.amending(index, found.post(), detached, readIndex))
+      call.submit(
+              Write.of(Command.EditPost.amending(index, found.post(), detached, readIndex))
+                  .byFrontend()
+                  .in(found.group()))
           .failWith(noQuote, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
-          .check(Outcome.OUT_OF_SEQUENCE);
+          .checkOrConflict();
       call.sync();
     }
   }

@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PrivateAccount;
@@ -29,7 +30,6 @@ import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
@@ -115,12 +115,14 @@ public record ReactionMethods(Pages pages) {
       UnaryCall<?, AddReactionResponse> call, NamedUser user, PastReactions past, long post) {
     Runnable gone = () -> call.fail(CallError.noPost("index", post));
     call.submit(
-        Destination.of(past.post().group()),
-        past.next(),
-        (command, outcome, index) -> {
-          switch (outcome) {
-            case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
-            case NOT_PROVEN -> call.fail(CallError.mayNotActAs(call.caller(), user.name()));
+        Write.of(past.next()).in(past.post().group()),
+        result -> {
+          if (result.succeeded()) {
+            call.reply(added(result.isDone(), result.index()));
+            return;
+          }
+          switch (result.outcome()) {
+            case NOT_PROVEN -> call.fail(result.error());
             // One of the two was removed. If it is not the user, it is the author with all
             // posts.
             case INVALID_USER -> ReadBarrier.whenExisting(call, user, gone);
@@ -142,11 +144,9 @@ public record ReactionMethods(Pages pages) {
     }
     boolean changed = false;
     // The end of a reaction to a hidden post names no group, and so needs no role in one.
-    for (CommandResult end : call.submitAll(Destination.of(past.post().group()), ends, 0)) {
+    for (CommandResult end : call.submitAll(Write.of(ends).in(past.post().group()))) {
       changed =
-          end.failWith(CallError.noUser(user), Outcome.INVALID_USER)
-              .in(past.post().group())
-              .check(Outcome.NO_SUCH_POST);
+          end.failWith(CallError.noUser(user), Outcome.INVALID_USER).check(Outcome.NO_SUCH_POST);
     }
     return RemoveReactionResponse.newBuilder().setChanged(changed).build();
   }

@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.Requester;
 import parley.frontend.push.Answer;
 import parley.frontend.push.ClusterPushKey;
@@ -100,7 +101,8 @@ final class Courier {
   void unsubscribe(Recipient recipient, String why) {
     LOG.info("A subscription of {} at {} ends: {}", recipient.user(), service(recipient), why);
     // Each outcome means that this subscription is over.
-    services.commands(Principal.OPERATOR, (end, outcome, index) -> {}).add(recipient.end());
+    Write end = Write.of(recipient.end()).by(Principal.OPERATOR);
+    services.writer().send(end, Requester.essential(), result -> {});
   }
 
   /** Reads the mark, and remembers the key if there is one. */

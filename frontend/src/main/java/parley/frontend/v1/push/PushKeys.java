@@ -4,13 +4,13 @@ import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import java.util.function.Supplier;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.push.ClusterPushKey;
 import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 
 /**
  * Shows the public key of the cluster, and makes it when somebody first asks for it. So a cluster
@@ -39,14 +39,14 @@ public final class PushKeys {
     boolean isMissing =
         settings.isOn() && call.knows(EntryCodec.TALK_FORMAT) && view.pushKey().isEmpty();
     if (isMissing) {
-      call.submitAs(Principal.OPERATOR, proposal.get()).check(Outcome.ALREADY_POSTED);
+      call.submit(Write.of(proposal.get()).by(Principal.OPERATOR)).check();
     }
     return isMissing;
   }
 
   /** Replaces the key if it is this one. Returns the key in force afterwards. */
   String renew(Call call, ByteString replaces) {
-    call.submitAs(Principal.OPERATOR, ClusterPushKey.draw(replaces)).check(Outcome.ALREADY_POSTED);
+    call.submit(Write.of(ClusterPushKey.draw(replaces)).by(Principal.OPERATOR)).check();
     return current(call);
   }
 

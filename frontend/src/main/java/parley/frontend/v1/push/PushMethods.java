@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.Subscription;
@@ -12,7 +14,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -73,9 +74,9 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
         request.getWithToken() ? call.unary().token().map(AccessToken::text).orElse("") : "";
     call.requireRoom("push subscriptions");
     keys.current(call); // The key must exist before the first subscription.
-    return call.submitIfFits(
-        "endpoint",
-        new Command.SetPush(caller.name(), caller.token(), wanted.encode(), token, 0, 0));
+    return call.submit(
+        Write.of(new Command.SetPush(caller.name(), caller.token(), wanted.encode(), token, 0, 0))
+            .sizedBy("endpoint"));
   }
 
   /** Changes the present subscription, and begins again if another call replaces it meanwhile. */
@@ -91,8 +92,8 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
       Command set =
           new Command.SetPush(
               caller.name(), caller.token(), wanted, present.accessToken(), present.index(), 0);
-      sent = call.submitIfFits("alerts", set);
-    } while (sent.outcome() == Outcome.NO_SUCH_TOKEN);
+      sent = call.submit(Write.of(set).sizedBy("alerts"));
+    } while (sent.isConflict());
     return sent;
   }
 
@@ -133,8 +134,7 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
 
   private static void check(Principal.SignedIn caller, CommandResult sent) {
     ApiError ended = CallError.mayNotActAs(caller, caller.name());
-    sent.failWith(ended, Outcome.NO_SUCH_TOKEN, Outcome.NOT_PROVEN, Outcome.INVALID_USER)
-        .check(Outcome.NOT_FOLLOWING);
+    sent.failWith(ended, Outcome.NO_SUCH_TOKEN, Outcome.NOT_PROVEN, Outcome.INVALID_USER).check();
   }
 
   private Push current(Call call, Principal.SignedIn caller) {

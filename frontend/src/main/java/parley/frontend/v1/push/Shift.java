@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import parley.frontend.background.LogReplay;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
@@ -295,9 +296,8 @@ final class Shift {
     long index = Math.min(woken, queue.markLimit(reachability.isSilent()));
     if (index > markIndex) {
       markIndex = index;
-      services
-          .commands(Principal.OPERATOR, (mark, outcome, at) -> pause.run())
-          .add(new Command.MarkPushed(index));
+      Write mark = Write.of(new Command.MarkPushed(index)).by(Principal.OPERATOR);
+      services.writer().send(mark, Requester.essential(), result -> pause.run());
     } else {
       pause.run();
     }

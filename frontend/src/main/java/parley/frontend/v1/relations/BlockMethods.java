@@ -42,7 +42,7 @@ public record BlockMethods(Pages pages) {
     NamedUser other = call.user("blocked", request.getBlocked());
     Relation relation = Relation.of(call, user, "block", other);
     call.requireRoom("blocks, reports or links");
-    boolean changed = relation.change(new Command.Block(user.name(), other.name(), false));
+    boolean changed = relation.begin(new Command.Block(user.name(), other.name(), false));
     return BlockUserResponse.newBuilder().setChanged(changed).build();
   }
 
@@ -50,7 +50,7 @@ public record BlockMethods(Pages pages) {
     NamedUser user = call.user("user", request.getUser());
     NamedUser other = call.user("blocked", request.getBlocked());
     Relation relation = Relation.of(call, user, "block", other);
-    boolean changed = relation.change(new Command.Block(user.name(), other.name(), true));
+    boolean changed = relation.end(new Command.Block(user.name(), other.name(), true));
     return UnblockUserResponse.newBuilder().setChanged(changed).build();
   }
 

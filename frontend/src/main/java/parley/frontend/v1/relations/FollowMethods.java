@@ -2,7 +2,9 @@ package parley.frontend.v1.relations;
 
 import com.google.common.collect.Iterables;
 import java.util.List;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.PageSize;
@@ -11,7 +13,6 @@ import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -64,18 +65,18 @@ public record FollowMethods(Pages pages) {
     Relation relation = Relation.of(call, user, "follow", other);
     call.requireRoom("users or follows");
     CommandResult sent;
-    // The outcome is OUT_OF_SEQUENCE if the account was unlocked between the two commands.
+    // The result is a conflict if the account was unlocked between the two commands.
     do {
       sent = relation.submit(new Command.Follow(user.name(), other.name()));
-      if (sent.outcome() == Outcome.ACCOUNT_LOCKED) {
+      if (sent.is(Outcome.ACCOUNT_LOCKED)) {
         sent = requestFollow(relation, request.getAllowRequest());
       }
-    } while (sent.outcome() == Outcome.OUT_OF_SEQUENCE);
+    } while (sent.isConflict());
     return FollowUserResponse.newBuilder()
-        .setChanged(sent.check(Outcome.ALREADY_FOLLOWING, Outcome.ALREADY_POSTED))
+        .setChanged(sent.check())
         .setRequested(
             sent.command() instanceof Command.RequestFollow
-                && sent.outcome() != Outcome.ALREADY_FOLLOWING)
+                && sent.kind() != CommandResult.Kind.UNCHANGED)
         .build();
   }
 
@@ -103,7 +104,7 @@ public record FollowMethods(Pages pages) {
     NamedUser user = call.user("follower", request.getFollower());
     NamedUser other = call.user("followee", request.getFollowee());
     Relation relation = Relation.of(call, user, "follow", other);
-    boolean changed = relation.change(new Command.Unfollow(user.name(), other.name()));
+    boolean changed = relation.end(new Command.Unfollow(user.name(), other.name()));
     return UnfollowUserResponse.newBuilder().setChanged(changed).build();
   }
 
@@ -125,10 +126,10 @@ public record FollowMethods(Pages pages) {
    */
   private static boolean unfollowFor(Call call, String follower, String followee) {
     String text = "'{name}' can't be removed from your followers now; a block ends the follow, too";
-    return call.submitAs(Principal.OPERATOR, new Command.Unfollow(follower, followee))
+    return call.submit(Write.of(new Command.Unfollow(follower, followee)).by(Principal.OPERATOR))
         .failWith(
             new ApiError(ErrorReason.FOLLOWER_NOT_REMOVABLE, text, follower), Outcome.NOT_PROVEN)
-        .check(Outcome.NOT_FOLLOWING, Outcome.INVALID_USER);
+        .check(Outcome.INVALID_USER);
   }
 
   private ListFolloweesResponse listFollowees(Call call, ListFolloweesRequest request) {

@@ -54,7 +54,7 @@ public record LockMethods(Pages pages) {
     boolean changed =
         call.submit(new Command.SetLocked(user.name(), request.getLocked()))
             .failWith(CallError.noUser(user), Outcome.INVALID_USER)
-            .check(Outcome.ALREADY_FOLLOWING);
+            .check();
     return SetLockedResponse.newBuilder().setChanged(changed).build();
   }
 
@@ -88,8 +88,7 @@ public record LockMethods(Pages pages) {
     NamedUser other = call.user("follower", request.getFollower());
     Relation relation = Relation.of(call, user, "follow", other);
     requirePassword(call, user);
-    boolean changed =
-        relation.change(new Command.AnswerFollow(user.name(), other.name(), approved));
+    boolean changed = relation.end(new Command.AnswerFollow(user.name(), other.name(), approved));
     return AnswerFollowRequestResponse.newBuilder().setChanged(changed).build();
   }
 

@@ -77,7 +77,7 @@ public record MuteMethods(Pages pages) {
     Optional<Profile> outdated =
         relation.requireOther().filter(found -> found.getNotificationsKept() != keeps);
     outdated.ifPresent(found -> keepNotifications(call, user, found.getId(), keeps));
-    boolean changed = relation.change(new Command.Mute(user.name(), other.name(), false, untilMs));
+    boolean changed = relation.begin(new Command.Mute(user.name(), other.name(), false, untilMs));
     return MuteUserResponse.newBuilder().setChanged(changed || outdated.isPresent()).build();
   }
 
@@ -95,7 +95,7 @@ public record MuteMethods(Pages pages) {
     NamedUser user = call.user("user", request.getUser());
     NamedUser other = call.user("muted", request.getMuted());
     Relation relation = Relation.of(call, user, "mute", other);
-    boolean changed = relation.change(new Command.Mute(user.name(), other.name(), true));
+    boolean changed = relation.end(new Command.Mute(user.name(), other.name(), true));
     return UnmuteUserResponse.newBuilder().setChanged(changed).build();
   }
 

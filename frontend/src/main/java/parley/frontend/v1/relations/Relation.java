@@ -1,9 +1,9 @@
 package parley.frontend.v1.relations;
 
 import java.util.Optional;
+import parley.frontend.call.CommandResult;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -18,22 +18,29 @@ record Relation(Call call, NamedUser user, NamedUser other) {
     return new Relation(call, user, other);
   }
 
-  /** Begins or ends the relation. Returns false if it was so before. */
-  boolean change(Command command) {
-    return submit(command).check(Outcome.ALREADY_FOLLOWING, Outcome.NOT_FOLLOWING);
+  /** Begins the relation. Returns false if it was so before. */
+  boolean begin(Command command) {
+    return submit(command).check();
+  }
+
+  /** Ends the relation or a request for it. Returns false if there was none. */
+  boolean end(Command command) {
+    boolean changed = submit(command).check();
+    if (!changed) {
+      requireOther();
+    }
+    return changed;
   }
 
   /** Submits a command, and fails if one of the users does not exist or is blocked. */
   CommandResult submit(Command command) {
     CommandResult sent = call.submit(command);
-    if (sent.outcome() == Outcome.INVALID_USER) {
+    if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
       // Only a user who blocks learns of the block.
       throw findOther().filter(Profile::getBlockedByViewer).isPresent()
           ? CallError.blocked(other)
           : CallError.noUser(other);
-    } else if (sent.outcome() == Outcome.NOT_FOLLOWING) {
-      requireOther();
     }
     return sent;
   }

@@ -3,8 +3,8 @@ package parley.frontend.v1.retention;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.Audience;
-import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
 import parley.frontend.v1.pages.PostMapping;
@@ -98,11 +98,10 @@ public record RetentionMethods() {
     while (policy.ruleOf(group).set().days() != days) {
       Command change = policy.ruleOf(group).changeTo(days, policy.clock());
       boolean isSet =
-          call.submitTo(new Destination(group, true), "days", change)
+          call.submit(Write.of(change).moderating(group).sizedBy("days"))
               .asAdministrator()
-              .in(group)
               .failWith(tooMany, Outcome.TOO_MANY)
-              .check(Outcome.OUT_OF_SEQUENCE);
+              .checkOrConflict();
       if (isSet) {
         break;
       }
@@ -116,7 +115,7 @@ public record RetentionMethods() {
 
   /** The worker would start it a little later, and miss a jump until then. Either start will do. */
   private static void startClock(Call call) {
-    call.submitAsFrontend(GroupRef.NONE, ClockKeeper.start(call.cluster()));
+    call.submit(Write.of(ClockKeeper.start(call.cluster())).byFrontend());
   }
 
   private Retention resume(Call call, ResumeRetentionRequest request) {
@@ -125,7 +124,7 @@ public record RetentionMethods() {
       Command resume =
           new Command.SetRetentionClock(
               clock.last().tick(), call.cluster(), false, false, clock.index(), 0);
-      if (call.submit(resume).asAdministrator().check(Outcome.OUT_OF_SEQUENCE)) {
+      if (call.submit(resume).asAdministrator().checkOrConflict()) {
         break;
       }
       clock = policy(call, GroupRef.NONE).clock();

@@ -1,26 +1,25 @@
 package parley.frontend.v1.retention;
 
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.Write;
 import parley.frontend.error.Bugs;
-import parley.frontend.error.Requester;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.proto.store.ExpiredReply;
@@ -138,7 +137,8 @@ public final class RetentionWorker implements PrimaryRole.Work {
 
     private void set(Clock clock, Command.SetRetentionClock next) {
       if (next.isSuspended() && !clock.last().isSuspended()) {
-        if (host.submitAs(Deed.host(host.services().thisHost().id()), next) == Outcome.DONE) {
+        if (host.submit(Write.of(next).byHost(Deed.host(host.services().thisHost().id())))
+            .isDone()) {
           new Clock(0, next).problem().ifPresent(LOG::warn);
         }
       } else {
@@ -155,8 +155,8 @@ public final class RetentionWorker implements PrimaryRole.Work {
           host.ask(
               Queries.expired(
                   ExpiredRequest.newBuilder().setRule(rule).setPollsAfterIndex(polls.afterIndex)));
-      if (submitAll(page.getDeletionsList().stream().map(EntryCodec::entry).toList())
-          .contains(Outcome.OUT_OF_SEQUENCE)) {
+      if (delete(page.getDeletionsList().stream().map(EntryCodec::entry).toList()).stream()
+          .anyMatch(CommandResult::isConflict)) {
         return;
       }
       if (rule == Command.MarkExpired.UNPINNED && polls.advance(page.getPolls())) {
@@ -168,7 +168,7 @@ public final class RetentionWorker implements PrimaryRole.Work {
               ? page.getThroughIndex() != 0
               : page.getMore() || page.getDeletionsCount() > 0;
       if (needsMark
-          && submit(new Command.MarkExpired(rule, page.getThroughIndex())) == Outcome.DONE
+          && submit(new Command.MarkExpired(rule, page.getThroughIndex())).isDone()
           && page.getMore()) {
         turns.add(rule);
       }
@@ -200,29 +200,19 @@ public final class RetentionWorker implements PrimaryRole.Work {
     }
   }
 
-  private Outcome submit(Command command) {
-    return submitAll(List.of(new Entry(0, 0, command))).get(0);
+  private CommandResult submit(Command command) {
+    return host.submit(Write.of(command).byFrontend());
   }
 
-  private List<Outcome> submitAll(List<Entry> entries) {
-    if (entries.isEmpty()) {
-      return List.of();
-    }
-    List<Outcome> outcomes = new ArrayList<>();
-    return host.await(
-        result -> {
-          OutcomeListener collect =
-              (command, outcome, index) -> {
-                outcomes.add(outcome);
-                if (outcomes.size() == entries.size()) {
-                  result.complete(outcomes);
-                }
-              };
+  /** The deletions belong to different groups, so each needs its own write. They share one wait. */
+  private List<CommandResult> delete(List<Entry> entries) {
+    return host.step(
+        (job, then) -> {
+          Consumer<CommandResult> all = CommandResult.collect(entries.size(), then);
           for (Entry entry : entries) {
             host.services()
-                .backgroundCommands(entry.group(), collect)
-                .ownedBy(Requester.of(result))
-                .add(entry.command());
+                .writer()
+                .send(Write.of(entry.command()).byFrontend().in(entry.group()), job, all);
           }
         });
   }

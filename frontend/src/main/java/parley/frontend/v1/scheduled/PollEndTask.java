@@ -7,15 +7,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.background.HostSteps;
-import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
-import parley.log.Deed;
 import parley.log.GroupRef;
-import parley.log.Outcome;
 import parley.log.Poll;
 import parley.log.PostingKind;
 
@@ -76,9 +74,7 @@ record PollEndTask(long post) implements TimedTask {
     if (batch.isEmpty()) {
       return Map.of();
     }
-    Outcome outcome =
-        host.submitAs(Principal.OPERATOR, "", Destination.of(place.group()), batch.get());
-    return outcome == Outcome.DONE || outcome == Outcome.ALREADY_POSTED
+    return host.submit(Write.of(batch.get()).by(Principal.OPERATOR).in(place.group())).succeeded()
         ? Map.of(this, host.nowMs())
         : Map.of();
   }
@@ -98,7 +94,7 @@ record PollEndTask(long post) implements TimedTask {
               .toList();
       var batch =
           new Command.EndPoll(last.author(), post, last.throughIndex(), voters.lastKey(), told, 0);
-      if (host.onLoop(() -> host.services().producer().excessBytes(Deed.NONE, group, batch) == 0)) {
+      if (host.fits(group, batch)) {
         return Optional.of(batch);
       }
     }

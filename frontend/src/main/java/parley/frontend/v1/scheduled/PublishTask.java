@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import parley.frontend.background.HostSteps;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.PendingPost;
 import parley.log.Outcome;
@@ -53,13 +55,12 @@ record PublishTask(String author) implements TimedTask {
     Principal asAuthor =
         new Principal.SignedIn(author, ByteString.EMPTY, host.accountOrBlank(author).standing())
             .withGroups();
-    Outcome outcome =
-        host.submitAs(
-            asAuthor, pending.value().getHost(), pending.destination(), pending.post(host.nowMs()));
-    if (outcome != Outcome.DONE) {
+    Write post = Write.of(pending.post(host.nowMs())).to(pending.destination());
+    CommandResult result = host.submit(post.by(asAuthor).via(pending.value().getHost()));
+    if (!result.isDone()) {
       // This has no effect if the cause is that the record has changed.
       Failure gone = pending.more().isQuote() ? Failure.QUOTED_GONE : Failure.PARENT_GONE;
-      Failure failure = outcome == Outcome.NO_SUCH_POST ? gone : Failure.NOT_ALLOWED;
+      Failure failure = result.is(Outcome.NO_SUCH_POST) ? gone : Failure.NOT_ALLOWED;
       host.submit(pending.failed(failure, host.nowMs()).put());
     }
   }

@@ -7,33 +7,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PostReferences;
-import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.replicas.Verdict;
 import parley.frontend.v1.pages.PostMapping;
-import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
-import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.UploadedPictures;
-import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
-import parley.frontend.v1.steps.FollowersAudience;
-import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PendingPost;
-import parley.frontend.v1.steps.PostSender;
-import parley.frontend.v1.steps.PostingRights;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.Draft;
+import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Poll;
@@ -42,13 +40,13 @@ import parley.log.ScheduledPosts;
 import parley.proto.records.StoredPost;
 import parley.proto.v1.CancelScheduledPostRequest;
 import parley.proto.v1.CancelScheduledPostResponse;
-import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.EditScheduledPostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListScheduledPostsRequest;
 import parley.proto.v1.ListScheduledPostsResponse;
 import parley.proto.v1.MoveScheduledPostRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Preferences;
 import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.ScheduledPost;
 
@@ -56,7 +54,7 @@ import parley.proto.v1.ScheduledPost;
  * Answers the calls that create, list, move, edit and cancel scheduled posts. {@link PostTimer}
  * publishes them.
  */
-public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
+public record ScheduleMethods(PersonalRulesCache personal) {
   public static final List<Rpc<ScheduleMethods>> CALLS =
       List.of(
           Rpc.of(
@@ -92,61 +90,36 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     if (!request.hasPost()) {
       throw new InvalidInput("post", ErrorReason.FIELD_EMPTY, "the request has no post");
     }
-    Command.Post post = PostMethods.check(call.rules(), request.getPost());
-    NamedUser author = new NamedUser("author", post.author());
-    long key = post.key().writer();
+    Draft draft = Draft.of(request.getPost(), request.getGroup(), request.getFollowersOnly());
+    NamedUser author = DraftRules.validate(call.rules(), draft).user();
+    long key = draft.key().writer();
     long dueMs = dueMs(call, request.getPublishTime());
     Supplier<Optional<ScheduledPost>> stored =
         () -> read(call, author, List.of(key)).stream().findFirst().map(ScheduleMethods::encode);
-    return stored
-        .get()
-        .orElseGet(
-            () -> {
-              StoredPost value = draft(call, author, request, More.decode(post.more()));
-              PendingPost pending =
-                  new PendingPost(author.name(), key, 0, value).movedTo(dueMs, call.cluster());
-              long index = create(call, pending);
-              // A concurrent retry may have won, or the timer may have published the post already.
-              return stored.get().orElse(encode(pending).toBuilder().setId(index).build());
-            });
+    Optional<ScheduledPost> first = stored.get();
+    if (first.isPresent()) {
+      return first.get();
+    }
+    PendingPost pending =
+        new PendingPost(author.name(), key, 0, resolve(call, draft)).movedTo(dueMs, call.cluster());
+    long index = create(call, pending);
+    // A concurrent retry may have won, or the timer may have published the post already.
+    return stored.get().orElse(encode(pending).toBuilder().setId(index).build());
   }
 
-  private StoredPost draft(Call call, NamedUser author, SchedulePostRequest request, More plain) {
-    GroupRef group = audience(call, author, request);
-    CreatePostRequest post =
-        group.isNone() ? request.getPost() : PostMethods.notPublic(request.getPost());
-    PersonalRules rules = call.ask(personal.of(author.name()));
-    More more =
-        PostMapping.withDefaults(plain.withPlainFieldsOf(post), post, rules.defaults())
-            .withPictures(
-                UploadedPictures.findShown(call, author, post.getPicturesList(), List.of()))
-            .withDocuments(Documents.find(call, author, post.getDocumentsList()));
-    if (post.hasPoll()) {
-      more = more.withPoll(PollMapping.start(post.getPoll(), 0));
-    }
-    return ScheduledPosts.to(group)
-        .setAnnounce(post.getAnnounce())
-        .setText(post.getText())
-        .setMore(more.encode())
+  private StoredPost resolve(Call call, Draft draft) {
+    Destination to = PostPipeline.resolveAudience(call, draft);
+    Preferences defaults = call.ask(personal.of(draft.author())).defaults();
+    Draft whole = PostPipeline.resolveFiles(call, draft, List.of());
+    return ScheduledPosts.to(to.group())
+        .setAnnounce(to.isDeed())
+        .setText(draft.text())
+        .setMore(PostPipeline.assemble(whole, defaults, 0).more())
         .setHost(call.unary().host())
         .build();
   }
 
-  private static GroupRef audience(Call call, NamedUser author, SchedulePostRequest request) {
-    if (request.getFollowersOnly()) {
-      if (!request.getGroup().isEmpty()) {
-        throw new InvalidInput("group", "a post is for a group or for followers: choose one");
-      }
-      return FollowersAudience.find(call, request.getPost());
-    }
-    if (request.getGroup().isEmpty()) {
-      return GroupRef.NONE;
-    }
-    GroupAccess.requireReader(call, author.name());
-    return GroupAccess.find(call, request.getGroup()).ref();
-  }
-
-  private long create(Call call, PendingPost pending) {
+  private static long create(Call call, PendingPost pending) {
     call.requireFormat(pending.more().format());
     pending.checkSize(call, "text");
     checkPublishable(call, pending);
@@ -156,11 +129,11 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
             ErrorReason.LIMIT_REACHED,
             "you can have at most {limit} scheduled posts: cancel one first",
             KIND.limit());
-    CommandResult result = sender.submit(call, Destination.COMMUNITY, pending.put());
+    CommandResult result = call.submit(PostPipeline.write(pending.put()));
     result
         .failWith(tooMany, Outcome.TOO_MANY)
         .failWith(CallError.noUser(new NamedUser("author", pending.author())), Outcome.INVALID_USER)
-        .check(Outcome.OUT_OF_SEQUENCE);
+        .checkOrConflict();
     return result.index();
   }
 
@@ -176,24 +149,24 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     }
     Destination to = pending.destination();
     Outcome outcome = PostingRights.predict(call, pending.author(), to, pending.more().isReply());
-    if (outcome != Outcome.DONE) {
-      throw PostingRights.refusal(call.caller(), to, post, outcome);
+    Optional<Verdict> refusal =
+        outcome == Outcome.DONE
+            ? findRefusal(call, pending, post)
+            : Optional.of(new Verdict.Decided(outcome));
+    if (refusal.isPresent()) {
+      throw PostingRights.refusal("", new CommandResult(call.caller(), to, post, refusal.get(), 0));
     }
-    checkReferences(call, pending, post);
   }
 
-  private static void checkReferences(Call call, PendingPost pending, Command.Post post) {
+  /** Leaves outcomes other than a missing post to the write of the record. */
+  private static Optional<Verdict> findRefusal(Call call, PendingPost pending, Command.Post post) {
     var origin =
         new PostReferences.Origin(
             pending.value().getHost(), pending.destination().group(), call.caller()::proves);
-    CommandLane.Found found =
-        call.await(then -> call.services().references().of(origin).find(List.of(post), call, then));
-    if (found.denial().isPresent()) {
-      throw PostingRights.refusal("", found.denial().get());
-    }
-    if (found.refusal().equals(Optional.of(Outcome.NO_SUCH_POST))) {
-      throw CallError.noReferredPost("", post);
-    }
+    CommandLane.References references = call.services().writer().references().of(origin);
+    CommandLane.Found found = call.await(then -> references.find(List.of(post), call, then));
+    Verdict missing = new Verdict.Decided(Outcome.NO_SUCH_POST);
+    return found.refusal().filter(why -> why instanceof Denial || why.equals(missing));
   }
 
   private ListScheduledPostsResponse list(Call call, ListScheduledPostsRequest request) {
@@ -229,15 +202,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
     String text = request.getKeepText() ? old.value().getText() : request.getText();
     String warning = request.getKeepWarning() ? more.warning() : request.getWarning();
     call.rules().checkPost("", text, warning);
-    if (text.isBlank()
-        && more.pictures().isEmpty()
-        && more.documents().isEmpty()
-        && !more.isQuote()) {
-      throw new InvalidInput(
-          "text",
-          ErrorReason.FIELD_EMPTY,
-          "the post would be empty: write something, or cancel it");
-    }
+    DraftRules.checkNotEmpty(text, more, "write something, or cancel it");
     PendingPost edited = old.withText(text, warning);
     edited.checkSize(call, "text");
     return edited;
@@ -270,7 +235,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
       PendingPost found = find(call, user, request.getId());
       List<Command.AddPicture> renewals =
           request.getKeepPictures() ? UploadedPictures.renewAll(found) : List.of();
-      call.submitAll(renewals, 0);
+      call.submitAll(Write.of(renewals));
       drop = found.drop(!renewals.isEmpty());
     } while (!maybeWrite(call, drop));
     return CancelScheduledPostResponse.getDefaultInstance();
@@ -278,7 +243,7 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
 
   /** Returns false if the record has changed since it was read. */
   private static boolean maybeWrite(Call call, Command write) {
-    return call.submitIfFits("id", write).check(Outcome.OUT_OF_SEQUENCE, Outcome.INVALID_USER);
+    return call.submit(Write.of(write).sizedBy("id")).checkOrConflict(Outcome.INVALID_USER);
   }
 
   private static long dueMs(Call call, Timestamp time) {

@@ -4,13 +4,11 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -18,22 +16,17 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Steps;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.Coroutine;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.GroupRef;
-import parley.log.Precondition;
 import parley.log.RecordKind;
-import parley.proto.store.CommunityRequest;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -44,9 +37,6 @@ import parley.proto.v1.ErrorReason;
  * ends while a step waits, the step throws {@link CancellationException}.
  */
 public final class Call implements PendingCall, Steps {
-  /** This many reports of any length fit into one answer of a replica. */
-  private static final int REPORTS_AT_ONCE = 100;
-
   private final FrontendServices services;
   private final UnaryCall<?, ?> unary;
   private final Coroutine coroutine;
@@ -243,121 +233,30 @@ public final class Call implements PendingCall, Steps {
     return ask(reader, Lookup.of(indexes)).commands();
   }
 
-  /** Returns whether an open report that the caller may read has a copy of this post or message. */
-  public boolean isReported(long index) {
-    List<Long> page = openReports(asOf(), REPORTS_AT_ONCE);
-    while (!page.isEmpty() && page.get(0) > index) {
-      if (commands(reader(), page).values().stream()
-          .anyMatch(it -> it instanceof Command.Report report && report.posts().contains(index))) {
-        return true;
-      }
-      page = openReports(page.get(page.size() - 1) - 1, REPORTS_AT_ONCE);
+  /** Also bounds every handler that reads again and retries after a conflict. */
+  @Override
+  public List<CommandResult> submitAll(Write write) {
+    if (write.commands().isEmpty()) {
+      return List.of();
     }
-    return false;
-  }
-
-  /**
-   * Returns the indexes of the open reports up to an index that the caller may read, newest first.
-   */
-  public List<Long> openReports(long upToIndex, int limit) {
-    CommunityRequest.Builder which =
-        CommunityRequest.newBuilder().setReportsUpTo(upToIndex).setReportsLimit(limit);
-    // Replicas take 0 for the newest index.
-    return upToIndex == 0 ? List.of() : ask(Queries.community(which)).reply().getReportsList();
-  }
-
-  /** Sends a command in the caller's name, and waits for its outcome. */
-  public CommandResult submit(Command command) {
-    return submitAs(caller(), command);
-  }
-
-  /** Does the same, and names the rule that is an administrator's reason; 0 for none. */
-  public CommandResult submit(Command command, int rule) {
-    return submitAll(List.of(command), rule).get(0);
-  }
-
-  /**
-   * Sends a command whose size no setting bounds. If it is too large, the error names this field.
-   */
-  public CommandResult submitIfFits(String field, Command command) {
-    services.checkFits(field, caller(), command);
-    return submit(command);
-  }
-
-  /** Sends a command with the authority of another principal. */
-  public CommandResult submitAs(Principal principal, Command command) {
-    return submitAs(principal, Destination.COMMUNITY, command);
-  }
-
-  /** Does the same for a command that may act in a group. */
-  public CommandResult submitAs(Principal principal, Destination to, Command command) {
-    return send(listener -> services.commands(principal, "", to, listener), command);
-  }
-
-  /** Sends a command with an operator's rights. The audit log attributes it to {@code by}. */
-  public CommandResult submitAsHost(String by, Command command) {
-    return send(listener -> services.hostCommands(by, GroupRef.NONE, listener), command);
-  }
-
-  /** Sends a command that needs no sender's rights. The handler has checked those of the caller. */
-  public CommandResult submitAsFrontend(GroupRef group, Command command) {
-    return send(listener -> services.backgroundCommands(group, listener), command);
-  }
-
-  private CommandResult send(Function<OutcomeListener, CommandLane> lane, Command command) {
-    return outcomes(1, listener -> unary.submit(lane.apply(listener), List.of(command))).get(0);
-  }
-
-  /** Sends commands in order, and waits for all outcomes. */
-  public List<CommandResult> submitAll(List<? extends Command> commands, int rule) {
-    return submitAll(Destination.COMMUNITY, commands, rule);
-  }
-
-  /** Sends a command that may act in a group. If it is too large, the error names this field. */
-  public CommandResult submitTo(Destination to, String field, Command command) {
-    services.checkFits(field, caller(), to, command);
-    return submitAll(to, List.of(command), 0).get(0);
-  }
-
-  /** Sends commands that may act in a group, in order. */
-  public List<CommandResult> submitAll(Destination to, List<? extends Command> commands, int rule) {
-    return commands.isEmpty()
-        ? List.of()
-        : outcomes(
-            commands.size(),
-            listener ->
-                unary.submit(
-                    services.commands(caller(), "", to, rule, Precondition.ANY_DEFAULTS, listener),
-                    commands));
-  }
-
-  /** Bounds every handler that reads again and retries after another call has written first. */
-  List<CommandResult> outcomes(int count, Consumer<OutcomeListener> send) {
     if (conflicts == CallError.CONFLICTS_MAX) {
       throw CallError.tooManyConflicts();
     }
-    List<CommandResult> results = awaitOutcomes(count, send);
+    for (Command command : write.commands()) {
+      RecordKind.missingFor(command, services.logFormat().getAsInt())
+          .ifPresent(kind -> requireFormat(kind.format()));
+    }
+    List<CommandResult> results =
+        await(then -> unary.submit(write, CommandResult.collect(write.commands().size(), then)));
     conflicts += results.stream().anyMatch(CommandResult::isConflict) ? 1 : 0;
     return results;
   }
 
-  private List<CommandResult> awaitOutcomes(int count, Consumer<OutcomeListener> send) {
-    List<CommandResult> all = new ArrayList<>();
-    return await(
-        then ->
-            send.accept(
-                (command, outcome, index) -> {
-                  Optional<RecordKind> missing =
-                      RecordKind.missingFor(command, services.logFormat().getAsInt());
-                  if (missing.isPresent()) {
-                    unary.fail(FrontendServices.notYet(missing.get().format()));
-                    return;
-                  }
-                  all.add(new CommandResult(caller(), command, outcome, index));
-                  if (all.size() == count) {
-                    then.accept(all);
-                  }
-                }));
+  /**
+   * Fails if a write that is sent later, or by another sender, would be too large for the caller.
+   */
+  public void checkSize(Write write) {
+    services.writer().checkSize(write.by(caller()));
   }
 
   /** Returns the newest index that this frontend has applied. */

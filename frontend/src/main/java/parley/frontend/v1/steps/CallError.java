@@ -8,7 +8,6 @@ import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
 import parley.log.Command;
 import parley.log.More;
-import parley.log.Outcome;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.User;
 
@@ -111,14 +110,6 @@ public final class CallError {
             ? ErrorReason.INVITATION_MISTYPED
             : ErrorReason.INVITATION_ENDED;
     return new ApiError(reason, InvitationCode.explainRefusal(code)).at("invitation");
-  }
-
-  /** The log has answered with an outcome that this release does not expect for the command. */
-  public static ApiError unexpected(Outcome outcome) {
-    return new ApiError(
-        ErrorReason.INTERNAL_ERROR,
-        "the hosts have answered {}, which this host does not expect here: tell an operator",
-        outcome);
   }
 
   /** Creates an error about whether a user exists. The template takes the name. */

@@ -1,24 +1,21 @@
 package parley.frontend.v1.steps;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.Destination;
-import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.log.GroupRef;
-import parley.log.Outcome;
 import parley.proto.store.GroupsRequest;
 import parley.proto.v1.ErrorReason;
 
 /**
- * Finds the group of a request, checks the caller's rights in it, and creates the errors. The state
- * machine checks each command again.
+ * Finds the group of a request, and checks the caller's rights in it. The state machine checks each
+ * command again.
  */
 public final class GroupAccess {
   private static final int GROUPS_PER_USER = 1_000;
@@ -31,7 +28,7 @@ public final class GroupAccess {
     call.sync();
     return call.ask(Queries.groups(List.of(name), List.of())).stream()
         .findFirst()
-        .orElseThrow(() -> noGroup("group", name));
+        .orElseThrow(() -> AudienceErrors.noGroup("group", name));
   }
 
   /** Does the same for a request that also has a field {@code user}, which may be empty. */
@@ -86,48 +83,8 @@ public final class GroupAccess {
       requireUser(call, user);
     }
     if (!group.isManager() && !call.caller().administers()) {
-      throw notManager(group.ref());
+      throw AudienceErrors.notManager(group.ref());
     }
     return new Destination(group.ref(), !group.isManager());
-  }
-
-  /** Returns the error for an outcome that any command in a group can have. */
-  public static Optional<ApiError> refusal(GroupRef group, Outcome outcome) {
-    if (group.isFollowers() && outcome == Outcome.NOT_IN_GROUP) {
-      return Optional.of(FollowersAudience.refusal(group));
-    }
-    return switch (outcome) {
-      case NO_SUCH_GROUP -> Optional.of(noGroup("group", group.name()));
-      case NOT_IN_GROUP -> Optional.of(notMember(group));
-      case NOT_MANAGER -> Optional.of(notManager(group));
-      default -> Optional.empty();
-    };
-  }
-
-  public static ApiError noGroup(String field, String name) {
-    return new ApiError(ErrorReason.GROUP_NOT_FOUND, "there is no group named '{group}'", name)
-        .at(field);
-  }
-
-  public static ApiError notMember(GroupRef group) {
-    return new ApiError(
-        ErrorReason.NOT_GROUP_MEMBER,
-        "only members of '{group}' can do this: join the group first",
-        group.name());
-  }
-
-  public static ApiError notManager(GroupRef group) {
-    return new ApiError(
-        ErrorReason.NOT_GROUP_MANAGER, "only managers of '{group}' can do this", group.name());
-  }
-
-  /** The text names a group, and would be posted outside it. */
-  public static ApiError namedInText(String field, String group) {
-    return new InvalidInput(
-        field,
-        ErrorReason.GROUP_NAMED_IN_TEXT,
-        "the text names the group '{group}', but people outside it could read it: leave out the @,"
-            + " or post it in the group if you are a member",
-        group);
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
@@ -178,7 +179,7 @@ public final class OwnRecords<T extends Message> {
   private boolean drop(long key, long replaces) {
     return call.submit(type.kind.drop(owner.name(), key, replaces))
         .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
-        .check(Outcome.NOT_FOLLOWING, Outcome.OUT_OF_SEQUENCE);
+        .checkOrConflict();
   }
 
   private boolean put(long key, String field, ByteString value, long replaces) {
@@ -198,10 +199,10 @@ public final class OwnRecords<T extends Message> {
             "you can have at most {limit} {}: remove one first",
             kind.limit(),
             type.plural);
-    return call.submitIfFits(field, kind.put(owner.name(), key, value, replaces))
+    return call.submit(Write.of(kind.put(owner.name(), key, value, replaces)).sizedBy(field))
         .failWith(tooMany, Outcome.TOO_MANY)
         .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
-        .check(Outcome.OUT_OF_SEQUENCE);
+        .checkOrConflict();
   }
 
   private List<RecordsReply.Record> read(List<Long> keys) {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.More;
@@ -128,7 +129,7 @@ public record PendingPost(String author, long key, long index, StoredPost value)
           bytes,
           KIND.valueBytesMax());
     }
-    call.services().checkFits(field, call.caller(), largest.put());
-    call.services().checkFits(field, call.caller(), destination(), largest.post(largest.dueMs()));
+    call.checkSize(Write.of(largest.put()).sizedBy(field));
+    call.checkSize(Write.of(largest.post(largest.dueMs())).to(destination()).sizedBy(field));
   }
 }

@@ -1,7 +1,7 @@
 package parley.frontend.v1.steps;
 
 import java.util.function.Consumer;
-import parley.frontend.call.FrontendServices;
+import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.delivery.AppliedTimeline;
@@ -34,7 +34,7 @@ public final class ReadBarrier {
           if (call.services().knows(format)) {
             then.run();
           } else {
-            call.fail(FrontendServices.notYet(format));
+            call.fail(FormatFeatures.notYet(format));
           }
         });
   }

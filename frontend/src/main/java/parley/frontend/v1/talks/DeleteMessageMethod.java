@@ -2,12 +2,14 @@ package parley.frontend.v1.talks;
 
 import java.util.List;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpenReports;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -39,7 +41,7 @@ public record DeleteMessageMethod(TalkReader talks) {
         CallError.nothingAt(
             ErrorReason.MESSAGE_NOT_FOUND, "message by " + ApiError.quote(author.name()), index);
     // An administrator learns of no message, unless an open report has it.
-    if (moderates && !call.isReported(index)) {
+    if (moderates && !OpenReports.include(call, index)) {
       throw gone;
     }
     Reader reader = moderates ? Reader.HOST.withMessages() : talks.reader(call, author);
@@ -54,7 +56,9 @@ public record DeleteMessageMethod(TalkReader talks) {
         moderates
             ? message.others()
             : talks.find(call, reader, talk).reply().getTalksList().get(0).getOthersList();
-    call.submit(new Command.RemoveMessage(author.name(), index, talk, others), request.getRule())
+    call.submit(
+            Write.of(new Command.RemoveMessage(author.name(), index, talk, others))
+                .underRule(request.getRule()))
         .failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
         .check();
     return DeleteMessageResponse.getDefaultInstance();

@@ -1,31 +1,27 @@
 package parley.frontend.v1.talks;
 
-import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import parley.frontend.call.Destination;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
-import parley.frontend.v1.pages.PostMapping;
-import parley.frontend.v1.pictures.Documents;
-import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.PostSender;
-import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.Draft;
+import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostPipeline;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.More;
-import parley.log.PostingKind;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
@@ -43,7 +39,7 @@ import parley.proto.v1.TalkMessage;
  *       this happens at most once for each person.
  * </ol>
  */
-public record SendMessageMethod(TalkReader talks, PostSender sender) {
+public record SendMessageMethod(TalkReader talks) {
   public static final List<Rpc<SendMessageMethod>> CALLS =
       List.of(
           Rpc.of(
@@ -51,14 +47,6 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
                   "POST /v1/users/{author}/messages",
                   SendMessageMethod::send)
               .since(EntryCodec.TALK_FORMAT));
-
-  private static final long SEQUENCE = 1;
-
-  /** A repeated message is looked for among this many of its author's newest ones. */
-  private static final int NEWEST = 1_024;
-
-  /** Keeps the request_ids of messages apart from those of posts. */
-  private static final String ID_PREFIX = "\0message\0";
 
   private static final ApiError UNHEARD =
       new ApiError(
@@ -82,26 +70,16 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     if (people.isEmpty() == (request.getTalk() == 0)) {
       throw new InvalidInput("people", "name either the people who get the message, or its talk");
     }
-    call.rules().checkPost("", request.getText(), request.getWarning());
-    RequestIds.check(request.getRequestId());
-    UploadedPictures.checkShown(request.getPicturesList());
-    Documents.check(request.getDocumentsList());
-    More more = PostMapping.readMore("", request);
+    Draft draft = DraftRules.validate(call.rules(), Draft.of(request));
     Reader reader = talks.currentReader(call, author);
-    more =
-        more.withPictures(
-                UploadedPictures.findShown(call, author, request.getPicturesList(), List.of()))
-            .withDocuments(Documents.find(call, author, request.getDocumentsList()));
-    Command.PostKey key =
-        new Command.PostKey(RequestIds.writer(ID_PREFIX + request.getRequestId()), SEQUENCE);
-    Sending sending = new Sending(talks, sender, call, author, reader, people, key);
-    return sending.send(request.getTalk(), request.getText(), more);
+    More more = PostPipeline.resolveFiles(call, draft, List.of()).more();
+    return new Sending(talks, call, author, reader, people, draft.key())
+        .send(request.getTalk(), draft.text(), more);
   }
 
   /** One message on its way. */
   private record Sending(
       TalkReader talks,
-      PostSender sender,
       Call call,
       NamedUser author,
       Reader reader,
@@ -159,23 +137,20 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       if (id != 0 && recipients().areAllInactive(others)) {
         return originalOr(UNHEARD);
       }
-      CommandResult sent =
-          sender.submit(
-              call,
-              Destination.COMMUNITY,
-              new Command.TalkMessage(author.name(), id, others, text, more, key));
+      Command message = new Command.TalkMessage(author.name(), id, others, text, more, key);
+      CommandResult sent = call.submit(PostPipeline.write(message));
+      if (sent.succeeded()) {
+        return encode(
+            sent, talk.<List<String>>map(parley.proto.store.Talk::getHiddenList).orElse(List.of()));
+      }
       return switch (sent.outcome()) {
-        case DONE, ALREADY_POSTED ->
-            encode(
-                sent,
-                talk.<List<String>>map(parley.proto.store.Talk::getHiddenList).orElse(List.of()));
         case NO_SUCH_POST ->
             submit(talks.find(call, talks.currentReader(call, author), id), text, more);
         case INVALID_USER -> explain(id == 0 ? UNREACHABLE : UNHEARD);
-        case NOT_PROVEN -> explain(CallError.mayNotActAs(call.caller(), author.name()));
+        case NOT_PROVEN -> explain(sent.error());
         case NOT_STAFF -> throw forbidden();
         case TOO_MANY -> throw MANY_TALKS;
-        default -> throw CallError.unexpected(sent.outcome());
+        default -> throw sent.error();
       };
     }
 
@@ -219,10 +194,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
 
     /** Looks for the key among the author's newest messages. */
     private Optional<TalkMessage> original() {
-      Lookup newest = call.newest(PostingKind.SENT.key(call.actAs(author).id()), NEWEST);
-      Map<Long, Command> same =
-          Map.copyOf(
-              Maps.filterValues(talks.messages(call, reader, newest), it -> it.key().equals(key)));
+      Map<Long, Command> same = call.ask(reader, ResentPosts.message(call.actAs(author).id(), key));
       return call
           .ask(reader, talks.show(author.name(), List.of(), same))
           .messages()

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -148,7 +149,7 @@ public record SearchMethods(FrontendServices services, Pages pages) {
         request.getRange(),
         (stretch, viewer) -> {
           if (!services.hasConversations()) {
-            call.fail(FrontendServices.notYet(EntryCodec.CONVERSATION_FORMAT));
+            call.fail(FormatFeatures.notYet(EntryCodec.CONVERSATION_FORMAT));
             return;
           }
           String me = viewer.mayActAs() ? viewer.name() : call.reader().caller();

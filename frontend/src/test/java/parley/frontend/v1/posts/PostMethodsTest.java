@@ -20,10 +20,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import parley.frontend.call.OpenCalls;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
-import parley.frontend.v1.steps.PostSender;
+import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
 import parley.proto.v1.ListPostsResponse;
@@ -77,10 +78,10 @@ class PostMethodsTest {
   @Test
   void aPostThatIsTooFarBackIsAnsweredWithoutItsPlace() {
     client.post("ann", "old", "id");
-    IntStream.range(0, ResentPostLookup.NEWEST).forEach(i -> store.post("ann", "newer " + i));
+    IntStream.range(0, ResentPosts.NEWEST).forEach(i -> store.post("ann", "newer " + i));
     assertThat(client.post("ann", "again", "id"))
         .isEqualTo(Post.newBuilder().setAuthor("ann").setText("again").build());
-    assertThat(store.posts("ann")).hasSize(ResentPostLookup.NEWEST + 1).startsWith("old");
+    assertThat(store.posts("ann")).hasSize(ResentPosts.NEWEST + 1).startsWith("old");
   }
 
   @Test
@@ -103,7 +104,7 @@ class PostMethodsTest {
   void postsBeyondTheBoundAreRefusedAndAllOthersAreMade() throws Exception {
     store.hold();
     List<ListenableFuture<Post>> calls = new ArrayList<>();
-    for (int i = 0; i < PostSender.UNDER_WAY_MAX + 3; i++) {
+    for (int i = 0; i < OpenCalls.POSTS_MAX + 3; i++) {
       calls.add(client.beginPost("ann", "p" + i, "id" + i));
     }
     runUntil(() -> calls.stream().filter(Future::isDone).count() == 3);
@@ -114,9 +115,9 @@ class PostMethodsTest {
     }
     assertThat(outcomes)
         .containsOnly(
-            entry(Status.Code.OK, (long) PostSender.UNDER_WAY_MAX),
+            entry(Status.Code.OK, (long) OpenCalls.POSTS_MAX),
             entry(Status.Code.RESOURCE_EXHAUSTED, 3L));
-    assertThat(store.posts("ann")).hasSize(PostSender.UNDER_WAY_MAX);
+    assertThat(store.posts("ann")).hasSize(OpenCalls.POSTS_MAX);
   }
 
   private static Status.Code outcome(ListenableFuture<Post> call) throws InterruptedException {

@@ -17,6 +17,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.PostingStream;
+import parley.frontend.replicas.ResentPosts;
 import parley.log.Command;
 import parley.proto.v1.StreamPostsResponse.Acknowledgement;
 
@@ -114,7 +115,7 @@ class PostStreamTest {
   @Test
   void whatIsTooFarBackIsAcknowledgedWithoutItsPlace() {
     post(WRITER, 1);
-    IntStream.range(0, ResentPostLookup.NEWEST).forEach(i -> store.post("ann", "newer"));
+    IntStream.range(0, ResentPosts.NEWEST).forEach(i -> store.post("ann", "newer"));
     post(WRITER, 2);
     PostingStream stream = client.posting("ann", WRITER);
     stream.post(1, 3);
@@ -122,8 +123,8 @@ class PostStreamTest {
     assertThat(stream.acknowledgements())
         .containsExactly(
             acknowledgement(1, 0),
-            acknowledgement(2, 3 + ResentPostLookup.NEWEST),
-            acknowledgement(3, 4 + ResentPostLookup.NEWEST));
+            acknowledgement(2, 3 + ResentPosts.NEWEST),
+            acknowledgement(3, 4 + ResentPosts.NEWEST));
   }
 
   @Test

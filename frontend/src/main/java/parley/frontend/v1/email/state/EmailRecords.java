@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.Write;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
 import parley.frontend.mail.Verifications;
@@ -14,7 +16,6 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
-import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Deed;
@@ -65,7 +66,7 @@ public record EmailRecords(Call call, String user) {
       Optional<RecordsReply.Record> stored = read(RecordKind.MAIL_STATE, REQUESTS_KEY);
       MailRequests old = Verifications.decode(stored);
       MailRequests value = change.apply(old.toBuilder()).build();
-      if (value.equals(old) || write(replace(user, stored, value)).check(Outcome.OUT_OF_SEQUENCE)) {
+      if (value.equals(old) || write(replace(user, stored, value)).checkOrConflict()) {
         return value;
       }
     }
@@ -88,12 +89,12 @@ public record EmailRecords(Call call, String user) {
               0,
               email.toByteString(),
               stored.map(RecordsReply.Record::getIndex).orElse(Command.RecordWrite.NEW));
-    } while (!write(put).check(Outcome.OUT_OF_SEQUENCE));
+    } while (!write(put).checkOrConflict());
   }
 
   /** Submits a command, and waits until reads reflect it. */
   public CommandResult write(Command command) {
-    CommandResult result = call.submitAsHost(Deed.MAIL_RESET, command);
+    CommandResult result = call.submit(Write.of(command).byHost(Deed.MAIL_RESET));
     call.sync();
     return result.failWith(CallError.noUser(new NamedUser("user", user)), Outcome.INVALID_USER);
   }
@@ -158,7 +159,7 @@ public record EmailRecords(Call call, String user) {
       // Every outcome is fine: a suspension or a full queue must not prevent the new password.
       write(MailJobs.queue(call.cluster(), user, call.asOf(), changeNotice(address)));
     }
-    write(RecordKind.EMAIL.drop(user, 0, Command.RecordWrite.ANY)).check(Outcome.NOT_FOLLOWING);
+    write(RecordKind.EMAIL.drop(user, 0, Command.RecordWrite.ANY)).check();
   }
 
   /** Returns the changes of the last 14 days, if there are any. */

@@ -1,11 +1,15 @@
-package parley.frontend.v1.steps;
+package parley.frontend.v1.writing;
 
+import parley.frontend.call.AudienceErrors;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
-import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.Queries;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Outcome;
@@ -50,42 +54,23 @@ public final class PostingRights {
         : outcome;
   }
 
-  /** Returns the error for a post that has not taken effect, or would not. */
-  public static ApiError refusal(
-      Principal caller, Destination to, Command.Post post, Outcome outcome) {
-    return switch (outcome) {
-      case INVALID_USER -> CallError.noUser(new NamedUser("author", post.author()));
-      case NOT_PROVEN ->
-          to.isDeed() && to.group().isNone()
-              ? mayNotAnnounce(caller, post.author())
-              : CallError.mayNotActAs(caller, post.author());
-      case NOT_STAFF -> Refusals.postReserved();
-      case NO_SUCH_POST -> CallError.noReferredPost("", post);
-      default ->
-          GroupAccess.refusal(to.group(), outcome).orElseGet(() -> CallError.unexpected(outcome));
-    };
-  }
-
   /**
-   * Returns the error for a post that was not sent.
+   * Returns the error for a post that has not taken effect, or would not.
    *
    * @param path the path of the request's fields, such as "post."
    */
-  public static ApiError refusal(String path, Denial denial) {
-    if (denial instanceof Denial.GroupNamed named) {
-      return GroupAccess.namedInText(path + "text", named.group());
+  public static ApiError refusal(String path, CommandResult result) {
+    Command.Post post = (Command.Post) result.command();
+    if (result.verdict() instanceof Denial denial) {
+      return AudienceErrors.of(path, denial);
     }
-    return switch ((Denial.Rule) denial) {
-      case THREAD_CLOSED ->
-          new ApiError(
-              ErrorReason.THREAD_CLOSED,
-              "A moderator has closed this thread, so nobody can reply or edit in it.");
-      case REPLIES_LIMITED ->
-          new ApiError(
-              ErrorReason.REPLIES_LIMITED, "The author of this thread has limited who can reply.");
-      case QUOTES_LIMITED ->
-          new ApiError(
-              ErrorReason.QUOTES_LIMITED, "The author of that post has limited who can quote it.");
+    boolean toEverybody = result.to().isDeed() && result.to().group().isNone();
+    return switch (result.outcome()) {
+      case INVALID_USER -> CallError.noUser(new NamedUser("author", post.author()));
+      case NOT_PROVEN ->
+          toEverybody ? mayNotAnnounce(result.caller(), post.author()) : result.error();
+      case NO_SUCH_POST -> CallError.noReferredPost(path, post);
+      default -> result.error();
     };
   }
 

@@ -1,0 +1,84 @@
+package parley.frontend.call;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import parley.frontend.error.Requester;
+import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.CommandProducer;
+import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.replicas.PostReferences;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Sends each {@link Write} of this frontend to the log. Owned by the loop.
+ *
+ * @param host this host's id
+ * @param ownNamesOnly see {@link AccessControl#ownNamesOnly()}
+ */
+public record CommandWriter(
+    CommandProducer producer,
+    PostReferences references,
+    IntSupplier logFormat,
+    int host,
+    BooleanSupplier ownNamesOnly) {
+  /**
+   * Sends a write that names its sender. Returns its lane, to which a stream adds further commands.
+   *
+   * @param owner fails if the listener throws
+   * @param listener takes the results in the order of the commands
+   */
+  public CommandLane send(Write write, Requester owner, Consumer<CommandResult> listener) {
+    OutcomeListener results =
+        (command, verdict, index) -> {
+          Principal caller = owner instanceof PendingCall call ? call.caller() : principal(write);
+          listener.accept(new CommandResult(caller, write.to(), command, verdict, index));
+        };
+    CommandLane lane = producer.commands(references.of(origin(write)), sender(write), results);
+    write.commands().forEach(lane.ownedBy(owner)::add);
+    return lane;
+  }
+
+  /**
+   * Throws {@link InvalidInput} if a command of a {@linkplain Write#sizedBy sized} write exceeds
+   * {@code batch.bytes.max}.
+   */
+  public void checkSize(Write write) {
+    if (write.sizeField().isEmpty()) {
+      return;
+    }
+    CommandSender sender = sender(write.underRule(Integer.MAX_VALUE));
+    for (Command command : write.commands()) {
+      int excess = producer.excessBytes(sender.deed(command), write.to().group(), command);
+      if (excess > 0) {
+        throw new InvalidInput(
+            write.sizeField(),
+            ErrorReason.REQUEST_TOO_LARGE,
+            "the request is %d bytes too large for this cluster: send less in '%s', or ask an operator to raise batch.bytes.max"
+                .formatted(excess, write.sizeField()));
+      }
+    }
+  }
+
+  private CommandSender sender(Write write) {
+    Write.Sender sender = write.sender().orElseThrow();
+    String name = sender instanceof Write.Host named ? named.name() : Deed.host(host);
+    return new CommandSender(ownNamesOnly, logFormat, principal(write), name, write);
+  }
+
+  private static PostReferences.Origin origin(Write write) {
+    Principal by = principal(write);
+    return new PostReferences.Origin(
+        write.clientHost(), write.to().group(), user -> by.readsGroups() && by.proves(user));
+  }
+
+  private static Principal principal(Write write) {
+    Write.Sender sender = write.sender().orElseThrow();
+    if (sender instanceof Write.User user) {
+      return user.principal();
+    }
+    return sender instanceof Write.Host ? Principal.OPERATOR : Principal.ANYBODY;
+  }
+}

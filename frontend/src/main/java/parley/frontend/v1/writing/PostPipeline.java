@@ -1,0 +1,233 @@
+package parley.frontend.v1.writing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.Destination;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.call.Write;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.LoggedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PostPlace;
+import parley.frontend.replicas.PostReferences;
+import parley.frontend.replicas.Query;
+import parley.frontend.replicas.ResentPosts;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.pictures.Documents;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.Handlers;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.More;
+import parley.log.Picture;
+import parley.log.Poll;
+import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.Post;
+import parley.proto.v1.Preferences;
+
+/**
+ * Takes a {@link Draft} to the log: validate, resolve the audience and the files, apply defaults,
+ * check the size, submit, and recognize a retry. Streams, scheduled posts, edits and messages use
+ * the steps that apply to them. Owned by the loop.
+ *
+ * <p>A plain post waits for no read and no thread. That is why a retry is recognized last, when the
+ * log has seen its key. {@link PostReferences} resolves mentions and parents in the lane, which
+ * keeps a stream's order.
+ */
+public record PostPipeline(
+    FrontendServices services, PersonalRulesCache personal, Handlers handlers) {
+  /** Overrides the fields that apply only to public posts. */
+  private static final CreatePostRequest NOT_PUBLIC =
+      CreatePostRequest.newBuilder()
+          .setUnlisted(false)
+          .setQuotePolicy(Post.Policy.EVERYBODY)
+          .build();
+
+  private static final Set<ErrorReason> PARENT_GONE =
+      Set.of(ErrorReason.POST_NOT_FOUND, ErrorReason.POST_NOT_QUOTABLE);
+
+  /** Publishes a draft, and ends the call with the post or an error. */
+  public void publish(UnaryCall<?, Post> call, Draft draft) {
+    DraftRules.validate(services.rules(), draft);
+    if (draft.audience().isPublic() && draft.attachments().isEmpty()) {
+      new Attempt(this, call, draft, new Destination(GroupRef.NONE, draft.audience().announce()), 1)
+          .start();
+    } else {
+      handlers.run(call, draft.request(), false, steps -> resolve(call, steps, draft));
+    }
+  }
+
+  private void resolve(UnaryCall<?, Post> call, Call steps, Draft draft) {
+    try {
+      Destination to = resolveAudience(steps, draft);
+      Draft whole = resolveFiles(steps, draft, List.of());
+      if (draft.attachments().poll().isPresent()) {
+        steps.sync(); // A frontend that has just started does not know the cluster's time yet.
+      }
+      new Attempt(this, call, whole, to, 1).start();
+    } catch (ApiError e) {
+      failUnlessResent(call, draft, e);
+    }
+  }
+
+  /**
+   * Finds who reads the post. The log checks memberships, locks and follows, so that a former
+   * member's retry still finds its post.
+   */
+  public static Destination resolveAudience(Call call, Draft draft) {
+    Draft.Audience wanted = draft.audience();
+    if (wanted.isPublic()) {
+      return new Destination(GroupRef.NONE, wanted.announce());
+    } else if (wanted.followersOnly() && !wanted.group().isEmpty()) {
+      throw new InvalidInput("group", "a post is for a group or for followers: choose one");
+    } else if (wanted.followersOnly() && wanted.announce()) {
+      throw new InvalidInput(
+          "announce", "a followers-only post can't be an announcement: leave out 'announce'");
+    }
+    GroupAccess.requireReader(call, draft.author());
+    return new Destination(
+        wanted.followersOnly()
+            ? followers(call, draft)
+            : GroupAccess.find(call, wanted.group()).ref(),
+        wanted.announce());
+  }
+
+  private static GroupRef followers(Call call, Draft draft) {
+    call.sync();
+    long replyTo = draft.more().replyTo();
+    if (replyTo == 0) {
+      return GroupRef.followers(call.actAs(draft.user()).id(), draft.author());
+    }
+    PostPlace parent = call.ask(new Lookup().command(replyTo)).post(replyTo);
+    if (parent.isNone()) {
+      throw CallError.noPost("reply_to", replyTo);
+    }
+    if (!parent.group().isFollowers()) {
+      throw new InvalidInput(
+          "reply_to",
+          ErrorReason.REPLY_KEEPS_AUDIENCE,
+          "post {index} is not followers-only, and a reply keeps its audience: send an ordinary"
+              + " reply or a direct message",
+          replyTo);
+    }
+    return parent.group();
+  }
+
+  /** Adds the uploads that the draft names. An edited post's present pictures need no upload. */
+  public static Draft resolveFiles(Call call, Draft draft, List<Picture> present) {
+    Draft.Attachments wanted = draft.attachments();
+    List<Picture> pictures =
+        UploadedPictures.findShown(call, draft.user(), wanted.pictures(), present);
+    List<Picture> documents = Documents.find(call, draft.user(), wanted.documents());
+    return draft.with(draft.more().withPictures(pictures).withDocuments(documents));
+  }
+
+  /**
+   * Creates the post, with its author's defaults for the fields that she has not set. Its poll
+   * starts at this cluster time.
+   */
+  public static Command.Post assemble(Draft draft, Preferences defaults, long nowMs) {
+    More more = draft.more();
+    if (defaults.getSerializedSize() > 0) {
+      more = more.withPlainFieldsOf(defaults).withPlainFieldsOf(draft.request());
+    }
+    if (!draft.audience().isPublic()) {
+      more = more.withPlainFieldsOf(NOT_PUBLIC);
+    }
+    Optional<Poll> poll = draft.attachments().poll().map(it -> PollMapping.start(it, nowMs));
+    return draft.barePost().with(poll.map(more::withPoll).orElse(more));
+  }
+
+  /**
+   * Returns the write for a command with a member's text. Submitting it checks its size and her
+   * rate limit.
+   */
+  public static Write write(Command command) {
+    return Write.of(command).sizedBy("text").asPost();
+  }
+
+  /**
+   * Submits a post with cached defaults. If the log has newer ones, the next attempt has the same
+   * key.
+   */
+  private record Attempt(
+      PostPipeline pipeline, UnaryCall<?, Post> call, Draft draft, Destination to, int number) {
+    void start() {
+      pipeline.personal.read(draft.author(), call, this::submit);
+    }
+
+    private void submit(PersonalRules rules) {
+      Command.Post post = assemble(draft, rules.defaults(), call.services().time().nowMs());
+      Write write = write(post).to(to).ifDefaultsAt(rules.defaultsIndex());
+      Runnable send = () -> call.submit(write, this::answer);
+      if (to.isDeed() && to.group().isNone()) {
+        ReadBarrier.whenCurrent(
+            call, Math.max(EntryCodec.TALK_FORMAT, More.decode(post.more()).format()), send);
+      } else {
+        ReadBarrier.whenKnown(call, More.decode(post.more()).format(), send);
+      }
+    }
+
+    private void answer(CommandResult result) {
+      Command.Post post = (Command.Post) result.command();
+      if (result.succeeded()) {
+        reply(
+            new LoggedPost(result.index(), to.isDeed() ? post.asAnnouncement() : post, to.group()));
+      } else if (!result.isConflict()) {
+        failUnlessResent(call, draft, PostingRights.refusal("", result));
+      } else if (number == CallError.CONFLICTS_MAX) {
+        call.fail(CallError.tooManyConflicts());
+      } else {
+        call.whenCurrent(new Attempt(pipeline, call, draft, to, number + 1)::start);
+      }
+    }
+
+    /** Answers a retry with the first copy, or without an index if that is too old to find. */
+    private void reply(LoggedPost sent) {
+      if (sent.index() > 0) {
+        call.reply(PostMapping.encode(sent));
+        return;
+      }
+      Query<Post> first =
+          ResentPosts.of(sent.post(), sent.group())
+              .map(found -> found.orElseThrow(() -> CallError.noUser(draft.user())))
+              .map(found -> PostMapping.encode(found.getOrDefault(draft.key().sequence(), sent)));
+      call.whenCurrent(() -> call.ask(call.reader(), first, call::reply));
+    }
+  }
+
+  /**
+   * A reply has its parent's audience. Once the parent is gone, a retry must look in all audiences.
+   */
+  private static void failUnlessResent(UnaryCall<?, Post> call, Draft draft, ApiError error) {
+    Principal caller = call.caller();
+    if (!draft.more().isReply()
+        || !caller.readsGroups()
+        || !caller.proves(draft.author())
+        || !PARENT_GONE.contains(error.reason())) {
+      call.fail(error);
+      return;
+    }
+    Consumer<Optional<LoggedPost>> answer =
+        first -> call.reply(PostMapping.encode(first.orElseThrow(() -> error)));
+    ReadBarrier.whenAdmitted(
+        call,
+        draft.user(),
+        own -> call.ask(call.reader(), ResentPosts.notPublic(own.id(), draft.key()), answer));
+  }
+}
