@@ -28,6 +28,10 @@ final class MeteredReads implements InvocationHandler {
 
   @Override
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    if (method.getName().equals("skippingDamage")) {
+      // It only wraps other reads, which must be charged.
+      return InvocationHandler.invokeDefault(proxy, method, arguments);
+    }
     long rejectedBefore = rejected;
     long returned = 0;
     WorkMeter.pause();

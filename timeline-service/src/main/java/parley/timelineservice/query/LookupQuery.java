@@ -18,7 +18,6 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.NoticeGroup;
@@ -238,9 +237,11 @@ final class LookupQuery {
       for (long post : report.posts()) {
         Cancellation.check();
         // The log does not check a report's indexes.
-        GroupRef group = post > 0 && post < found.index() ? visible.groupAt(post) : GroupRef.NONE;
-        if (!group.isNone()) {
-          reply.putReportedGroups(post, group.at(post).message());
+        if (post > 0 && post < found.index()) {
+          reads
+              .skippingDamage(() -> visible.groupAt(post))
+              .filter(group -> !group.isNone())
+              .ifPresent(group -> reply.putReportedGroups(post, group.at(post).message()));
         }
       }
     }

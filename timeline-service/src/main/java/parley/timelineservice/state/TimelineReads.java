@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
@@ -192,6 +193,11 @@ public interface TimelineReads {
 
   /** Throws if {@link #posts} may have left out posts of a damaged batch. */
   default void requireUndamaged() {}
+
+  /** Runs a read that an answer can do without. On a single host, damage gives an empty result. */
+  default <T> Optional<T> skippingDamage(Supplier<T> read) {
+    return Optional.of(read.get());
+  }
 
   /** Returns the state of the search index. Never blocks. */
   default SearchStatus searchStatus() {

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
@@ -108,6 +109,11 @@ public final class StoredTimeline implements TimelineReads {
   @Override
   public void requireUndamaged() {
     damage().requireNone();
+  }
+
+  @Override
+  public <T> Optional<T> skippingDamage(Supplier<T> read) {
+    return damage().skipping(read::get);
   }
 
   private SearchIndexer.StoredLog storedLog() {

@@ -28,6 +28,8 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Picture;
 import parley.proto.store.HistoryRequest;
+import parley.proto.store.LookupReply;
+import parley.proto.store.LookupRequest;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.AppliedSlot;
@@ -196,6 +198,41 @@ class DamagedBatchTest {
   }
 
   @Test
+  void reportOfADamagedPostLacksOnlyItsGroup() throws IOException {
+    GroupRef group = new GroupRef(3, "choir");
+    try (TestReplica replica = start()) {
+      commit(replica, new Command.CreateGroup("ann", group.name(), "", "", true, 1));
+      long brittle = replica.commit(Deed.NONE, group, post("ann", "brittle")).firstIndex();
+      long intact = replica.commit(Deed.NONE, group, post("ann", "intact")).firstIndex();
+      commit(replica, report(brittle, intact));
+      replica.store();
+    }
+    try (TestReplica replica = start()) {
+      damage("brittle");
+      LookupReply reply = readLastReport(replica);
+
+      assertThat(reply.getCommandsList()).hasSize(1);
+      assertThat(reply.getReportedGroupsMap()).containsOnlyKeys(replica.reads.appliedIndex() - 1);
+      assertThat(notes().damage()).isPresent();
+    }
+  }
+
+  private static Command report(Long... posts) {
+    return new Command.Report("bob", "ann", List.of(posts), "rude", ByteString.EMPTY, List.of(), 1);
+  }
+
+  private static LookupReply readLastReport(TestReplica replica) {
+    return new TimelineQueries(1, replica.reads)
+        .lookup(
+            LookupRequest.newBuilder()
+                .setCaller("(host 1)")
+                .setAppliedIndex(replica.reads.appliedIndex())
+                .addIndexes(replica.reads.appliedIndex())
+                .setWithReportedGroups(true)
+                .build());
+  }
+
+  @Test
   void damagedEditCostsOnlyItsPost() throws IOException {
     damage("longer than before");
     try (TestReplica replica = start()) {
@@ -212,6 +249,8 @@ class DamagedBatchTest {
     try (TestReplica replica = start()) {
       damage("fragile");
       assertThatThrownBy(() -> texts(replica)).hasCauseInstanceOf(DamagedBatch.class);
+      commit(replica, report(fragile));
+      assertThatThrownBy(() -> readLastReport(replica)).hasCauseInstanceOf(DamagedBatch.class);
     }
   }
 
