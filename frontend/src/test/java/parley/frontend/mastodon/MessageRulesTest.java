@@ -156,6 +156,22 @@ class MessageRulesTest extends MastodonTest {
   }
 
   @Test
+  void onlyStaffSeeABlockersProfileAndOnlyUnderTheRule() throws Exception {
+    String profile = "GET /api/v1/accounts/1";
+    post(alice, "Tea");
+    block("alice", "tina");
+    block("alice", "bob");
+    assertThat(as(tina, profile).statusCode()).isEqualTo(404);
+
+    setRule("WITH_STAFF");
+
+    assertThat(fields(json(tina, profile), "acct")).isEqualTo("alice");
+    assertThat(ids(tina, "GET /api/v1/accounts/search?q=alice")).containsExactly("1");
+    assertThat(ids(tina, profile + "/statuses")).isEmpty();
+    assertThat(as(bob, profile).statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void anOpenStreamFollowsTheRuleAndTheRole() throws Exception {
     String talk = "'talk': " + fields(direct(alice, "@ann @tina"), "id");
     block("alice", "tina");
