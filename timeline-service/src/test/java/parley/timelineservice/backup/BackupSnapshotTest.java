@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.Resources;
+import com.google.protobuf.BoolValue;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
@@ -36,9 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.Scope;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.Entry;
+import parley.proto.store.HistoryRequest;
 import parley.proto.store.LogOptions;
 import parley.proto.store.LogSlots;
 import parley.proto.store.Mark;
@@ -50,6 +54,7 @@ import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.rpc.LogChunks;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Graphs;
+import parley.timelineservice.state.Visibility;
 import parley.timelineservice.store.TestReplica;
 
 /** A backup is the state of one index, whichever values of erasable.txt change meanwhile. */
@@ -278,6 +283,51 @@ class BackupSnapshotTest {
           .isTrue();
       assertThat(backup.write(NEW, logOf(restored)).lost().byOwner()).containsKey("user1");
     }
+  }
+
+  @Test
+  void restoreKeepsHiddenBoostsKeptNotificationsAndSupervision() throws IOException {
+    commit(withIndex("set_community { messages: WITH_STAFF replaces: $index } by: '(host 1)'"));
+    commit("set_staff { name: 'ann' staff: true } by: '(host 1)'");
+    commit("create_user { name: 'bob' password: 'hash' }");
+    commit("create_user { name: 'eve' password: 'hash' }");
+    commit("follow { follower: 'ann' followee: 'bob' }");
+    commit("post { author: 'bob' text: 'tea' }");
+    commit(withIndex("react { name: 'bob' author: 'bob' index: $index kind: BOOST }"));
+    assertThat(homeSizeOfAnn(source)).isEqualTo(2);
+    ByteString on = BoolValue.of(true).toByteString();
+    source.commitProven(
+        RecordKind.HIDDEN_BOOSTS.put("ann", 1, on, 0),
+        RecordKind.KEPT_NOTIFICATIONS.put("ann", 2, on, 0),
+        new Command.Mute("ann", "eve", false));
+    commit("message { author: 'eve' others: 'ann' text: 'hi' }");
+    Scope talk = Scope.talk(source.timeline.appliedIndex());
+    commit("mute { name: 'eve' muted: 'ann' block: true }");
+    source.store();
+
+    backup.write(NEW, logOf(source));
+
+    try (TestReplica restored = restore()) {
+      Visibility ann = Visibility.of(restored.reads.graph(), "ann", "ann", 0, true);
+      assertThat(homeSizeOfAnn(restored)).isOne();
+      assertThat(ann.isMuted(2)).isTrue();
+      assertThat(ann.forNotifications().isMuted(2)).isFalse();
+      assertThat(ann.mayRead(Scope.PUBLIC, "eve")).isFalse();
+      assertThat(ann.mayRead(talk, "eve")).isTrue();
+    }
+  }
+
+  private static int homeSizeOfAnn(TestReplica replica) {
+    HistoryRequest home =
+        HistoryRequest.newBuilder()
+            .setCaller("ann")
+            .setReader("ann")
+            .setViewer("ann")
+            .setWithBoosts(true)
+            .setUpToIndex(replica.reads.appliedIndex())
+            .setLimit(20)
+            .build();
+    return new TimelineQueries(1, replica.reads).history(home).getPostsCount();
   }
 
   @Test
