@@ -176,14 +176,18 @@ class QuotesIT extends SingleHost {
         .tap(settings + "[value=WITH_STAFF]")
         .tap(settings + ".primary");
     office.shows("#said", "Saved");
+    String statesTheRuleOnce =
+        "document.querySelector('main').innerText.match(/a member of staff/g)?.length === 1";
     emil.act("send")
         .shows("[data-state=refused]", "At four.")
-        .shows(".happened", "must include a member of staff")
+        .shows(".happened", "You can’t write here")
+        .until(statesTheRuleOnce)
         .lacks(text);
     emil.shows("[data-message]", "Football?").checkDocument("read-only-conversation");
     emil.tap("[data-state=refused] button")
         .has(text)
-        .until("document.querySelector(arguments[0]).value === 'At four.'", text);
+        .until("document.querySelector(arguments[0]).value === 'At four.'", text)
+        .shows(".happened", "must include a member of staff");
 
     operate("PATCH", "/v1/community", "{'messages': 'OFF'}");
     emil.load("/messages")

@@ -119,11 +119,11 @@ export function unsentMessageList(belongs, edit) {
 }
 
 function unsentElement(entry, edit) {
-  const { state, talk, people, problem } = entry;
+  const { state, talk, people, problem, reason } = entry;
   const to = h('span', { class: 'to' }, rich('To {people}', { people: list(people.map(nameLabel)) }));
   return h(
     'article',
-    { class: 'message own', 'data-state': state, 'data-unsent': entry.key, tabindex: '-1' },
+    { class: 'message own', 'data-state': state, 'data-unsent': entry.key, 'data-reason': reason, tabindex: '-1' },
     h(
       'header',
       {},

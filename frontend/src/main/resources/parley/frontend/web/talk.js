@@ -9,7 +9,7 @@ import { reportSomeoneButton } from './moderation.js';
 import { call, inTurn, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { introduce, nameLink, userLink } from './people.js';
-import { readOnlyReason } from './policy/messages.js';
+import { readOnlyReason, ruleReason } from './policy/messages.js';
 import { hear, me, tell } from './session.js';
 import { actionMenu, menuItem } from './shell/menu.js';
 
@@ -64,7 +64,9 @@ function remarksOn({ id, people, hiddenPeople, readOnly }, deleted) {
     !people.length &&
       !hiddenPeople &&
       remark(t('Nobody else is here any more. You can read, but not write.'), ' ', offer),
-    readOnly && people.length > 0 && remark(readOnlyReason(), ' ', t('You can’t write here.')),
+    readOnly &&
+      people.length > 0 &&
+      remark(h('span', { 'data-message-rule': ruleReason() }, readOnlyReason()), ' ', t('You can’t write here.')),
   ].filter(Boolean);
 }
 

@@ -14,8 +14,11 @@ export const MESSAGE_RULES = {
 
 export const messagesAreOff = () => community.messages === 'OFF';
 
+/** Returns the `reason` of the error with which the rule refuses a message. */
+export const ruleReason = () => (messagesAreOff() ? 'MESSAGES_OFF' : 'MESSAGES_NEED_STAFF');
+
 /** Says why a conversation is read-only. */
-export const readOnlyReason = () => MESSAGE_RULES[messagesAreOff() ? 'OFF' : 'WITH_STAFF'];
+export const readOnlyReason = () => explain(ruleReason(), {});
 
 /**
  * Creates a notice that appears while the rule restricts the reader. Its `draw` updates it.
@@ -23,9 +26,10 @@ export const readOnlyReason = () => MESSAGE_RULES[messagesAreOff() ? 'OFF' : 'WI
  * @param {(isOff: boolean) => void} drawControls hides or shows what the notice replaces
  */
 export function messageRuleNotice(drawControls) {
-  const element = h('p', { class: 'notice', 'data-message-rule': true });
+  const element = h('p', { class: 'notice' });
   element.draw = () => {
     element.hidden = !messagesAreOff() && (community.messages !== 'WITH_STAFF' || readerIsOfficial());
+    element.dataset.messageRule = ruleReason();
     element.textContent = element.hidden ? '' : readOnlyReason();
     drawControls(messagesAreOff());
   };
