@@ -80,7 +80,7 @@ class StatusCommandTest extends ClusterCommandTest {
         .startsWith(
             "PARLEY WARNING - 2 of 2 hosts accept posts; "
                 + second
-                + ": its timeline service does not answer host 2 | ");
+                + ": its timeline service does not answer | ");
     assertThat(warning.exitCode()).isEqualTo(1);
 
     frontend.refuse(Status.UNAVAILABLE.withDescription("no primary has answered within 9 ms"));
@@ -100,7 +100,7 @@ class StatusCommandTest extends ClusterCommandTest {
     store.holdCommits();
 
     assertThat(run("check --timeout 5").out())
-        .contains("0 of 2 hosts", "; its timeline service does not answer host 2");
+        .contains("0 of 2 hosts", "; its timeline service does not answer");
   }
 
   @Test

@@ -234,9 +234,12 @@ public final class ClusterWatch {
   }
 
   private String replicaProblem(int id) {
-    return replies.containsKey(id)
-        ? String.join("; ", replies.get(id).getObjectionsList())
-        : "its timeline service does not answer host %d".formatted(replicas.ownHost());
+    if (replies.containsKey(id)) {
+      return String.join("; ", replies.get(id).getObjectionsList());
+    }
+    return id == replicas.ownHost()
+        ? "its timeline service does not answer"
+        : "its timeline service is unreachable from host %d".formatted(replicas.ownHost());
   }
 
   /** Returns the first problem. Without a primary it returns all, so that none hides the cause. */

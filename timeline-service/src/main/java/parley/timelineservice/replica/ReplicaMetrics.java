@@ -112,7 +112,7 @@ public final class ReplicaMetrics {
   /** Why a replica became primary. */
   public enum Reason {
     START("the cluster has just started"),
-    CONNECTION("host %d had ended, or its network"),
+    CONNECTION("host %d stopped or lost its network connection"),
     SILENCE("host %d had been silent"),
     AGAIN("it was primary before, and another host had asked for votes");
 

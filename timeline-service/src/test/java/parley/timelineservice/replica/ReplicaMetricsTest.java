@@ -72,7 +72,7 @@ class ReplicaMetricsTest {
   void electionsAreCountedByTheirReason() {
     assertThat(metrics.lead()).isNull();
     metrics.led(ReplicaMetrics.Reason.CONNECTION, 3, 5);
-    assertThat(metrics.lead().because()).isEqualTo("host 3 had ended, or its network");
+    assertThat(metrics.lead().because()).isEqualTo("host 3 stopped or lost its network connection");
     assertThat(metrics.text())
         .contains("parley_elections_total{reason=\"connection\"} 1.0\n")
         .contains("parley_elections_total{reason=\"silence\"} 0.0\n");
