@@ -1,11 +1,13 @@
 package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.Browser.fields;
 import static parley.frontend.fake.FakeConverter.sound;
 import static parley.frontend.fake.FakeConverter.video;
 import static parley.log.Picture.CHUNK_BYTES;
 
+import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -130,6 +132,20 @@ class ClipAnswerTest {
       assertThat(get("/media/" + part).statusCode()).isEqualTo(404);
       assertThat(get("/media/" + part + ".mp4").statusCode()).isEqualTo(404);
     }
+  }
+
+  @Test
+  void aChunkThatNoHostHasAbortsADownloadAndLeavesOtherRanges() throws Exception {
+    byte[] file = video(CHUNK_BYTES + 99);
+    String path = add(file) + ".mp4";
+    var converted = (Command.AddPicture) cluster.store().command(cluster.store().index());
+    cluster.store().losePictureFile(converted.picture().names().get(3));
+
+    assertThatThrownBy(() -> get(path)).hasCauseInstanceOf(IOException.class);
+    HttpResponse<byte[]> lost = get(path, "range", "bytes=-99");
+    assertThat(lost.statusCode()).isEqualTo(404);
+    assertThat(header(lost, "cache-control")).doesNotContain("immutable");
+    assertRange(path, "0-98", file, 0, 99);
   }
 
   @Test

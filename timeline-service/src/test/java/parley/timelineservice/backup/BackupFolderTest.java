@@ -95,6 +95,23 @@ class BackupFolderTest {
   }
 
   @Test
+  void backupDuringAConversionLacksNothingAndTheNextOneAddsTheResult() throws IOException {
+    byte[] chunk = {3};
+    host.write(name(chunk), chunk);
+    Picture pending = Picture.ofPendingClip(hash(CAT), "", 1);
+    assertThat(add("2030-01-01", List.of(pending))).isZero();
+    assertThat(saved.read(name(CAT))).contains(CAT);
+    assertThat(saved.read(name(chunk))).isEmpty();
+
+    Clip clip = Clip.newBuilder().setPoster(hash(DOG)).addChunks(hash(chunk)).build();
+    Picture ready = Picture.ofClip(hash(CAT), 1, 1, 1, "", clip);
+    assertThat(add("2030-01-02", List.of(pending, ready))).isZero();
+    assertThat(replayed()).containsExactly(true, false);
+    assertThat(saved.read(name(DOG))).contains(DOG);
+    assertThat(saved.read(name(chunk))).contains(chunk);
+  }
+
+  @Test
   void neitherRetriesNorAJumpingClockExpireOlderBackups() throws IOException {
     for (String day :
         List.of(

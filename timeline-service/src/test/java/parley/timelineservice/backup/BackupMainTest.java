@@ -333,7 +333,7 @@ class BackupMainTest {
   }
 
   @Test
-  void restoreCopiesAllFilesOfAClip() throws IOException {
+  void restoreCopiesAllFilesOfAClipAndNamesADamagedOne() throws IOException {
     PictureFolder saved = new PictureFolder(folder.resolve("pictures"));
     List<ByteString> files = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -348,6 +348,10 @@ class BackupMainTest {
 
     assertThat(onHost(2, "restore", file.toString(), "--pictures=" + saved.path()).out())
         .contains("host2/pictures: 3 new pictures\n");
+
+    Path chunk = damage(saved, 2);
+    assertThat(onHost(3, "restore", file.toString(), "--pictures=" + saved.path()).out())
+        .contains("2 new pictures", "Not restored: " + chunk.getFileName());
   }
 
   @Test

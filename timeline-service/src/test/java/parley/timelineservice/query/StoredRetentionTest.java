@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
+import parley.proto.store.Clip;
 import parley.proto.store.ExpiredReply;
 import parley.proto.store.ExpiredRequest;
 import parley.timelineservice.state.AppliedSlot;
@@ -151,6 +153,30 @@ class StoredRetentionTest {
 
     replica.awaitNoFileHas("pinned-post");
     assertThat(retention().unpinned(1)).isEmpty();
+  }
+
+  @Test
+  void allFilesOfAClipExpireWithItsPost() throws Exception {
+    List<ByteString> files =
+        Stream.of("a", "b", "c").map(letter -> ByteString.copyFromUtf8(letter.repeat(32))).toList();
+    Picture pending = Picture.ofPendingClip(files.get(0), "a-description", 1);
+    long upload = commit(new Command.AddPicture("ann", pending, 0, false, NOW_MS));
+    Clip parts = Clip.newBuilder().setPoster(files.get(1)).addChunks(files.get(2)).build();
+    Picture clip = Picture.ofClip(files.get(0), 8, 6, 99, "", parts);
+    commit(new Command.AddPicture("ann", clip, upload, false, NOW_MS));
+    commit(post("with-a-clip").with(More.NONE.withPictures(List.of(clip.withUpload(upload)))));
+    long rule = setRule();
+    passADay();
+    replica.store();
+    assertThat(replica.files()).contains("a-description", "with-a-clip");
+    assertThat(clip.names())
+        .hasSize(3)
+        .allMatch(name -> PictureUse.of(replica.reads, name).isShown());
+
+    sweep(rule);
+
+    replica.awaitNoFileHas("a-description", "with-a-clip");
+    assertThat(clip.names()).allMatch(name -> PictureUse.of(replica.reads, name).isRemoved());
   }
 
   @Test
