@@ -15,7 +15,7 @@ public interface ClipConverter {
   /**
    * One upload.
    *
-   * @param original stays the caller's, who deletes it
+   * @param original stays the caller's, who deletes it. The converter may change its headers
    * @param output where to write the MP4 file. The caller deletes it, also after a failure
    * @param onAccepted runs when this job has got its turn in the cluster, and a probe has found no
    *     fault in the file. A repeated attempt runs it again

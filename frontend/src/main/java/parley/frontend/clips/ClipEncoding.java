@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.clips.ClipProbe.Track;
@@ -23,18 +24,22 @@ final class ClipEncoding {
                   + " pcm_s32be pcm_f32le pcm_f32be pcm_f64le pcm_f64be pcm_alaw pcm_mulaw")
               .split(" "));
 
+  /** How MP4's and WebM's names for those codecs begin. This only ranks a file's tracks. */
+  static final Pattern CODEC_LABELS =
+      Pattern.compile(
+          "avc|hvc1|hev1|dvh|vp0[89]|av01|mp4a|.mp3|Opus|fLaC|alac|samr|sawb|sowt|twos|.pcm|in24|in32"
+              + "|fl32|fl64|.law|V_(MPEG4/ISO/AVC|MPEGH|VP[89]|AV1)"
+              + "|A_(AAC|MPEG/L3|OPUS|VORBIS|FLAC|ALAC|PCM)");
+
   /** The other codecs' decoders have the codec's name. */
   private static final Map<String, String> DECODER_NAMES =
       Map.of("av1", "libdav1d,av1", "mp3", "mp3float,mp3", "amr_nb", "amrnb", "amr_wb", "amrwb");
 
   /**
    * ffprobe opens a decoder for every track, and fails if it may not. So it may also open those of
-   * cover art, surround sound and subtitles, which never get a frame.
+   * cover art, which is not hidden like an unused track, but never gets a frame.
    */
-  static final String OPENED_DECODERS =
-      decoders(CODECS.stream())
-          + ",mjpeg,png,bmp,gif,tiff,webp,ac3,eac3,dca,truehd,mp2"
-          + ",mov_text,webvtt,text,srt,subrip,ssa,ass,cc_dec,dvdsub,dvbsub,pgssub";
+  static final String OPENED_DECODERS = decoders(CODECS.stream()) + ",mjpeg,png,bmp,gif,tiff,webp";
 
   /** Generates the sample of the trial, which is re-encoded because it has no color tags. */
   static final String SAMPLE =
@@ -111,6 +116,7 @@ final class ClipEncoding {
       case "h263" -> "H.263";
       case "mjpeg" -> "Motion JPEG";
       case "prores" -> "ProRes";
+      case "dca" -> "DTS";
       case "ac3" -> "AC-3";
       case "eac3" -> "E-AC-3";
       default -> codec.replaceFirst("^lib", "").toUpperCase(Locale.ROOT);

@@ -8,15 +8,19 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds out from a few headers whether a file is complete, how long it plays, and which part of its
  * frames is visible. It decodes nothing, so it needs no sandbox. ffmpeg would accept most truncated
  * files as shorter ones.
+ *
+ * <p>It also chooses the tracks of an MP4 or WebM file, and can hide the others.
  */
 final class ClipStructure {
   /** Bounds the reads. Whatever lies beyond is left to the conversion. */
@@ -30,6 +34,9 @@ final class ClipStructure {
   private static final int CLUSTER = 0x1f43b675;
   private static final int TRACKS = 0x1654ae6b;
   private static final int TRACK_ENTRY = 0xae;
+  private static final int TRACK_TYPE = 0x83;
+  private static final int CODEC_ID = 0x86;
+  private static final int FLAG_DEFAULT = 0x88;
   private static final int VIDEO = 0xe0;
   private static final int PIXEL_WIDTH = 0xb0;
   private static final int PIXEL_HEIGHT = 0xba;
@@ -38,21 +45,40 @@ final class ClipStructure {
   private static final int CROP_LEFT = 0x54cc;
   private static final int CROP_RIGHT = 0x54dd;
 
+  /** WebM's type of a track with commands for a player, whose blocks ffmpeg skips. */
+  private static final byte CONTROL_TRACK = 0x20;
+
+  private static final int CODEC_ID_BYTES_MAX = 32;
+
   private final RandomAccessFile file;
-  private final List<Video> videos = new ArrayList<>();
+  private final List<Track> tracks = new ArrayList<>();
   private final Map<Integer, Double> videoElements = new HashMap<>();
   private ClipFormat format;
   private int headers;
   private boolean hasIndex;
-  private boolean hasVideo;
   private double seconds;
   private long ticksPerSecond;
 
-  // These describe the MP4 track that is being read.
-  private boolean isEnabled;
-  private long ticks;
-  private String handler = "";
-  private Video video = Video.UNKNOWN;
+  /** The track that is being read. */
+  private Track track = new Track();
+
+  private enum Kind {
+    VIDEO,
+    SOUND,
+    OTHER
+  }
+
+  /** The headers of one track of an MP4 or WebM file. */
+  private static final class Track {
+    /** The positions of the bytes by which ffmpeg would choose a decoder. */
+    final List<Long> labels = new ArrayList<>();
+
+    Kind kind = Kind.OTHER;
+    String codec = "";
+    boolean isDefault = true;
+    long ticks;
+    Video video = Video.UNKNOWN;
+  }
 
   /**
    * The values in the headers.
@@ -60,14 +86,10 @@ final class ClipStructure {
    * @param format that of the content after any ID3 tags
    * @param hasVideo whether the duration is that of a video
    * @param seconds 0 if unknown
-   * @param videos the video tracks in the file's order
+   * @param video describes the used video track
    */
   record Summary(
-      ClipFormat format,
-      boolean isComplete,
-      boolean hasVideo,
-      double seconds,
-      List<Video> videos) {}
+      ClipFormat format, boolean isComplete, boolean hasVideo, double seconds, Video video) {}
 
   /** The size of a track's frames, and their visible area if the container declares one. */
   record Video(double pixels, Optional<Crop> crop) {
@@ -88,22 +110,73 @@ final class ClipStructure {
 
   static Summary of(Path path, ClipFormat format) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+      return new ClipStructure(file, format).read();
+    }
+  }
+
+  /**
+   * Relabels a file's unused tracks as data, because ffmpeg opens a decoder for every other track.
+   * Removing them would shift the samples in MP4's fragments. A second call changes nothing.
+   */
+  static Summary hideUnusedTracks(Path path, ClipFormat format) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       ClipStructure found = new ClipStructure(file, format);
-      boolean isComplete =
+      Summary summary = found.read();
+      byte[] label =
+          format == ClipFormat.MP4
+              ? "free".getBytes(StandardCharsets.ISO_8859_1)
+              : new byte[] {CONTROL_TRACK};
+      List<Track> unused = new ArrayList<>(found.tracks);
+      unused.removeAll(found.used());
+      for (Track track : unused) {
+        for (long at : track.labels) {
+          file.seek(at);
+          file.write(label);
+        }
+      }
+      return summary;
+    }
+  }
+
+  private Summary read() throws IOException {
+    boolean isComplete;
+    try {
+      isComplete =
           switch (format) {
-            case MP4 ->
-                found.walkBoxes(0, file.length(), "")
-                    && (found.hasIndex || found.headers > HEADERS_MAX);
-            case WEBM -> found.walkElements(0, file.length(), 0);
-            case WAV -> found.walkChunks();
-            case OGG -> found.endsWithPage();
-            case MP3, FLAC -> found.readFirstFrame();
+            case MP4 -> walkBoxes(0, file.length(), "") && (hasIndex || headers > HEADERS_MAX);
+            case WEBM -> walkElements(0, file.length(), 0);
+            case WAV -> walkChunks();
+            case OGG -> endsWithPage();
+            case MP3, FLAC -> readFirstFrame();
             case AAC, AMR -> true;
           };
-      return new Summary(found.format, isComplete, found.hasVideo, found.seconds, found.videos);
     } catch (EOFException e) {
-      return new Summary(format, false, false, 0, List.of());
+      isComplete = false;
     }
+    if (ticksPerSecond > 0) {
+      seconds =
+          (double) used().stream().mapToLong(each -> each.ticks).reduce(0, Math::max)
+              / ticksPerSecond;
+    }
+    Optional<Video> video = choose(Kind.VIDEO).map(shown -> shown.video);
+    return new Summary(format, isComplete, video.isPresent(), seconds, video.orElse(Video.UNKNOWN));
+  }
+
+  private List<Track> used() {
+    return Stream.concat(choose(Kind.VIDEO).stream(), choose(Kind.SOUND).stream()).toList();
+  }
+
+  /** Applies the rule of {@link ClipProbe}, which chooses among whatever is not hidden. */
+  private Optional<Track> choose(Kind kind) {
+    boolean needsDefault =
+        format == ClipFormat.MP4
+            && tracks.stream().anyMatch(each -> each.isDefault && each.kind != Kind.OTHER);
+    return tracks.stream()
+        .filter(each -> each.kind == kind && (each.isDefault || !needsDefault))
+        .sorted(
+            Comparator.comparing((Track each) -> !each.isDefault)
+                .thenComparing(each -> !ClipEncoding.CODEC_LABELS.matcher(each.codec).lookingAt()))
+        .findFirst();
   }
 
   /** Returns whether MP4's boxes end within their parent. */
@@ -133,7 +206,8 @@ final class ClipStructure {
         return walkBoxes(start, end, path);
       }
       case "/moov/trak" -> {
-        return readTrack(end, path);
+        beginTrack();
+        return walkBoxes(start, end, path);
       }
       case "/moov/mvhd" -> {
         file.skipBytes(file.readInt() >>> 24 == 1 ? 16 : 8);
@@ -142,42 +216,48 @@ final class ClipStructure {
       case "/moov/trak/tkhd" -> {
         int versionAndFlags = file.readInt();
         boolean isWide = versionAndFlags >>> 24 == 1;
-        isEnabled = (versionAndFlags & 1) != 0;
+        track.isDefault = (versionAndFlags & 1) != 0;
         file.skipBytes(isWide ? 24 : 16);
-        ticks = isWide ? file.readLong() : file.readInt(); // -1 stands for an unknown duration.
+        // -1 stands for an unknown duration.
+        track.ticks = isWide ? file.readLong() : file.readInt();
       }
-      case "/moov/trak/mdia/hdlr" -> {
-        file.skipBytes(8);
-        handler = readType();
-      }
+      case "/moov/trak/mdia/hdlr" ->
+          track.kind =
+              switch (readLabel(start + 8, end)) {
+                case "vide" -> Kind.VIDEO;
+                case "soun" -> Kind.SOUND;
+                default -> Kind.OTHER;
+              };
       // Players tolerate stray bytes from here on, so these do not make a file incomplete.
       case "/moov/trak/mdia/minf", "/moov/trak/mdia/minf/stbl" -> walkBoxes(start, end, path);
       case "/moov/trak/mdia/minf/stbl/stsd" -> {
-        if (handler.equals("vide")) {
+        track.codec = readLabel(start + 12, end);
+        if (track.kind == Kind.VIDEO) {
           readVideoEntry(start + 8, end);
         }
       }
       case "entry/clap" -> {
         Crop aperture = new Crop(readRatio(), readRatio(), readRatio(), readRatio());
-        video = new Video(video.pixels(), aperture.ifValid());
+        track.video = new Video(track.video.pixels(), aperture.ifValid());
       }
       default -> {}
     }
     return true;
   }
 
-  private boolean readTrack(long end, String path) throws IOException {
-    handler = "";
-    video = Video.UNKNOWN;
-    boolean isComplete = walkBoxes(file.getFilePointer(), end, path);
-    if (handler.equals("vide")) {
-      videos.add(video);
-      hasVideo |= isEnabled;
+  private void beginTrack() {
+    track = new Track();
+    tracks.add(track);
+  }
+
+  /** Returns an empty text if the box ends too early. */
+  private String readLabel(long at, long end) throws IOException {
+    if (at + 4 > end) {
+      return "";
     }
-    if (isEnabled && handler.matches("vide|soun") && ticksPerSecond > 0) {
-      seconds = Math.max(seconds, (double) ticks / ticksPerSecond);
-    }
-    return isComplete;
+    track.labels.add(at);
+    file.seek(at);
+    return readType();
   }
 
   private void readVideoEntry(long start, long end) throws IOException {
@@ -185,7 +265,7 @@ final class ClipStructure {
     long size = readUnsigned();
     file.seek(start + 32);
     double width = file.readUnsignedShort();
-    video = new Video(width * file.readUnsignedShort(), Optional.empty());
+    track.video = new Video(width * file.readUnsignedShort(), Optional.empty());
     walkBoxes(start + 86, Math.min(start + size, end), "entry");
   }
 
@@ -210,17 +290,36 @@ final class ClipStructure {
         // ffmpeg judges the inside, where it can skip stray bytes.
         walkElements(body, at, id);
         return true;
-      } else if ((parent == SEGMENT && id == TRACKS) || (parent == TRACKS && id == TRACK_ENTRY)) {
+      } else if (parent == SEGMENT && id == TRACKS) {
         walkElements(body, at, id);
-      } else if (parent == TRACK_ENTRY && id == VIDEO) {
-        videoElements.clear();
+      } else if (parent == TRACKS && id == TRACK_ENTRY) {
+        beginTrack();
         walkElements(body, at, id);
-        videos.add(describeVideoElements());
+      } else if (parent == TRACK_ENTRY) {
+        readTrackElement(id, body, at);
       } else if (parent == VIDEO && at - body <= Long.BYTES) {
         videoElements.put(id, (double) readNumber(0, at - body));
       }
     }
     return true;
+  }
+
+  private void readTrackElement(int id, long start, long end) throws IOException {
+    long bytes = end - start;
+    boolean isNumber = bytes > 0 && bytes <= Long.BYTES;
+    if (id == VIDEO) {
+      videoElements.clear();
+      walkElements(start, end, id);
+      track.video = describeVideoElements();
+    } else if (id == CODEC_ID && bytes > 0) {
+      track.codec = readText((int) Math.min(bytes, CODEC_ID_BYTES_MAX));
+    } else if (id == FLAG_DEFAULT && isNumber) {
+      track.isDefault = readNumber(0, bytes) != 0;
+    } else if (id == TRACK_TYPE && isNumber) {
+      long type = readNumber(0, bytes);
+      track.kind = type == 1 ? Kind.VIDEO : type == 2 ? Kind.SOUND : Kind.OTHER;
+      track.labels.add(end - 1);
+    }
   }
 
   private Video describeVideoElements() {
@@ -337,8 +436,12 @@ final class ClipStructure {
   }
 
   private String readType() throws IOException {
-    byte[] type = new byte[4];
-    file.readFully(type);
-    return new String(type, StandardCharsets.ISO_8859_1);
+    return readText(4);
+  }
+
+  private String readText(int bytes) throws IOException {
+    byte[] text = new byte[bytes];
+    file.readFully(text);
+    return new String(text, StandardCharsets.ISO_8859_1);
   }
 }

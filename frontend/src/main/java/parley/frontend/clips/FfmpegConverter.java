@@ -235,7 +235,7 @@ public final class FfmpegConverter implements ClipConverter {
       throw damaged();
     }
     requireShort(found.seconds(), found.hasVideo());
-    if (found.videos().stream().anyMatch(video -> video.pixels() > ClipFormat.PIXELS_MAX)) {
+    if (found.video().pixels() > ClipFormat.PIXELS_MAX) {
       throw tooComplex();
     }
   }
@@ -336,15 +336,6 @@ public final class FfmpegConverter implements ClipConverter {
     }
   }
 
-  /** Returns the visible area of the used video track, if the container declares one. */
-  private static Optional<Crop> crop(ClipStructure.Summary structure, ClipProbe original) {
-    return original
-        .video()
-        .map(original.tracks("video").toList()::indexOf)
-        .flatMap(position -> structure.videos().stream().skip(position).findFirst())
-        .flatMap(ClipStructure.Video::crop);
-  }
-
   /**
    * Returns whether a result that is shorter than declared shows damage. A container's duration may
    * include a long last frame, or samples that players skip. Its structure shows a truncation.
@@ -393,7 +384,8 @@ public final class FfmpegConverter implements ClipConverter {
     }
 
     Converted run() throws IOException, InterruptedException {
-      ClipStructure.Summary structure = ClipStructure.of(job.original(), job.format());
+      ClipStructure.Summary structure =
+          ClipStructure.hideUnusedTracks(job.original(), job.format());
       Input input = chooseDecoders(structure.format());
       String warnings = probe(input, "-of flat", ClipProbe.ENTRIES);
       ClipProbe original = ClipProbe.read(scratch, input.format());
@@ -406,7 +398,7 @@ public final class FfmpegConverter implements ClipConverter {
         requireNoLateFrame(input, original);
       }
       job.onAccepted().run();
-      String errors = encode(input, original, crop(structure, original), declared);
+      String errors = encode(input, original, structure.video().crop(), declared);
 
       Input output = new Input(job.output(), ClipFormat.MP4, "h264,aac");
       probe(output, "-of flat", ClipProbe.ENTRIES);

@@ -49,6 +49,8 @@ class FfmpegConverterTest {
   private static final Path SCRIPT = Path.of("../scripts/sandbox.sh").toAbsolutePath();
   private static final String VIDEO = "-f lavfi -i testsrc2=s=160x90:r=30:d=2 ";
   private static final String SOUND = "-f lavfi -i sine=d=2 ";
+  private static final String SECOND_TRACKS =
+      "-disposition 0 -disposition:1 default -disposition:3 default ";
   private static final String BT709 =
       " -vf setparams=colorspace=bt709:color_trc=bt709:color_primaries=bt709 ";
 
@@ -178,6 +180,53 @@ class FfmpegConverterTest {
         .filteredOn(command -> command.contains("the original"))
         .isNotEmpty()
         .allMatch(command -> command.matches(".* -codec_whitelist (none|h264,(aac|vorbis)) .*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-c:v:0 prores -c:a:0 ac3 -disposition default -f mov",
+        "-c:v:0 ffv1 -c:a:0 wavpack -disposition default -f matroska",
+        SECOND_TRACKS + "-s:v:0 4096x2400 -f mp4",
+        SECOND_TRACKS + "-s:v:0 4096x2400 -f matroska",
+        SECOND_TRACKS + "-movflags frag_keyframe+empty_moov+omit_tfhd_offset -f mp4"
+      })
+  void ffmpegSeesNoUnusedTrack(String options) throws Exception {
+    String unused = "-f lavfi -i color=red:s=64x64:r=1:d=1 ";
+    String used = "-f lavfi -i color=0x20c040:s=96x64:d=2 ";
+    Path original =
+        generate(
+            unused
+                + used
+                + SOUND
+                + "-map 0 -map 1 -map 2 -map 2 -ac:a:1 2 -preset ultrafast "
+                + options);
+
+    Converted clip = convert(original);
+
+    assertColor(clip, new Color(0x20c040));
+    assertThat(clip.durationMs()).isCloseTo(2_000, within(200));
+    assertThat(describeOutput()).contains("nb_streams=2", "channels=2");
+    assertThat(run("/usr/bin/ffprobe -v error -show_streams", original).lines())
+        .filteredOn(line -> line.matches("codec_name=(?!unknown).*"))
+        .hasSize(2);
+    assertThat(convert(original).poster()).as("a repeated attempt").isEqualTo(clip.poster());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-c:s mov_text -f mp4", "-f matroska"})
+  void subtitlesAndChaptersAreIgnored(String encoding) throws Exception {
+    Path subtitles =
+        Files.writeString(folder.resolve("a.srt"), "1\n00:00:00,000 --> 00:00:01,000\nSecret\n");
+    Path chapters =
+        Files.writeString(
+            folder.resolve("chapters"),
+            ";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=1\ntitle=Secret\n");
+
+    convert(generate(VIDEO + "-i " + subtitles + " -i " + chapters + " " + encoding));
+
+    assertThat(describeOutput()).contains("nb_streams=1");
+    assertThat(text(output())).doesNotContain("Secret");
   }
 
   @Test
