@@ -34,6 +34,8 @@ import picocli.CommandLine.Spec;
       "  kills      the same while a process is killed",
       "  writes     writes per second, against etcd",
       "  ordinary   writes, delivery and a burst, in turn with the baseline",
+      "  http       writes over HTTP, in turn with etcd",
+      "  posting    the CPU time of a post by interface, in turn with the baseline",
       "  cold       a start and a killed primary, in turn with the baseline",
       "  warming    the rate in the first five minutes after a start",
       "  growth     what hosts hold, by number of posts",
@@ -113,8 +115,8 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary, cold, million, requests and"
-              + " the faults clients-* also measure.")
+          "Another built Parley, which reading, pages, ordinary, posting, cold, million, requests"
+              + " and the faults clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -154,6 +156,11 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("latency", (hosts, report) -> Deliveries.latency(hosts, report, seconds));
     experiments.put("followers", (hosts, report) -> Deliveries.followers(hosts, report, seconds));
     experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds));
+    experiments.put("http", (hosts, report) -> OrdinaryLoads.overHttp(hosts, report, seconds));
+    experiments.put(
+        "posting",
+        (hosts, report) ->
+            OrdinaryLoads.postingCosts(hosts, baseline == null ? home : baseline, report, seconds));
     experiments.put("writes", (hosts, report) -> OrdinaryLoads.againstEtcd(hosts, report, seconds));
     experiments.put(
         "ordinary",
@@ -236,7 +243,8 @@ final class EvaluationMain implements Callable<Integer> {
 
   private static void prepare(LocalCluster hosts, String experiment)
       throws IOException, InterruptedException {
-    if (List.of("pages", "writes", "ordinary", "cold", "warming").contains(experiment)) {
+    if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming")
+        .contains(experiment)) {
       return; // They start their own builds.
     }
     // The bare pipeline has only the compiler C1, like the laboratory's own settings.

@@ -10,6 +10,8 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
 import parley.acceptance.cluster.WarmUp;
 import parley.acceptance.evaluation.reading.Idleness;
+import parley.acceptance.evaluation.reading.LiveStream;
+import parley.acceptance.evaluation.reading.ProcessorTime;
 import parley.acceptance.load.PauseMeter;
 
 /**
@@ -34,18 +36,22 @@ final class OrdinaryLoads {
     Measurement on(Build build) throws IOException, InterruptedException;
   }
 
-  private record Build(LocalCluster hosts, Posting posting) implements AutoCloseable {
-    static Build start(LocalCluster hosts) throws IOException, InterruptedException {
+  private record Build(LocalCluster hosts, Posting posting, HttpMembers members)
+      implements AutoCloseable {
+    static Build start(LocalCluster hosts, String... settings)
+        throws IOException, InterruptedException {
       hosts.useInstallationDefaults();
+      hosts.addSettings(settings);
       hosts.start();
       hosts.awaitServing();
       new Idleness(hosts).await();
-      return new Build(hosts, new Posting(hosts, "writes"));
+      return new Build(hosts, new Posting(hosts, "writes"), new HttpMembers(hosts));
     }
 
     @Override
     public void close() {
       posting.close();
+      members.close();
     }
   }
 
@@ -95,19 +101,85 @@ final class OrdinaryLoads {
     }
   }
 
+  /** Starts these hosts, and compares writers over HTTP with etcd's. */
+  static void overHttp(LocalCluster hosts, Report report, double seconds)
+      throws IOException, InterruptedException {
+    try (Build own = Build.start(hosts, HttpMembers.SETTINGS);
+        Etcd etcd = Etcd.start(hosts)) {
+      OrdinaryLoads loads = new OrdinaryLoads(Optional.empty(), own, report, seconds);
+      List<Writers.Client> writers =
+          own.members.writers(10 + LocalCluster.COUNT, LiveStream.Kind.PAGE, 0);
+      for (int clients : List.of(10, 1)) {
+        loads.row(
+            "%d clients, writes/s".formatted(clients),
+            TURNS,
+            build -> loads.rate(writers, clients),
+            loads.puts(etcd, clients));
+      }
+      report.add("http", loads.table);
+    }
+  }
+
+  /**
+   * Compares what a post costs all hosts, with a live follower at each. Only the first compiler
+   * runs, which is warm within seconds.
+   */
+  static void postingCosts(LocalCluster hosts, Path baseline, Report report, double seconds)
+      throws IOException, InterruptedException {
+    String[] settings = {HttpMembers.SETTINGS, "jvm.compiler=c1"};
+    try (LocalCluster others = LocalCluster.create(baseline);
+        Build other = Build.start(others, settings);
+        Build own = Build.start(hosts, settings)) {
+      OrdinaryLoads loads = new OrdinaryLoads(Optional.of(other), own, report, seconds);
+      loads.row(
+          "over HTTP, CPU ms", TURNS, build -> loads.httpCost(build, LiveStream.Kind.PAGE), NONE);
+      loads.row(
+          "from an app, CPU ms", TURNS, build -> loads.httpCost(build, LiveStream.Kind.APP), NONE);
+      loads.row("over hw2, CPU ms", TURNS, loads::hw2Cost, NONE);
+      report.add("posting", loads.table);
+    }
+  }
+
+  private Measurement httpCost(Build build, LiveStream.Kind kind) throws IOException {
+    List<Writers.Client> writers = build.members.writers(9, kind, LocalCluster.COUNT);
+    return cpuMsPerPost(build, turn -> (double) Writers.busy(writers, turnSeconds).count());
+  }
+
+  private Measurement hw2Cost(Build build) {
+    return cpuMsPerPost(
+        build,
+        turn -> {
+          Deliveries.latency("turn" + deliveries++ + ".", RATE, build.hosts::frontend, turnSeconds);
+          return RATE * turnSeconds;
+        });
+  }
+
+  private static Measurement cpuMsPerPost(Build build, Measurement posts) {
+    return turn -> {
+      ProcessorTime before = ProcessorTime.of(build.hosts);
+      double count = posts.take(turn);
+      return ProcessorTime.of(build.hosts).msSince(before, process -> true) / count;
+    };
+  }
+
+  private Measurement puts(Etcd etcd, int clients) {
+    return rate(
+        IntStream.range(0, clients + LocalCluster.COUNT)
+            .<Writers.Client>mapToObj(i -> () -> etcd.put(i, "writes" + i, Posting.TEXT))
+            .toList(),
+        clients);
+  }
+
   private Table measure() throws IOException, InterruptedException {
     try (Etcd etcd = Etcd.start(own.hosts)) {
       for (int clients : CLIENTS) {
         int users = clients + LocalCluster.COUNT;
-        List<Writers.Client> puts =
-            IntStream.range(0, users)
-                .<Writers.Client>mapToObj(i -> () -> etcd.put(i, "writes" + i, Posting.TEXT))
-                .toList();
+
         row(
             "%,d clients, writes/s".formatted(clients),
             TURNS,
             build -> rate(build.posting.writers(users), clients),
-            rate(puts, clients));
+            puts(etcd, clients));
       }
       row("a burst, posts/s", BURSTS, OrdinaryLoads::burst, NONE);
     }

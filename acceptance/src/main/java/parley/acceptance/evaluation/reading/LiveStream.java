@@ -112,6 +112,11 @@ public final class LiveStream {
         + Dataset.name(0);
   }
 
+  /** Returns the name that the user with this number must have. */
+  public static String userName(int user) {
+    return Dataset.name(user);
+  }
+
   /** Connects, and keeps reconnecting until the event loop shuts down. */
   public void connect() {
     Connection connection = new Connection(hosts.get(connections++ % hosts.size()));
