@@ -46,7 +46,6 @@ import parley.frontend.clips.Spool;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.hw2.MessengerService;
-import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
@@ -244,8 +243,7 @@ public final class Frontend implements AutoCloseable {
     long producerId = newProducerId();
     int silentMs = settings.primarySilentMs();
     String ownPage = settings.publicPage(stores.get(host).getHostString()).orElse("");
-    EventDecoder decoder =
-        new EventDecoder(new OutgoingMessages(ownPage), new HomeTimelineMessages());
+    EventDecoder decoder = new EventDecoder(new HomeTimelineMessages());
     replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(voters);
 
@@ -265,7 +263,7 @@ public final class Frontend implements AutoCloseable {
     LocalPresence presence = new LocalPresence();
     ReadIndex reads = new ReadIndex(timeline);
     ReplicaReader reader = new ReplicaReader(loop, replicas, tail, timeline, reads);
-    timeline.fanout().fetchBoostedPostsFrom(new OlderPosts(reader, decoder));
+    timeline.fanout().fetchBoostedPostsFrom(new OlderPosts(reader));
     OpenCalls openCalls =
         new OpenCalls(settings.callWaitMs(), limits.connectionsMax(), clients::hasRoom);
     FairRateLimit fairRateLimit =

@@ -399,7 +399,7 @@ public final class Fanout {
   /** Delivers a post to those who follow one of its tags, but not its author. */
   private void deliverByTags(TimelineEvent.Posted post) {
     Set<SubscribedUser> readers = new LinkedHashSet<>();
-    post.more().tags().forEach(tag -> readers.addAll(byTag.get(tag)));
+    post.tags().forEach(tag -> readers.addAll(byTag.get(tag)));
     readers.removeIf(reader -> reader.followees.contains(post.author()));
     readers.forEach(reader -> offer(reader.subscriptions, post));
   }

@@ -33,7 +33,7 @@ final class RecentEvents {
 
   /**
    * @param count the limit for events; a power of two
-   * @param bytesMax the limit for encoded posts
+   * @param bytesMax the limit for their memory
    */
   RecentEvents(int count, long bytesMax) {
     if (Integer.bitCount(count) != 1) {
@@ -74,7 +74,7 @@ final class RecentEvents {
     return post >= firstIndex
             && event(post) instanceof TimelineEvent.Posted posted
             && !posted.edited()
-        ? Optional.of(posted.more().tags())
+        ? Optional.of(posted.tags())
         : Optional.empty();
   }
 

@@ -256,7 +256,7 @@ public final class Subscription {
   }
 
   private boolean isForReader(TimelineEvent.Posted post) {
-    int answered = post.more().answered();
+    int answered = post.answered();
     return answered == TimelineEvent.NOBODY
         || answered == post.author()
         || answered == user
@@ -269,7 +269,7 @@ public final class Subscription {
       return Destinations.of(!settings.hidesGroup(post.subject()), List.of());
     }
     int author = post.author();
-    int answered = post.more().answered();
+    int answered = post.answered();
     boolean isWanted = !selection.fewerReplies() || isForReader(post) || hasFollowedTag(post);
     return Destinations.of(
         isWanted && mayBeHome(author),
@@ -304,7 +304,7 @@ public final class Subscription {
   private boolean hasFollowedTag(TimelineEvent event) {
     return event instanceof TimelineEvent.Posted post
         && post.isPublic()
-        && settings.followsAny(post.more().tags(), nextIndex());
+        && settings.followsAny(post.tags(), nextIndex());
   }
 
   private boolean mayBeHome(int author) {

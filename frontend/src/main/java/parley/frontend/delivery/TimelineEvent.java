@@ -1,11 +1,15 @@
 package parley.frontend.delivery;
 
+import com.google.common.base.Utf8;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.RecordKind;
 import parley.log.Scope;
@@ -213,7 +217,7 @@ public sealed interface TimelineEvent {
    * @param message the index of the message that is new or deleted
    * @param people the ids of the one who acts, and then of the others
    * @param names the same people by name
-   * @param timeMs see {@link Posted}
+   * @param timeMs when it came to the cluster, in milliseconds since 1970; 0 if unknown
    * @param encoded the message for these people. It names no others, because blocks may hide some
    */
   record Messaged(
@@ -258,20 +262,71 @@ public sealed interface TimelineEvent {
   }
 
   /**
-   * A post.
-   *
-   * @param timeMs when it came to the cluster, in milliseconds since 1970; 0 if unknown
-   * @param message the message for followers; encoded once for all of them, and never changed
-   * @param more the parts of the post beside its text
-   * @param edited whether the text comes from an edit, which may be newer than the applied index
+   * A stored post, with the encodings that its subscribers have needed so far. Owned by the loop.
    */
-  record Posted(Scope scope, int author, long timeMs, byte[] message, More more, boolean edited)
-      implements Content {
-    private static final int TAG_BYTES = 48;
+  final class Posted implements Content {
+    /** Covers the objects of a post, and the fields of fixed size in its encodings. */
+    private static final int OVERHEAD_BYTES = 320;
 
-    /** Creates a public post that has only a text. */
-    public Posted(int author, long timeMs, byte[] message) {
-      this(Scope.PUBLIC, author, timeMs, message, More.NONE, false);
+    private static final int TAG_BYTES = 48;
+    private static final int ENCODINGS = Encoding.values().length;
+
+    /** The interfaces that deliver posts. */
+    public enum Encoding {
+      HW2,
+      V1
+    }
+
+    private final Command.Post post;
+    private final GroupRef group;
+    private final Scope scope;
+    private final int author;
+    private final int answered;
+    private final boolean edited;
+    private final List<String> tags;
+    private final byte[][] encoded = new byte[ENCODINGS][];
+
+    /**
+     * @param answered the author of the answered post; {@link #NOBODY} if the post is no reply
+     */
+    public Posted(Command.Post post, GroupRef group, int author, int answered) {
+      this(post, group, author, answered, post.editedMs() != 0);
+    }
+
+    private Posted(Command.Post post, GroupRef group, int author, int answered, boolean edited) {
+      this.post = post;
+      this.group = group;
+      this.scope = group.scope();
+      this.author = author;
+      this.answered = answered;
+      this.edited = edited;
+      this.tags = TimelineSettings.tagsOf(post);
+    }
+
+    /** Returns the post as it is after an edit, without the outdated encodings. */
+    public Posted after(Command.EditPost edit) {
+      return new Posted(post.after(edit), group, author, answered, true);
+    }
+
+    /**
+     * Encodes the post at the first call. All subscribers share the bytes, so never change them.
+     */
+    public byte[] encoded(Encoding encoding, BiFunction<Command.Post, GroupRef, byte[]> encoder) {
+      int slot = encoding.ordinal();
+      if (encoded[slot] == null) {
+        encoded[slot] = encoder.apply(post, group);
+      }
+      return encoded[slot];
+    }
+
+    @Override
+    public Scope scope() {
+      return scope;
+    }
+
+    @Override
+    public int author() {
+      return author;
     }
 
     @Override
@@ -279,9 +334,30 @@ public sealed interface TimelineEvent {
       return isInGroup() ? (int) scope.id() : author;
     }
 
+    long timeMs() {
+      return post.timeMs();
+    }
+
+    int answered() {
+      return answered;
+    }
+
+    /** Returns whether the text comes from an edit, which may be newer than the applied index. */
+    boolean edited() {
+      return edited;
+    }
+
+    /** Returns the hashtags whose followers get the post. */
+    List<String> tags() {
+      return tags;
+    }
+
+    /** Estimates the memory with all encodings, so that the number never changes. */
     int bytes() {
-      int bytes = message.length + more.message.length;
-      for (String tag : more.tags) {
+      int additions = post.contentBytes() - Character.BYTES * post.text().length();
+      int copy = post.author().length() + Utf8.encodedLength(post.text()) + additions;
+      int bytes = OVERHEAD_BYTES + post.contentBytes() + ENCODINGS * copy;
+      for (String tag : tags) {
         bytes += TAG_BYTES + 2 * tag.length();
       }
       return bytes;
@@ -294,7 +370,7 @@ public sealed interface TimelineEvent {
    * @param name the user
    * @param author the author of the post
    * @param post the index of the post
-   * @param timeMs see {@link Posted}
+   * @param timeMs when it came to the cluster, in milliseconds since 1970; 0 if unknown
    */
   record Boosted(int user, String name, int author, long post, long timeMs) implements Content {
     @Override
@@ -327,23 +403,6 @@ public sealed interface TimelineEvent {
     @Override
     public int subject() {
       return user;
-    }
-  }
-
-  /**
-   * The parts of a post beside its text.
-   *
-   * @param answered the author of the answered post; {@link #NOBODY} if the post is no reply
-   * @param message these parts, encoded for followers whose interface has them
-   * @param tags see {@link TimelineSettings#tagsOf}
-   */
-  record More(int answered, byte[] message, List<String> tags) {
-    /** For a post that has only a text. */
-    public static final More NONE = new More(NOBODY, new byte[0]);
-
-    /** Creates the parts of a post that no tag delivers. */
-    public More(int answered, byte[] message) {
-      this(answered, message, List.of());
     }
   }
 }

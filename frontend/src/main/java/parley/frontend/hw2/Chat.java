@@ -167,7 +167,10 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
 
   @Override
   public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
-    client.send(post.message());
+    client.send(
+        post.encoded(
+            TimelineEvent.Posted.Encoding.HW2,
+            (stored, group) -> new OutgoingMessages(services.thisHost().page()).encode(stored)));
   }
 
   @Override

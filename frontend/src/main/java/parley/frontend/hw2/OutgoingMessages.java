@@ -1,12 +1,10 @@
 package parley.frontend.hw2;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.pictures.ClipFile;
-import parley.frontend.replicas.EventDecoder;
 import parley.log.Command;
 import parley.log.More;
 import parley.proto.hw2.Message;
@@ -16,28 +14,18 @@ import parley.proto.hw2.Message;
  *
  * @param page see {@link parley.frontend.call.ThisHost#page}
  */
-public record OutgoingMessages(String page) implements EventDecoder.PostEncoder {
+record OutgoingMessages(String page) {
   private static final Pattern BREAKS =
       Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069&&[^\\t]]");
 
   /** Encodes a live post, as its author sent it. */
-  @Override
-  public byte[] encode(Command.Post post) {
+  byte[] encode(Command.Post post) {
     Message.Builder message = Message.newBuilder().setUsername(post.author()).setMsg(text(post));
     if (post.hasTime()) {
       message.setTimestamp(
           Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
     }
     return message.build().toByteArray();
-  }
-
-  @Override
-  public byte[] withText(byte[] post, Command.Post edited) {
-    try {
-      return Message.newBuilder().mergeFrom(post).setMsg(text(edited)).build().toByteArray();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("the post was not encoded by this class", e);
-    }
   }
 
   /** Encodes a post as one line of text, for the history at the start of a Chat. */
@@ -52,8 +40,7 @@ public record OutgoingMessages(String page) implements EventDecoder.PostEncoder 
   /**
    * Appends links to a clip and a quoted post. All readers get the same, so they name no author.
    */
-  @Override
-  public String text(Command.Post post) {
+  private String text(Command.Post post) {
     More more = More.decode(post.more());
     String text = post.text();
     if (more.clip().isPresent()) {

@@ -1,13 +1,11 @@
 package parley.frontend.replicas;
 
-import com.google.common.primitives.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.News;
 import parley.frontend.delivery.TimelineEvent;
@@ -23,33 +21,12 @@ import parley.log.Standing;
 import parley.log.TimelineSettings;
 import parley.proto.store.Applied;
 
-/**
- * Turns entries of the timeline into events. Encodes each post once, in the form in which followers
- * receive it.
- */
+/** Turns entries of the timeline into events. */
 public final class EventDecoder {
-  private final PostEncoder posts;
   private final WatchEncoder watches;
 
-  /** Encodes the parts of a post that all interfaces have. Several threads call it. */
-  public interface PostEncoder {
-    byte[] encode(Command.Post post);
-
-    /** Returns the text that {@link #encode} gives a post. It may differ from the author's. */
-    String text(Command.Post post);
-
-    /** Returns an encoded post with the text of its edited version. */
-    byte[] withText(byte[] post, Command.Post edited);
-  }
-
-  /** Encodes what {@code hw2} lacks. Several threads call it. */
+  /** Encodes the events that only {@code parley.v1} has. Several threads call it. */
   public interface WatchEncoder {
-    /** Encodes the further parts of a post; empty for most posts. */
-    byte[] more(Command.Post post, GroupRef group);
-
-    /** Encodes a further part that overrides the text of an encoded post, even if it is empty. */
-    byte[] text(String text);
-
     /**
      * Encodes the notice that a post is removed.
      *
@@ -65,8 +42,7 @@ public final class EventDecoder {
   }
 
   /** Creates a decoder. */
-  public EventDecoder(PostEncoder posts, WatchEncoder watches) {
-    this.posts = posts;
+  public EventDecoder(WatchEncoder watches) {
     this.watches = watches;
   }
 
@@ -97,17 +73,6 @@ public final class EventDecoder {
     return new AppliedRun(applied.getFirstIndex(), events, news);
   }
 
-  /** Encodes a boosted post. It has no user ids, because nothing reads them. */
-  TimelineEvent.Posted boosted(Command.Post post) {
-    return new TimelineEvent.Posted(
-        Scope.PUBLIC,
-        TimelineEvent.NOBODY,
-        post.timeMs(),
-        posts.encode(post),
-        new TimelineEvent.More(TimelineEvent.NOBODY, furtherParts(post, GroupRef.NONE)),
-        post.editedMs() != 0);
-  }
-
   private TimelineEvent event(long index, Entry entry, Iterator<Integer> users) {
     Command command = entry.shownCommand();
     GroupRef group = entry.group().at(index);
@@ -118,13 +83,7 @@ public final class EventDecoder {
     return switch (command.commandCase()) {
       case POST ->
           command instanceof Command.Post post
-              ? new TimelineEvent.Posted(
-                  group.scope(),
-                  user,
-                  post.timeMs(),
-                  posts.encode(post),
-                  more(post, group, other),
-                  post.editedMs() != 0)
+              ? new TimelineEvent.Posted(post, group, user, other)
               : new TimelineEvent.Other();
       case REACT ->
           group.isNone()
@@ -221,25 +180,13 @@ public final class EventDecoder {
   }
 
   private TimelineEvent edited(Command.EditPost edit, GroupRef group, int author) {
-    Command.Post after = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
-    byte[] more = furtherParts(after, group);
-    List<String> tags = TimelineSettings.tagsOf(after);
-    UnaryOperator<TimelineEvent.Posted> correction =
-        before ->
-            new TimelineEvent.Posted(
-                before.scope(),
-                before.author(),
-                before.timeMs(),
-                posts.withText(before.message(), after),
-                new TimelineEvent.More(before.more().answered(), more, tags),
-                true);
     return new TimelineEvent.Edited(
         group.scope(),
         author,
         edit.author(),
         edit.index(),
         watches.edit(edit),
-        edit.removed() ? Optional.empty() : Optional.of(correction));
+        edit.removed() ? Optional.empty() : Optional.of(post -> post.after(edit)));
   }
 
   private TimelineEvent messaged(long index, Command.InTalk command, int[] people) {
@@ -270,20 +217,5 @@ public final class EventDecoder {
     return react.isEnd()
         ? new TimelineEvent.Unboosted(user, watches.removal(react.name(), react.ends()))
         : new TimelineEvent.Boosted(user, react.name(), author, react.index(), react.timeMs());
-  }
-
-  private TimelineEvent.More more(Command.Post post, GroupRef group, int answered) {
-    byte[] encoded = furtherParts(post, group);
-    return answered != TimelineEvent.NOBODY || encoded.length > 0
-        ? new TimelineEvent.More(answered, encoded, TimelineSettings.tagsOf(post))
-        : TimelineEvent.More.NONE;
-  }
-
-  /** Restores the author's text if {@code hw2} gets another, such as one with a link to a clip. */
-  private byte[] furtherParts(Command.Post post, GroupRef group) {
-    byte[] more = watches.more(post, group);
-    return posts.text(post).equals(post.text())
-        ? more
-        : Bytes.concat(more, watches.text(post.text()));
   }
 }

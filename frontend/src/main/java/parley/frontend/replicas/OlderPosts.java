@@ -1,5 +1,7 @@
 package parley.frontend.replicas;
 
+import static parley.frontend.delivery.TimelineEvent.NOBODY;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +11,13 @@ import parley.frontend.delivery.PostSource;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.error.Requester;
 import parley.log.Command;
+import parley.log.GroupRef;
 
 /**
  * Reads boosted posts from replicas. A live home timeline needs them, because a boost has only the
- * post's index.
- *
- * @param decoder encodes these posts like live ones
+ * post's index. They have no user ids, because nothing reads those.
  */
-public record OlderPosts(ReplicaReader replicas, EventDecoder decoder) implements PostSource {
+public record OlderPosts(ReplicaReader replicas) implements PostSource {
 
   @Override
   public void read(List<Long> indexes, Consumer<Map<Long, Optional<TimelineEvent.Posted>>> then) {
@@ -48,7 +49,7 @@ public record OlderPosts(ReplicaReader replicas, EventDecoder decoder) implement
         posts.put(
             index,
             found.commands().get(index) instanceof Command.Post post
-                ? Optional.of(decoder.boosted(post))
+                ? Optional.of(new TimelineEvent.Posted(post, GroupRef.NONE, NOBODY, NOBODY))
                 : Optional.empty());
       }
     }

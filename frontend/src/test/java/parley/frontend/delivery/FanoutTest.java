@@ -29,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent.Messaged;
 import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
+import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Scope;
 import parley.testing.Sampled;
@@ -85,7 +87,7 @@ class FanoutTest {
       } else if (action == 2 && follows.get(one).remove(other)) {
         apply(new TimelineEvent.Unfollowed(one, other));
       } else if (action < 8) {
-        apply(new TimelineEvent.Posted(one, log.size(), ("post " + log.size()).getBytes(UTF_8)));
+        apply(posted(one, "post " + log.size()));
       } else if (action == 8 && sessions.size() < 20) {
         Session session = new Session(one, random);
         session.subscription =
@@ -120,7 +122,7 @@ class FanoutTest {
               IntStream.rangeClosed(cursor, index).allMatch(followed)
                   && !IntStream.rangeClosed(index, session.begunAt).allMatch(followed);
           if (followed.test(index) && !unfollowedSince) {
-            session.expected.add(new String(post.message(), UTF_8));
+            session.expected.add(text(post));
           }
         }
       }
@@ -213,14 +215,7 @@ class FanoutTest {
         default -> {
           posts.add(log.size() + 1);
           int answered = random.nextBoolean() ? TimelineEvent.NOBODY : other;
-          event =
-              new TimelineEvent.Posted(
-                  Scope.PUBLIC,
-                  one,
-                  0,
-                  bytes("post " + (log.size() + 1)),
-                  new TimelineEvent.More(answered, new byte[0]),
-                  false);
+          event = posted(one, answered, "post " + (log.size() + 1));
         }
       }
       if (event != null) {
@@ -343,15 +338,14 @@ class FanoutTest {
     OlderPosts olderPosts = new OlderPosts();
     timeline.start(0, 0);
     timeline.fanout().fetchBoostedPostsFrom(olderPosts);
-    apply(new TimelineEvent.Posted(AUTHOR, 0, bytes("first")));
+    apply(posted(AUTHOR, "first"));
     IntStream.range(0, RING).forEach(i -> apply(new TimelineEvent.Other()));
     apply(new TimelineEvent.Followed(READER, AUTHOR));
     Selection boosts = new Selection(false, false, true, false, false, false);
     Session session =
         open((user, one) -> timeline.fanout().subscribeFrom(log.size(), user, boosts, one));
     apply(new TimelineEvent.Boosted(AUTHOR, "", AUTHOR, 1, 0));
-    UnaryOperator<TimelineEvent.Posted> correction =
-        before -> new TimelineEvent.Posted(AUTHOR, 0, bytes("second"));
+    UnaryOperator<TimelineEvent.Posted> correction = before -> posted(AUTHOR, "second");
     apply(
         new TimelineEvent.Edited(
             Scope.PUBLIC, AUTHOR, "", 1, bytes("edited"), Optional.of(correction)));
@@ -365,7 +359,7 @@ class FanoutTest {
     timeline.start(0, 0);
     apply(new TimelineEvent.Followed(READER, AUTHOR));
     for (int i = 0; i < 20_000; i++) {
-      apply(new TimelineEvent.Posted(AUTHOR, 0, "x".getBytes(UTF_8)));
+      apply(posted(AUTHOR, "x"));
     }
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
@@ -410,12 +404,12 @@ class FanoutTest {
         (user, session) -> timeline.fanout().subscribeFrom(1, user, Selection.POSTS, session);
     Session one = open(beside);
     Session other = open(beside);
-    apply(new TimelineEvent.Posted(AUTHOR, 0, "all".getBytes(UTF_8)));
+    apply(posted(AUTHOR, "all"));
     timeline.fanout().close(one.subscription);
     apply(new TimelineEvent.Unfollowed(READER, AUTHOR));
-    apply(new TimelineEvent.Posted(AUTHOR, 0, "none".getBytes(UTF_8)));
+    apply(posted(AUTHOR, "none"));
     apply(new TimelineEvent.Followed(READER, AUTHOR));
-    apply(new TimelineEvent.Posted(AUTHOR, 0, "others".getBytes(UTF_8)));
+    apply(posted(AUTHOR, "others"));
     assertThat(replaced.received).isEmpty();
     assertThat(receiver.received).containsExactly("all", "others");
     assertThat(one.received).containsExactly("all");
@@ -526,7 +520,7 @@ class FanoutTest {
     apply(new TimelineEvent.Blocked(AUTHOR, READER, false));
     apply(new TimelineEvent.Blocked(AUTHOR, READER, true));
     apply(new TimelineEvent.Followed(READER, AUTHOR));
-    apply(new TimelineEvent.Posted(AUTHOR, 0, bytes("between the blocks")));
+    apply(posted(AUTHOR, "between the blocks"));
     apply(new TimelineEvent.Blocked(AUTHOR, READER, false));
     Session session = new Session(READER, new Random(1));
     Followees now = followees(READER, log.size(), log.size());
@@ -545,7 +539,7 @@ class FanoutTest {
     stuck.subscription = timeline.fanout().subscribe(followees(READER, stuck.random), stuck);
     timeline.fanout().start(stuck.subscription);
     for (int i = 0; i < 1_000; i++) {
-      apply(new TimelineEvent.Posted(AUTHOR, 0, new byte[100]));
+      apply(posted(AUTHOR, "x".repeat(100)));
       timeline.fanout().turn();
     }
     assertThat(stuck.received).isEmpty();
@@ -567,10 +561,38 @@ class FanoutTest {
   void ringIsBoundedByBytes() {
     RecentEvents recent = new RecentEvents(1_024, 10_000);
     for (int i = 0; i < 1_000; i++) {
-      recent.add(new TimelineEvent.Posted(0, 0, new byte[968]));
+      TimelineEvent.Posted post = posted(0, "x".repeat(160));
+      recent.add(post);
+      assertThat(text(post)).as("an encoding that is made later").hasSize(160);
     }
     assertThat(recent.lastIndex()).isEqualTo(1_000);
     assertThat(recent.firstIndex()).isEqualTo(991);
+  }
+
+  @Test
+  void eachEncodingOfAPostIsMadeOnce() {
+    TimelineEvent.Posted post = posted(AUTHOR, "text");
+    for (TimelineEvent.Posted.Encoding encoding : TimelineEvent.Posted.Encoding.values()) {
+      byte[] first = bytes(encoding.name());
+      assertThat(post.encoded(encoding, (stored, group) -> first)).isSameAs(first);
+      assertThat(post.encoded(encoding, (stored, group) -> bytes("again"))).isSameAs(first);
+    }
+  }
+
+  private static TimelineEvent.Posted posted(int author, String text) {
+    return posted(author, TimelineEvent.NOBODY, text);
+  }
+
+  private static TimelineEvent.Posted posted(int author, int answered, String text) {
+    return new TimelineEvent.Posted(
+        new Command.Post("name", text, 0, 0, false), GroupRef.NONE, author, answered);
+  }
+
+  private static String text(TimelineEvent.Posted post) {
+    return new String(
+        post.encoded(
+            TimelineEvent.Posted.Encoding.HW2, (stored, group) -> stored.text().getBytes(UTF_8)),
+        UTF_8);
   }
 
   /** Returns the followees as of an index a little behind or ahead of the one applied here. */
@@ -659,13 +681,13 @@ class FanoutTest {
       } else if (event instanceof TimelineEvent.Blocked) {
         follows.removeIf(followee -> isBlocked(user, followee));
       } else if (event instanceof TimelineEvent.Posted post && sees(post.author())) {
-        int answered = post.more().answered();
+        int answered = post.answered();
         if (!selection.fewerReplies()
             || Set.of(TimelineEvent.NOBODY, user).contains(answered)
             || answered == post.author()
             || user == post.author()
             || follows.contains(answered)) {
-          expect(log.size(), new String(post.message(), UTF_8));
+          expect(log.size(), text(post));
         }
       } else if (event instanceof TimelineEvent.Boosted boost
           && selection.withBoosts()
@@ -711,7 +733,7 @@ class FanoutTest {
       assertThat(log.get((int) index - 1)).as("what stands at index %d", index).isSameAs(post);
       assertThat(isClosed).as("delivered after the end").isFalse();
       assertThat(capacity--).as("delivered although not ready").isPositive();
-      received.add(new String(post.message(), UTF_8));
+      received.add(text(post));
     }
 
     @Override
@@ -719,7 +741,7 @@ class FanoutTest {
         long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
       assertThat(log.get((int) index - 1)).as("what stands at index %d", index).isSameAs(boost);
       assertThat(capacity--).as("delivered although not ready").isPositive();
-      received.add(new String(post.message(), UTF_8) + " by " + boost.user());
+      received.add(text(post) + " by " + boost.user());
     }
 
     @Override

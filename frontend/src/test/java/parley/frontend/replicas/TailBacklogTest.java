@@ -1,9 +1,9 @@
 package parley.frontend.replicas;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.runUntil;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -17,10 +17,8 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.MemoryNetwork;
 import parley.frontend.fake.Simulation;
-import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.v1.timelines.HomeTimelineMessages;
-import parley.proto.hw2.Message;
 
 /** When a replica fails, a reader of the log goes on at another one. */
 class TailBacklogTest {
@@ -37,7 +35,7 @@ class TailBacklogTest {
   void start() throws Exception {
     channels = network.channels(store.addresses());
     replicas = new Replicas(loop, 2, channels.byHost(), 1_000);
-    EventDecoder decoder = new EventDecoder(new OutgoingMessages(""), new HomeTimelineMessages());
+    EventDecoder decoder = new EventDecoder(new HomeTimelineMessages());
     backlog = new TailBacklog(loop, replicas, decoder);
     replicas.start();
     loop.start();
@@ -60,11 +58,10 @@ class TailBacklogTest {
   }
 
   private static String text(TimelineEvent.Posted post) {
-    try {
-      return Message.parseFrom(post.message()).getMsg();
-    } catch (InvalidProtocolBufferException e) {
-      throw new AssertionError(e);
-    }
+    return new String(
+        post.encoded(
+            TimelineEvent.Posted.Encoding.HW2, (stored, group) -> stored.text().getBytes(UTF_8)),
+        UTF_8);
   }
 
   @Test

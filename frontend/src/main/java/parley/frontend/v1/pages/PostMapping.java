@@ -2,7 +2,6 @@ package parley.frontend.v1.pages;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import java.util.List;
 import java.util.Optional;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.v1.pictures.Documents;
@@ -40,26 +39,38 @@ public final class PostMapping {
     return ms == 0 ? Optional.empty() : Optional.of(time(ms));
   }
 
-  /** Returns the fields that most posts lack: those beside the text. */
-  public static Post more(Command.Post post) {
-    List<String> tags = TextLinks.tags(post.text());
-    if (post.more().isEmpty() && tags.isEmpty() && post.editedMs() == 0) {
-      return Post.getDefaultInstance();
+  private static Post.Builder builder(LoggedPost logged) {
+    Command.Post post = logged.post();
+    Post.Builder encoded =
+        Post.newBuilder().setIndex(logged.index()).setAuthor(post.author()).setText(post.text());
+    TextLinks.tags(post.text()).forEach(encoded::addTags);
+    timeIfAny(post.timeMs()).ifPresent(encoded::setCreateTime);
+    timeIfAny(post.editedMs()).ifPresent(encoded::setEditTime);
+    if (post.hasTime()) {
+      encoded.setAuthorTime(
+          Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
     }
-    More more = More.decode(post.more());
-    Post.Builder encoded = Post.newBuilder().addAllTags(tags);
+    GroupRef group = logged.group();
+    if (group.isFollowers()) {
+      encoded.setFollowersOf(group.followersOf());
+    } else if (!group.isNone()) {
+      encoded.setGroup(group.name()).setGroupId(group.id() + 1L);
+    }
+    if (!post.more().isEmpty()) {
+      addMore(More.decode(post.more()), encoded);
+    }
+    return encoded;
+  }
+
+  private static void addMore(More more, Post.Builder encoded) {
     more.copyPlainFieldsTo(encoded);
     more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
     more.documents().forEach(document -> encoded.addDocuments(Documents.encode(document)));
-    if (post.editedMs() != 0) {
-      encoded.setEditTime(time(post.editedMs()));
-    }
     if (more.isQuoteDetached()) {
       encoded.getQuoteBuilder().setState(Quote.State.DETACHED);
     }
     more.poll().map(PollMapping::encode).ifPresent(encoded::setPoll);
     more.linkPreview().map(PostMapping::encode).ifPresent(encoded::setLinkPreview);
-    return encoded.build();
   }
 
   private static LinkPreview encode(parley.log.LinkPreview preview) {
@@ -72,7 +83,7 @@ public final class PostMapping {
     return encoded.build();
   }
 
-  /** Converts a post of the log, without the {@link PostDetails}. */
+  /** Converts a post of the log, live or fetched, without the {@link PostDetails}. */
   public static Post encode(LoggedPost logged) {
     return builder(logged).build();
   }
@@ -107,33 +118,6 @@ public final class PostMapping {
       post.setViewerMayQuote(found.getViewerMayQuote());
     }
     post.setThreadClosed(found.getThreadClosed());
-  }
-
-  private static Post.Builder builder(LoggedPost logged) {
-    Command.Post post = logged.post();
-    Post.Builder encoded =
-        more(post).toBuilder()
-            .setAuthor(post.author())
-            .setText(post.text())
-            .setIndex(logged.index());
-    setAudience(logged.group(), encoded);
-    if (post.timeMs() != 0) {
-      encoded.setCreateTime(time(post.timeMs()));
-    }
-    if (post.hasTime()) {
-      encoded.setAuthorTime(
-          Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
-    }
-    return encoded;
-  }
-
-  /** Names who reads a post, unless it is public. */
-  public static void setAudience(GroupRef group, Post.Builder post) {
-    if (group.isFollowers()) {
-      post.setFollowersOf(group.followersOf());
-    } else if (!group.isNone()) {
-      post.setGroup(group.name()).setGroupId(group.id() + 1L);
-    }
   }
 
   /** Adds the viewer's reactions, which a replica sends as bits. */

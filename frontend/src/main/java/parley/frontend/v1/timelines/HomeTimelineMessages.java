@@ -1,32 +1,25 @@
 package parley.frontend.v1.timelines;
 
 import com.google.common.primitives.Bytes;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.Timestamp;
-import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.List;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.EventDecoder;
+import parley.frontend.replicas.LoggedPost;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.talks.TalkMapping;
 import parley.log.Command;
-import parley.log.GroupRef;
 import parley.proto.v1.Post;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.WatchHomeTimelineResponse;
 import parley.proto.v1.WatchHomeTimelineResponse.Removal;
 
-/**
- * Encodes WatchHomeTimelineResponse. It reuses the bytes that are encoded once for all followers:
- * an hw2.Message, whose fields are the first ones of Post. It has no state, and any thread may
- * call.
- */
+/** Encodes WatchHomeTimelineResponse around the bytes that all followers share. It has no state. */
 public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   private static final byte[] NOT_BOOSTED = {};
 
@@ -134,29 +127,6 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
     return WatchHomeTimelineResponse.newBuilder().setAnnouncementIndex(index).build().toByteArray();
   }
 
-  /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
-  @Override
-  public byte[] more(Command.Post post, GroupRef group) {
-    byte[] more = PostMapping.more(post).toByteArray();
-    if (group.isNone()) {
-      return more;
-    }
-    Post.Builder audience = Post.newBuilder();
-    PostMapping.setAudience(group, audience);
-    return Bytes.concat(more, audience.build().toByteArray());
-  }
-
-  @Override
-  public byte[] text(String text) {
-    return UnknownFieldSet.newBuilder()
-        .mergeLengthDelimitedField(Post.TEXT_FIELD_NUMBER, ByteString.copyFromUtf8(text))
-        .build()
-        .toByteArray();
-  }
-
-  /**
-   * @param post has an encoded hw2.Message, and the further fields from {@link #more}
-   */
   static byte[] post(long cluster, long index, TimelineEvent.Posted post) {
     return post(ResumeToken.CURSOR.of(cluster, index), index, post, NOT_BOOSTED);
   }
@@ -180,17 +150,12 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
    * @param boost the encoded field of this name, or {@link #NOT_BOOSTED}
    */
   private static byte[] post(String cursor, long index, TimelineEvent.Posted post, byte[] boost) {
-    Timestamp time = PostMapping.time(post.timeMs());
-    int timeSize =
-        post.timeMs() == 0
-            ? 0
-            : CodedOutputStream.computeMessageSize(Post.CREATE_TIME_FIELD_NUMBER, time);
-    int postSize =
-        post.message().length
-            + CodedOutputStream.computeInt64Size(Post.INDEX_FIELD_NUMBER, index)
-            + timeSize
-            + post.more().message().length
-            + boost.length;
+    byte[] shared =
+        post.encoded(
+            TimelineEvent.Posted.Encoding.V1,
+            (stored, group) ->
+                PostMapping.encode(new LoggedPost(index, stored, group)).toByteArray());
+    int postSize = shared.length + boost.length;
     int size =
         CodedOutputStream.computeTagSize(WatchHomeTimelineResponse.POST_FIELD_NUMBER)
             + CodedOutputStream.computeUInt32SizeNoTag(postSize)
@@ -203,12 +168,7 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
       out.writeTag(
           WatchHomeTimelineResponse.POST_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
       out.writeUInt32NoTag(postSize);
-      out.writeRawBytes(post.message());
-      out.writeInt64(Post.INDEX_FIELD_NUMBER, index);
-      if (post.timeMs() != 0) {
-        out.writeMessage(Post.CREATE_TIME_FIELD_NUMBER, time);
-      }
-      out.writeRawBytes(post.more().message());
+      out.writeRawBytes(shared);
       out.writeRawBytes(boost);
       out.writeString(WatchHomeTimelineResponse.CURSOR_FIELD_NUMBER, cursor);
     } catch (IOException e) {

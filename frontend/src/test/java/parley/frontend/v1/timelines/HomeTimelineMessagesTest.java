@@ -10,12 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent;
-import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.More;
-import parley.log.Scope;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
@@ -38,16 +36,7 @@ class HomeTimelineMessagesTest {
   private static WatchHomeTimelineResponse sent(Command.Post post, long index)
       throws InvalidProtocolBufferException {
     return WatchHomeTimelineResponse.parseFrom(
-        HomeTimelineMessages.post(
-            0,
-            index,
-            new TimelineEvent.Posted(
-                Scope.PUBLIC,
-                0,
-                post.timeMs(),
-                new OutgoingMessages("").encode(post),
-                new TimelineEvent.More(1, new HomeTimelineMessages().more(post, GroupRef.NONE)),
-                false)));
+        HomeTimelineMessages.post(0, index, new TimelineEvent.Posted(post, GroupRef.NONE, 0, 1)));
   }
 
   @ParameterizedTest
@@ -96,21 +85,6 @@ class HomeTimelineMessagesTest {
                 .setUnlisted(true)
                 .setLanguage("en")
                 .build());
-  }
-
-  @Test
-  void aPostThatHasNothingButItsTextCostsNoByteMore() {
-    assertThat(
-            new HomeTimelineMessages().more(new Command.Post("a", "b", 3, 4, true), GroupRef.NONE))
-        .isEmpty();
-  }
-
-  /** There is no place for it in their interface. */
-  @Test
-  void existingClientsAreNotToldWhenAPostCameNorWhatItAnswers() {
-    Command.Post post = new Command.Post("a", "b", 3, 4, true);
-    assertThat(new OutgoingMessages("").encode((Command.Post) post.with(REPLY).at(5)))
-        .isEqualTo(new OutgoingMessages("").encode(post));
   }
 
   @Test
