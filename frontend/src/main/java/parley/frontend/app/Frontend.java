@@ -658,7 +658,7 @@ public final class Frontend implements AutoCloseable {
       listener.onWaiting("a primary");
     } else if (serving && !replicas.canAnswer()) {
       setServing(false);
-      listener.onWaiting("a timeline service of release 1.1 or newer");
+      listener.onWaiting("a timeline service of release 1.2 or newer");
     }
   }
 

@@ -33,10 +33,4 @@ public record LoggedPost(long index, Command.Post post, GroupRef group) {
       throw new IllegalStateException("a replica has sent a page that cannot be decoded", e);
     }
   }
-
-  IndexedPost message() {
-    IndexedPost.Builder message =
-        IndexedPost.newBuilder().setIndex(index).setPost(EntryCodec.message(post));
-    return (group.isNone() ? message : message.setGroup(group.message())).build();
-  }
 }

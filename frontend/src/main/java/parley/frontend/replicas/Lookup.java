@@ -1,5 +1,7 @@
 package parley.frontend.replicas;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.common.collect.Lists;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,9 +51,12 @@ public final class Lookup extends Query<Lookup.Found> {
       LookupReply reply,
       Map<Long, Entry> entries,
       NavigableMap<Long, Command> commands,
-      Map<Long, Integer> lengths) {
+      Map<Long, Integer> lengths,
+      boolean hasRules) {
     static Found of(LookupRequest request, LookupReply reply) {
-      Found found = new Found(reply, new HashMap<>(), new TreeMap<>(), new HashMap<>());
+      Found found =
+          new Found(
+              reply, new HashMap<>(), new TreeMap<>(), new HashMap<>(), request.getWithRules());
       for (int i = 0; i < reply.getLengthsCount(); i++) {
         found.lengths.put(request.getCountedKeys(i), reply.getLengths(i));
       }
@@ -73,8 +78,13 @@ public final class Lookup extends Query<Lookup.Found> {
       return reply.getRootsOrDefault(post, post);
     }
 
-    /** Returns the rules for the post or boost at an index, see {@link Lookup#rules}. */
+    /**
+     * Returns the rules for the post or boost at an index.
+     *
+     * @throws IllegalStateException if the query was not {@link Lookup#rules}
+     */
     public PostRules rules(long index) {
+      checkState(hasRules, "the lookup has not asked for the rules of index %s", index);
       return reply.getRulesOrDefault(index, PostRules.getDefaultInstance());
     }
 
@@ -114,17 +124,20 @@ public final class Lookup extends Query<Lookup.Found> {
 
   /** Asks for the commands at up to 1,024 indexes. Without an index, it asks no replica. */
   public static Query<Found> of(Collection<Long> indexes) {
-    return indexes.isEmpty()
-        ? Query.answered(
-            Found.of(LookupRequest.getDefaultInstance(), LookupReply.getDefaultInstance()))
-        : new Lookup().commands(indexes);
+    return at(indexes, false);
   }
 
   /** Does the same, and also asks whether the reader may answer and quote these posts. */
   public static Query<Found> rules(Collection<Long> indexes) {
+    return at(indexes, true);
+  }
+
+  private static Query<Found> at(Collection<Long> indexes, boolean withRules) {
     Lookup lookup = new Lookup().commands(indexes);
-    lookup.request.setWithRules(true);
-    return indexes.isEmpty() ? of(indexes) : lookup;
+    lookup.request.setWithRules(withRules);
+    return indexes.isEmpty()
+        ? Query.answered(Found.of(lookup.request.build(), LookupReply.getDefaultInstance()))
+        : lookup;
   }
 
   /** Asks for the post at exactly this index. */
@@ -325,11 +338,7 @@ public final class Lookup extends Query<Lookup.Found> {
             .build();
     int weight = 1 + sent.getKeysCount() * sent.getLimit() + sent.getIndexesCount();
     Queries.call(StoreGrpc.getLookupMethod(), weight, any -> sent)
-        .flatMap(
-            reply ->
-                sent.hasDetails() && !reply.hasPage()
-                    ? new Release11(sent.getDetails()).complete(sent, reply)
-                    : Queries.whenApplied(reply.getIndex(), reply))
+        .flatMap(reply -> Queries.whenApplied(reply.getIndex(), reply))
         .start(asker, reply -> then.accept(Found.of(sent, reply)));
   }
 }

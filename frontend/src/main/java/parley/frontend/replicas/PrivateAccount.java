@@ -59,7 +59,7 @@ public record PrivateAccount(AccountReply reply) {
     return find(digest).map(PrivateAccount::decode);
   }
 
-  /** Returns the index of one of the {@link #tokens}; 0 from a replica of release 1.1. */
+  /** Returns the index of one of the {@link #tokens}. */
   public long indexOf(Command.Token token) {
     return find(token.digest()).orElseThrow().getIndex();
   }

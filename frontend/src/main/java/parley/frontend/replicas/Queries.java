@@ -33,6 +33,7 @@ import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IndexedEntry;
 import parley.proto.store.Profile;
+import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
@@ -83,11 +84,7 @@ public final class Queries {
       return Query.answered(HistoryReply.getDefaultInstance());
     }
     return call(StoreGrpc.getHistoryMethod(), request.getLimit(), asker -> asReader(request, asker))
-        .flatMap(
-            reply ->
-                request.hasDetails() && !reply.getHasRelated() && !reply.getUnknownUser()
-                    ? new Release11(request.getDetails()).complete(reply)
-                    : whenApplied(reply.getIndex(), reply));
+        .flatMap(reply -> whenApplied(reply.getIndex(), reply));
   }
 
   private static HistoryRequest asReader(HistoryRequest.Builder request, Asker asker) {
@@ -113,15 +110,14 @@ public final class Queries {
   /** Reads a page of users, in order of creation. */
   public static Query<UsersReply> users(UsersRequest.Builder request) {
     return call(
-            StoreGrpc.getUsersMethod(),
-            Math.min(request.getLimit(), NAMES_WEIGHT),
-            asker ->
-                request
-                    .setCaller(asker.reader().caller())
-                    .setAppliedIndex(asker.asOf())
-                    .setNowMs(asker.nowMs())
-                    .build())
-        .flatMap(reply -> Release11.complete(request, reply));
+        StoreGrpc.getUsersMethod(),
+        Math.min(request.getLimit(), NAMES_WEIGHT),
+        asker ->
+            request
+                .setCaller(asker.reader().caller())
+                .setAppliedIndex(asker.asOf())
+                .setNowMs(asker.nowMs())
+                .build());
   }
 
   /** Reads users by name, then by id. Leaves out those who do not exist for the reader. */
@@ -140,8 +136,7 @@ public final class Queries {
                     .setAppliedIndex(asker.asOf())
                     .setNowMs(asker.nowMs())
                     .build())
-        .flatMap(
-            reply -> Release11.withLastPosts(request.getWithLastPosts(), reply.getProfilesList()));
+        .map(ProfilesReply::getProfilesList);
   }
 
   /** Reads users by their exact names, with their relations to a viewer, who may be empty. */
@@ -157,15 +152,14 @@ public final class Queries {
   /** Reads a page of the users whom a user follows, in the order of following. */
   public static Query<FolloweesReply> followees(FolloweesRequest.Builder request) {
     return call(
-            StoreGrpc.getFolloweesMethod(),
-            Math.min(request.getLimit(), NAMES_WEIGHT),
-            asker ->
-                request
-                    .setCaller(asker.reader().caller())
-                    .setWithGroups(asker.reader().readsGroups() && !request.getWithNames())
-                    .setAppliedIndex(Math.max(request.getAppliedIndex(), asker.asOf()))
-                    .build())
-        .flatMap(reply -> Release11.complete(request, reply));
+        StoreGrpc.getFolloweesMethod(),
+        Math.min(request.getLimit(), NAMES_WEIGHT),
+        asker ->
+            request
+                .setCaller(asker.reader().caller())
+                .setWithGroups(asker.reader().readsGroups() && !request.getWithNames())
+                .setAppliedIndex(Math.max(request.getAppliedIndex(), asker.asOf()))
+                .build());
   }
 
   /** Reads a user's private data, whoever the reader is. */

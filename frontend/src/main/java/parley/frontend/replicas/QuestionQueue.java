@@ -148,10 +148,7 @@ final class QuestionQueue {
     int host = hosts.get(first.attempt % hosts.size());
     List<Question<?, ?>> batch = new ArrayList<>(List.of(first));
     int weight = first.weight;
-    while (first.mayShare
-        && replicas.batches(host)
-        && batch.size() < QueryLane.BATCH_MAX
-        && weight < BATCH_WEIGHT) {
+    while (first.mayShare && batch.size() < QueryLane.BATCH_MAX && weight < BATCH_WEIGHT) {
       Question<?, ?> next = waiting.pollIf(first.caller(), question -> question.mayShare);
       if (next == null) {
         break;

@@ -27,8 +27,8 @@ public final class Replicas {
   private static final int TICK_MS = 200;
   private static final int RETRY_MS = 150;
 
-  /** Release 1.0 cannot open a log of this format. Its status looks like that of release 1.1. */
-  private static final int AFTER_1_0_FORMAT = EntryCodec.PROTECTED_FORMAT + 1;
+  /** Release 1.1 cannot open a log of this format. */
+  private static final int AFTER_1_1_FORMAT = EntryCodec.SECOND_FACTOR_FORMAT + 1;
 
   private final FrontendLoop loop;
   private final int ownHost;
@@ -146,14 +146,14 @@ public final class Replicas {
   }
 
   /**
-   * Returns the replicas that can answer this frontend's queries: those of release 1.1 and newer.
+   * Returns the replicas that can answer this frontend's queries: those of release 1.2 and newer.
    * The preferred one comes first, even if it is silent.
    */
   public List<Integer> answering(int preferred) {
     List<Integer> answering = new ArrayList<>(hosts.size());
     for (int host : hosts) {
       if ((host == preferred || isAlive(host))
-          && (batches(host) || logFormat >= AFTER_1_0_FORMAT)) {
+          && (batches(host) || logFormat >= AFTER_1_1_FORMAT)) {
         answering.add(host == preferred ? 0 : answering.size(), host);
       }
     }
@@ -162,12 +162,12 @@ public final class Replicas {
 
   /** Returns whether some living replica can answer this frontend's queries. */
   public boolean canAnswer() {
-    return logFormat >= AFTER_1_0_FORMAT
+    return logFormat >= AFTER_1_1_FORMAT
         || hosts.stream().anyMatch(host -> isAlive(host) && batches(host));
   }
 
   /** Returns whether the replica is newer than release 1.1. */
-  boolean batches(int host) {
+  private boolean batches(int host) {
     StatusUpdate statusUpdate = watches.get(host).statusUpdate;
     return statusUpdate != null && statusUpdate.getBatches();
   }

@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.grpc.ForwardingServerCall;
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -109,9 +108,6 @@ public final class FakeStore implements AutoCloseable {
   private static final long TOKENS_END_MS = 253_400_000_000_000L;
 
   private static final UnaryOperator<LookupRequest> AS_SENT = lookup -> lookup;
-
-  /** The fields that queries have got after release 1.1 have numbers from here on. */
-  private static final int FIRST_NEWER_FIELD = 800;
 
   private static final int RUN_BYTES = 16 << 10;
 
@@ -374,7 +370,7 @@ public final class FakeStore implements AutoCloseable {
     timeline.lookAtMost(entries);
   }
 
-  /** Sets whether replicas ignore the requests and fields that release 1.1 lacks. */
+  /** Sets whether replicas report their status as release 1.1 does. */
   public synchronized void useRelease11(boolean uses) {
     isRelease11 = uses;
     pump();
@@ -884,21 +880,6 @@ public final class FakeStore implements AutoCloseable {
         || !alterLookup.equals(AS_SENT);
   }
 
-  private static Message asRelease11Reads(Object request) {
-    Message.Builder known = ((Message) request).toBuilder();
-    known
-        .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (field.getNumber() >= FIRST_NEWER_FIELD) {
-                known.clearField(field);
-              } else if (value instanceof Message inner) {
-                known.setField(field, asRelease11Reads(inner));
-              }
-            });
-    return known.build();
-  }
-
   private <Q, A> ServerMethodDefinition<Q, A> directed(
       int host, ServerMethodDefinition<Q, A> real) {
     return real.withServerCallHandler(
@@ -921,13 +902,8 @@ public final class FakeStore implements AutoCloseable {
         @Override
         @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
-          // Only replies without details are ever cut.
-          request = (Q) (isRelease11 ? asRelease11Reads(message) : message);
-          if (historyCut < Integer.MAX_VALUE && request instanceof HistoryRequest history) {
-            request = (Q) history.toBuilder().clearDetails().clearOpenEnded().build();
-          } else if (request instanceof LookupRequest lookup) {
-            request = (Q) alterLookup.apply(lookup);
-          }
+          request =
+              message instanceof LookupRequest lookup ? (Q) alterLookup.apply(lookup) : message;
           super.onMessage(request);
         }
 
@@ -963,8 +939,6 @@ public final class FakeStore implements AutoCloseable {
                 && lookup.getIndexesList().stream().anyMatch(damaged.get(host)::contains)) {
               damagedReads.add(host);
               Question.this.close(Status.DATA_LOSS, new Metadata());
-            } else if (isBatch && isRelease11) {
-              Question.this.close(Status.UNIMPLEMENTED, new Metadata());
             } else if (!delay.isZero()) {
               var unused =
                   Simulation.platform()
@@ -985,12 +959,15 @@ public final class FakeStore implements AutoCloseable {
     }
 
     private Object altered(A reply) {
-      if (request instanceof HistoryRequest asked && reply instanceof HistoryReply whole) {
-        HistoryReply.Builder cut = whole.toBuilder();
-        while (cut.getPostsCount() > historyCut) {
-          cut.removePosts(asked.getOldest() ? cut.getPostsCount() - 1 : 0).setCut(true);
-        }
-        return cut.build();
+      if (request instanceof HistoryRequest asked
+          && reply instanceof HistoryReply whole
+          && whole.getDetailedPostsCount() > historyCut) {
+        int from = asked.getOldest() ? 0 : whole.getDetailedPostsCount() - historyCut;
+        return whole.toBuilder()
+            .clearDetailedPosts()
+            .addAllDetailedPosts(whole.getDetailedPostsList().subList(from, from + historyCut))
+            .setCut(true)
+            .build();
       }
       return reply;
     }

@@ -6,9 +6,13 @@ import static parley.frontend.fake.Browser.fields;
 import com.google.gson.JsonParser;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,12 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 
-/**
- * Pages from one replica call and cached fragments equal those that are read in steps and rendered
- * anew.
- */
+/** Pages from cached fragments show no outdated text, and agree with single posts. */
 class CachedPagesTest extends MastodonTest {
   private static final int STEPS = 150;
+  private static final Pattern VERSION = Pattern.compile("version\\d+");
   private static final List<String> ON_POSTS =
       List.of(
           "favourite", "favourite", "unfavourite", "reblog", "unreblog", "bookmark", "unbookmark");
@@ -35,27 +37,30 @@ class CachedPagesTest extends MastodonTest {
   private final List<Written> posts = new ArrayList<>();
   private final StringBuilder seen = new StringBuilder();
 
+  /** A word of the current text, by the id of a post or the name of a user. */
+  private final Map<String, String> versions = new HashMap<>();
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   @Tag("exhaustive")
-  void cachedPagesEqualUncachedOnesUnderRandomChanges(long seed) throws Exception {
+  void cachedPagesStayCurrentUnderRandomChanges(long seed) throws Exception {
     Random random = new Random(seed);
     for (int step = 0; step < STEPS; step++) {
       cluster.store().setTime(1_700_000_000_000L + TimeUnit.HOURS.toMillis(5) * step);
       if (step == STEPS * 3 / 4) {
         cluster.store().commit(new Command.RemoveUser(names.remove(3)));
       }
-      change(random);
+      change(random, "version" + step);
       int reader = random.nextInt(names.size());
       String token = tokens.get(reader);
-      compare(token, "/v1/users/" + names.get(reader) + "/home?withBoosts=true&withOwn=true");
-      compare(token, "/v1/posts?viewer=" + pick(random, names));
+      read(token, "/v1/users/" + names.get(reader) + "/home?withBoosts=true&withOwn=true");
+      read(token, "/v1/posts?viewer=" + pick(random, names));
       for (String list :
           List.of(
               "timelines/home",
               "timelines/public",
               "accounts/" + (1 + random.nextInt(4)) + "/statuses")) {
-        compareWithSinglePosts(token, compare(token, "/api/v1/" + list + "?limit=6"));
+        compareWithSinglePosts(token, read(token, "/api/v1/" + list + "?limit=6"));
       }
     }
     assertThat(seen)
@@ -111,9 +116,10 @@ class CachedPagesTest extends MastodonTest {
   }
 
   /** Changes go through another frontend, so that the one that reads always lags. */
-  private void change(Random random) throws Exception {
+  private void change(Random random, String version) throws Exception {
     int user = random.nextInt(names.size());
-    String text = "\"%d\" <b>\n#tea 🍵 @%s".formatted(random.nextInt(100), pick(random, names));
+    String text =
+        "\"%d\" %s <b>\n#tea 🍵 @%s".formatted(random.nextInt(100), version, pick(random, names));
     Written post =
         posts.isEmpty()
             ? null
@@ -125,18 +131,23 @@ class CachedPagesTest extends MastodonTest {
             send(user, "POST statuses", "status", text, "in_reply_to_id", parent);
         if (posted.statusCode() == 200) {
           posts.add(new Written(fields(posted, "id"), user));
+          versions.put(fields(posted, "id"), version);
         }
       }
-      case 3 -> send(post.author(), "PUT statuses/" + post.id(), "status", text);
-      case 4 -> send(post.author(), "DELETE statuses/" + post.id());
-      case 5 ->
-          send(
-              user,
-              "PATCH accounts/update_credentials",
-              "display_name",
-              "Name " + random.nextInt(100),
-              "note",
-              text);
+      case 3 -> {
+        if (send(post.author(), "PUT statuses/" + post.id(), "status", text).statusCode() == 200) {
+          versions.put(post.id(), version);
+        }
+      }
+      case 4 -> {
+        send(post.author(), "DELETE statuses/" + post.id());
+        versions.remove(post.id());
+      }
+      case 5 -> {
+        String name = "Name " + random.nextInt(100);
+        send(user, "PATCH accounts/update_credentials", "display_name", name, "note", text);
+        versions.put(names.get(user), version);
+      }
       case 6, 7, 8 ->
           send(user, "POST accounts/" + (1 + random.nextInt(4)) + "/" + pick(random, ON_USERS));
       default -> send(user, "POST statuses/" + post.id() + "/" + pick(random, ON_POSTS));
@@ -158,17 +169,15 @@ class CachedPagesTest extends MastodonTest {
     return response;
   }
 
-  /** Reads a page with one call, and then in the steps that an older replica needs. */
-  private String compare(String token, String path) throws Exception {
+  private String read(String token, String path) throws Exception {
     String page = as(token, "GET " + path).body();
-    cluster.store().useRelease11(true);
-    assertThat(page).as(path).isEqualTo(as(token, "GET " + path).body());
-    cluster.store().useRelease11(false);
+    assertThat(VERSION.matcher(page).results().map(MatchResult::group))
+        .as(path)
+        .isSubsetOf(versions.values());
     seen.append(page);
     return page;
   }
 
-  /** Posts that are asked for by id use neither the page query nor the cache. */
   private void compareWithSinglePosts(String token, String page) throws Exception {
     if (page.startsWith("[")) {
       assertThat(JsonParser.parseString(page))

@@ -66,9 +66,6 @@ class NotificationsTest extends MastodonTest {
     assertThat(groups(json(alice, GROUPED)))
         .containsExactly(likesKey + " 2150", "ungrouped-" + mention + " 1");
     assertThat(json(alice, GROUPED + "/unread_count")).hasToString("{\"count\":2}");
-
-    store.useRelease11(true);
-    assertThat(ids(alice, mentions)).containsExactly(mention);
   }
 
   @Test
@@ -119,10 +116,6 @@ class NotificationsTest extends MastodonTest {
         .doesNotHaveDuplicates();
     assertThat(as(bob, GROUPED + "/" + likesKey).statusCode()).isEqualTo(404);
     assertThat(ids(bob, GROUPED + "/" + likesKey + "/accounts")).isEmpty();
-
-    JsonElement current = json(alice, GROUPED);
-    store.useRelease11(true);
-    assertThat(json(alice, GROUPED)).isEqualTo(current);
   }
 
   @Test

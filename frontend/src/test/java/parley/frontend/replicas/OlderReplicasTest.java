@@ -17,15 +17,15 @@ import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
 
 /**
- * A frontend asks no replica that may be older than release 1.1, and is not ready without another.
+ * A frontend asks no replica that may be older than release 1.2, and is not ready without another.
  */
 class OlderReplicasTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
 
   @BeforeEach
-  void useTheLogFormatOfRelease10() {
-    store.setFormat(EntryCodec.PROTECTED_FORMAT);
+  void useTheLogFormatOfRelease11() {
+    store.setFormat(EntryCodec.SECOND_FACTOR_FORMAT);
     store.createUsers("ann");
   }
 
@@ -39,7 +39,7 @@ class OlderReplicasTest {
     assertThat(store.roundTrips()).as("only the settings, which the tail needs to start").isOne();
 
     if (byFormat) {
-      store.setFormat(EntryCodec.PROTECTED_FORMAT + 1);
+      store.setFormat(EntryCodec.SECOND_FACTOR_FORMAT + 1);
     } else {
       store.useRelease11(false);
     }

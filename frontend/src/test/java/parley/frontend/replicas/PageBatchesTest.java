@@ -65,12 +65,6 @@ class PageBatchesTest {
   }
 
   @Test
-  void anOlderReplicaIsAskedForEachPage() {
-    store.useRelease11(true);
-    beginAll().forEach(PageBatchesTest::assertOwn);
-  }
-
-  @Test
   void aReaderWhomOnlyTheReplicaRefusesCostsTheOthersNothing() {
     store.hold();
     Map<String, Future<ListPostsResponse>> pages = new HashMap<>(beginAll());

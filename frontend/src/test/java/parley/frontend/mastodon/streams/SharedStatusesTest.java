@@ -104,12 +104,8 @@ class SharedStatusesTest extends MastodonTest {
     assertThat(mentionCounts()).containsOnlyOnce(1).element(administrator).isEqualTo(1);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void anEditShowsEachReaderTheirOwnReactions(boolean hasOlderReplicas) throws Exception {
-    if (hasOlderReplicas) {
-      store.useRelease11(true);
-    }
+  @Test
+  void anEditShowsEachReaderTheirOwnReactions() throws Exception {
     json(tokens.get(0), "POST /api/v1/statuses/" + question + "/bookmark");
     openStreams();
     json(alice, "PUT /api/v1/statuses/" + question, "status", "Who comes today?");

@@ -253,10 +253,8 @@ class PollMethodsTest {
     assertRefused(ErrorReason.POLL_ENDED, () -> vote(ann, post, 0));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void everyListHasCurrentResults(boolean isRelease11) {
-    store.useRelease11(isRelease11);
+  @Test
+  void everyListHasCurrentResults() {
     store.follow("bob", "ann");
     long post = ask("");
     long boost = store.react("bob", Command.React.Kind.BOOST, post);

@@ -8,10 +8,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeStore;
-import parley.frontend.fake.Simulation;
 
-/** A replica of release 1.1 needs more calls for a page, but the response stays the same. */
-class Release11Test extends MastodonTest {
+/** A page takes one call to a replica, also with replies, quotes, boosts and deleted posts. */
+class PageCallsTest extends MastodonTest {
   private static final String STATUSES = "POST /api/v1/statuses";
 
   private final FakeStore store = cluster.store();
@@ -54,20 +53,13 @@ class Release11Test extends MastodonTest {
         "/api/v1/accounts/1/following",
         "/v1/users/alice/home?withParents=true&pageSize=3"
       })
-  void responseIsTheSame(String path) throws Exception {
+  void pageTakesOneCall(String path) throws Exception {
     String request =
         "GET " + ids.keySet().stream().reduce(path, (text, key) -> text.replace(key, ids.get(key)));
     json(alice, request);
     int before = store.roundTrips();
-    JsonElement current = json(alice, request);
-    assertThat(store.roundTrips() - before).as("calls of a current replica").isEqualTo(1);
-
-    store.useRelease11(true);
-    Simulation.settle();
-    before = store.roundTrips();
-
-    assertThat(json(alice, request)).isEqualTo(current);
-    assertThat(store.roundTrips() - before).as("calls of release 1.1").isGreaterThan(1);
-    assertThat(current.toString()).contains("bob");
+    JsonElement page = json(alice, request);
+    assertThat(store.roundTrips() - before).isEqualTo(1);
+    assertThat(page.toString()).contains("bob");
   }
 }
