@@ -103,7 +103,7 @@ public final class FrontendMain {
     process.beforeStop(
         () -> {
           if (settings.service().hasAddress()) {
-            frontend.prepareHandover();
+            frontend.ports().prepareHandover();
           }
           address.ifPresent(ServiceAddress::close);
           drain(frontend);

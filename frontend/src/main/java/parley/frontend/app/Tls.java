@@ -2,7 +2,10 @@ package parley.frontend.app;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import parley.common.config.Settings;
 import parley.frontend.https.PublicCertificate;
 
 /**
@@ -34,5 +37,25 @@ public record Tls(
         .filter(warning -> !warning.isEmpty())
         .or(() -> clients.map(shown -> shown.warning(nowMs)))
         .orElse("");
+  }
+
+  /** Returns what this host lacks to keep a closed community secret. */
+  List<String> secrecyWarnings(Settings settings) {
+    List<String> warnings = new ArrayList<>();
+    if (clients.isEmpty() && settings.webPlaintext()) {
+      warnings.add(
+          "Passwords and posts cross the network readable by others: set up HTTPS, unless you"
+              + " trust the network.");
+    } else if (clients.isEmpty() && settings.webProxies().isEmpty()) {
+      warnings.add(
+          "People on other machines can't sign in, unless a proxy on this host adds HTTPS: set up"
+              + " HTTPS, or set web.plaintext=yes in parley.conf for a network that you trust.");
+    }
+    if (stores instanceof InsecureChannelCredentials) {
+      warnings.add(
+          "The hosts have no cluster key, so anybody who reaches their ports can read all posts:"
+              + " make one with: parley certs");
+    }
+    return warnings;
   }
 }

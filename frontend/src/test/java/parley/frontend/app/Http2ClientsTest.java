@@ -172,7 +172,7 @@ class Http2ClientsTest {
     Process writer = curl("/api/v1/statuses", "-d", "status=bye");
     await().until(() -> store.waiting() > 0);
 
-    frontend.prepareHandover();
+    frontend.ports().prepareHandover();
     assertThat(output(curl("/readyz"))).startsWith("HTTP/2 503").contains("this host is stopping");
     Future<Void> drained = frontend.drain();
     store.release();
@@ -192,7 +192,7 @@ class Http2ClientsTest {
     var second = client.sendAsync(status("ciao").build(), BodyHandlers.ofString());
     await().until(() -> store.waiting() == 2);
 
-    frontend.prepareHandover();
+    frontend.ports().prepareHandover();
     Future<Void> drained = frontend.drain();
     store.release();
 
@@ -209,7 +209,7 @@ class Http2ClientsTest {
     var slow = client.sendAsync(status("bye").build(), BodyHandlers.ofString());
     await().until(() -> store.waiting() == 1);
 
-    frontend.prepareHandover();
+    frontend.ports().prepareHandover();
     CompletableFuture<Void> busy = requestUntilFailure();
     store.release();
 

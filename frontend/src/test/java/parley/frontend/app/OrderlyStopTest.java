@@ -111,7 +111,7 @@ class OrderlyStopTest {
       InetSocketAddress address = new InetSocketAddress(service.address(), holder.webPort());
       try (RawHttp idle = new RawHttp(address)) {
         assertThat(idle.send(LIVE).readAnswer()).doesNotContain("connection: close");
-        holder.prepareHandover();
+        holder.ports().prepareHandover();
         assertThat(idle.isEnded()).isTrue();
       }
       try (RawHttp late = new RawHttp(address)) {

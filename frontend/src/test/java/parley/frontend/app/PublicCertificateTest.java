@@ -317,7 +317,7 @@ class PublicCertificateTest {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(
                 "127.0.0.1",
-                frontend.tlsPort(),
+                frontend.ports().tlsPort(),
                 TlsChannelCredentials.newBuilder().trustManager(trusted.toFile()).build())
             .build();
     try {

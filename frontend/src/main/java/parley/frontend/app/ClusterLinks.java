@@ -1,0 +1,72 @@
+package parley.frontend.app;
+
+import java.security.SecureRandom;
+import java.util.function.Consumer;
+import parley.common.config.Settings;
+import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.presence.LocalPresence;
+import parley.frontend.replicas.CommandProducer;
+import parley.frontend.replicas.EventDecoder;
+import parley.frontend.replicas.OlderPosts;
+import parley.frontend.replicas.PrimaryLink;
+import parley.frontend.replicas.ReadIndex;
+import parley.frontend.replicas.ReplicaChannels;
+import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.replicas.Replicas;
+import parley.frontend.replicas.TailBacklog;
+import parley.frontend.replicas.TimelineTail;
+import parley.frontend.v1.timelines.HomeTimelineMessages;
+
+/** The parts of a frontend that call the timeline services. All are owned by the loop. */
+record ClusterLinks(
+    Replicas replicas,
+    AppliedTimeline timeline,
+    TimelineTail tail,
+    ReadIndex reads,
+    ReplicaReader reader,
+    CommandProducer producer,
+    LocalPresence presence,
+    PrimaryLink primary) {
+  private static final int RETRY_MS = 250;
+
+  static ClusterLinks create(
+      FrontendLoop loop,
+      int host,
+      ReplicaChannels channels,
+      Settings settings,
+      Consumer<String> onFenced) {
+    long producerId = new SecureRandom().longs().filter(id -> id != 0).findFirst().orElseThrow();
+    int silentMs = settings.primarySilentMs();
+    Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
+    EventDecoder decoder = new EventDecoder(new HomeTimelineMessages());
+    AppliedTimeline timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));
+    CommandProducer producer =
+        new CommandProducer(producerId, settings.batchBytesMax(), replicas::logFormat, loop::after);
+    TimelineTail tail = new TimelineTail(loop, replicas, decoder, timeline);
+    LocalPresence presence = new LocalPresence();
+    ReadIndex reads = new ReadIndex(timeline);
+    ReplicaReader reader = new ReplicaReader(loop, replicas, tail, timeline, reads);
+    timeline.fanout().fetchBoostedPostsFrom(new OlderPosts(reader));
+
+    PrimaryLink primary =
+        new PrimaryLink(loop, replicas, producerId, silentMs, producer, reads, presence, onFenced);
+    loop.every(RETRY_MS, channels::retryBroken);
+    return new ClusterLinks(replicas, timeline, tail, reads, reader, producer, presence, primary);
+  }
+
+  void start(FrontendLoop loop) {
+    replicas.start();
+    tail.start();
+    primary.start();
+    loop.addWork(timeline.fanout()::turn);
+  }
+
+  boolean canRead() {
+    return timeline.isStarted() && replicas.canAnswer();
+  }
+
+  boolean hasPrimary() {
+    return canRead() && primary.isOpen();
+  }
+}

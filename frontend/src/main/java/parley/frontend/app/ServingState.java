@@ -1,0 +1,52 @@
+package parley.frontend.app;
+
+import java.util.function.Consumer;
+import parley.frontend.replicas.Availability;
+
+/** Decides whether the frontend serves, and reports each change. Owned by the loop. */
+final class ServingState {
+  /**
+   * After this time without a primary, the frontend reports that it does not serve. Clients that
+   * can choose then take another frontend. Most changes of primary are shorter. In a longer one no
+   * frontend serves, and clients stay.
+   */
+  private static final int BROKEN_MS_MAX = 1_000;
+
+  private final ClusterLinks links;
+  private final Availability availability;
+  private final Consumer<Boolean> healthChecks;
+  private final Frontend.Listener listener;
+  private boolean serving;
+
+  ServingState(
+      ClusterLinks links,
+      Availability availability,
+      Consumer<Boolean> healthChecks,
+      Frontend.Listener listener) {
+    this.links = links;
+    this.availability = availability;
+    this.healthChecks = healthChecks;
+    this.listener = listener;
+  }
+
+  void update() {
+    if (links.hasPrimary()) {
+      availability.onServing();
+    }
+    if (!serving && links.canRead() && links.primary().brokenMs() == 0) {
+      setServing(true);
+      listener.onServing();
+    } else if (serving && links.primary().brokenMs() > BROKEN_MS_MAX) {
+      setServing(false);
+      listener.onWaiting("a primary");
+    } else if (serving && !links.replicas().canAnswer()) {
+      setServing(false);
+      listener.onWaiting("a timeline service of release 1.2 or newer");
+    }
+  }
+
+  private void setServing(boolean serves) {
+    serving = serves;
+    healthChecks.accept(serves);
+  }
+}
