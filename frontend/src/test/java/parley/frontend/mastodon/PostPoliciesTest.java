@@ -154,6 +154,26 @@ class PostPoliciesTest extends MastodonTest {
         .isEqualTo("Tea EVERYBODY " + kept);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "nobody, public, NOBODY, EVERYBODY",
+    "nobody, followers, NOBODY, FOLLOWERS",
+    "followers, public, FOLLOWERS, EVERYBODY",
+    "public, followers, FOLLOWERS, FOLLOWERS",
+    "followers, nobody, NOBODY, NOBODY"
+  })
+  void anEditNarrowsQuotesBeforeItsTextAndWidensThemAfterIt(
+      String old, String sent, String ifRefused, String ifAccepted) throws Exception {
+    JsonElement status = json(alice, CREATE, "status", "Tea", POLICY, old);
+    String edit = "PUT" + STATUS + fields(status, "id");
+
+    assertThat(refusal(as(alice, edit, "status", "x".repeat(5_000), POLICY, sent)))
+        .contains("422", "too long");
+    assertThat(policies(status)).isEqualTo("Tea EVERYBODY " + ifRefused);
+    assertThat(policies(json(alice, edit, "status", "Milk", POLICY, sent)))
+        .isEqualTo("Milk EVERYBODY " + ifAccepted);
+  }
+
   @Test
   void aScheduledPostKeepsItsLimitWhenAnAppResendsIt() throws Exception {
     String draft = "Tea\n[parley:replies nobody]";
@@ -293,12 +313,13 @@ class PostPoliciesTest extends MastodonTest {
       assertThat(
               fields(JsonParser.parseString(next(events, "update")), "quote_approval.current_user"))
           .isEqualTo("denied");
-      json(alice, "PUT" + STATUS + id, "status", "Green tea", POLICY, "followers");
-      assertThat(
-              fields(
-                  JsonParser.parseString(next(events, "status.update")),
-                  "quote_approval.current_user"))
-          .isEqualTo("automatic");
+      json(alice, "PUT" + STATUS + id + "/interaction_policy", POLICY, "public");
+      for (String policy : List.of("followers", "nobody")) {
+        json(alice, "PUT" + STATUS + id, "status", "Tea for " + policy, POLICY, policy);
+        JsonElement edited = JsonParser.parseString(next(events, "status.update"));
+        assertThat(fields(edited, "quote_approval.current_user"))
+            .isEqualTo(policy.equals("nobody") ? "denied" : "automatic");
+      }
     }
   }
 

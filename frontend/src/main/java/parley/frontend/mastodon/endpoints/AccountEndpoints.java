@@ -18,9 +18,9 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse.Token;
 import parley.proto.v1.ParleyGrpc;
@@ -93,20 +93,20 @@ final class AccountEndpoints {
       updateProfile(request, Maps.transformValues(pictures, Picture::getId));
     }
     for (String field : PICTURES) {
-      if (request.has(field)) {
+      if (request.form().has(field)) {
         throw AppErrors.impossible("Send the %s as a file, in a form.".formatted(field));
       }
     }
     if (!hasProfile
-        && !request.has(LOCKED)
-        && !request.has(PreferenceEndpoints.LANGUAGE)
-        && !request.has(PreferenceEndpoints.QUOTE_POLICY)
+        && !request.form().has(LOCKED)
+        && !request.form().has(PreferenceEndpoints.LANGUAGE)
+        && !request.form().has(PreferenceEndpoints.QUOTE_POLICY)
         && !PreferenceEndpoints.hasVisibility(request)) {
       MissingFeatures.refuseSettings(request);
       PreferenceEndpoints.refuseUnknownVisibility(request);
     }
     PreferenceEndpoints.widenVisibility(request, old);
-    if (!request.flag(LOCKED, true)) {
+    if (!request.form().flag(LOCKED, true)) {
       FollowRequestEndpoints.setLocked(request, false);
     }
     return own(request);
@@ -114,7 +114,7 @@ final class AccountEndpoints {
 
   /** Applies the settings that protect the user, and returns the earlier preferences. */
   static Preferences restrict(AppRequest request) {
-    if (request.flag(LOCKED)) {
+    if (request.form().flag(LOCKED)) {
       FollowRequestEndpoints.setLocked(request, true);
     }
     Preferences old = PreferenceEndpoints.read(request);
@@ -123,8 +123,8 @@ final class AccountEndpoints {
   }
 
   private static boolean hasProfileText(AppRequest request) {
-    return request.field("display_name").isPresent()
-        || request.field("note").isPresent()
+    return request.form().field("display_name").isPresent()
+        || request.form().field("note").isPresent()
         || profileFields(request).isPresent();
   }
 
@@ -143,10 +143,10 @@ final class AccountEndpoints {
     UpdateUserRequest.Builder change =
         UpdateUserRequest.newBuilder()
             .setName(request.self())
-            .setDisplayName(request.field("display_name").orElse(""))
-            .setKeepDisplayName(request.field("display_name").isEmpty())
-            .setAbout(request.field("note").orElse(""))
-            .setKeepAbout(request.field("note").isEmpty());
+            .setDisplayName(request.form().field("display_name").orElse(""))
+            .setKeepDisplayName(request.form().field("display_name").isEmpty())
+            .setAbout(request.form().field("note").orElse(""))
+            .setKeepAbout(request.form().field("note").isEmpty());
     Optional.ofNullable(pictures.get(AVATAR)).ifPresent(change::setPicture);
     Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
     profileFields(request).ifPresent(change::setFields);
@@ -155,8 +155,8 @@ final class AccountEndpoints {
 
   /** Reads the profile fields, if the app has sent any. Apps remove one by sending it blank. */
   private static Optional<ProfileFields> profileFields(AppRequest request) {
-    Collection<Map<String, String>> rows = request.unevenObjects(FIELDS);
-    if (rows.isEmpty() && request.has(FIELDS)) {
+    Collection<Map<String, String>> rows = request.form().unevenObjects(FIELDS);
+    if (rows.isEmpty() && request.form().has(FIELDS)) {
       throw AppErrors.impossible("Send each of the %s with a name and a value.".formatted(FIELDS));
     }
     ProfileFields.Builder fields = ProfileFields.newBuilder();
@@ -167,19 +167,19 @@ final class AccountEndpoints {
         fields.addItemsBuilder().setName(name).setValue(value);
       }
     }
-    return rows.isEmpty() && !request.hasList(FIELDS)
+    return rows.isEmpty() && !request.form().hasList(FIELDS)
         ? Optional.empty()
         : Optional.of(fields.build());
   }
 
   static Response one(AppRequest request) {
-    return request.entities().accounts().account(request.accountInPath()).response();
+    return request.entities().accounts().account(request.read().accountInPath()).response();
   }
 
   /** Reads some users and groups by their ids, and leaves out those that do not exist. */
   static Response some(AppRequest request) {
     List<User> wanted =
-        request.ids("id").stream()
+        request.form().ids("id").stream()
             .distinct()
             .map(id -> User.newBuilder().setId(id).build())
             .toList();
@@ -190,7 +190,7 @@ final class AccountEndpoints {
   }
 
   static Response named(AppRequest request) {
-    User found = named(request, request.value("acct"));
+    User found = named(request, request.form().value("acct"));
     Entities entities = request.entities();
     return request
         .groups()
@@ -205,8 +205,8 @@ final class AccountEndpoints {
     List<User> found =
         PageAddress.ofHandle(written)
             .map(address -> address.users(request))
-            .orElseGet(() -> request.findAccount(UserHandle.name(written)));
-    return AppRequest.first(found, "there is no user " + written);
+            .orElseGet(() -> request.read().findAccount(UserHandle.name(written)));
+    return Lookups.first(found, "there is no user " + written);
   }
 
   /** Answers with one page of a list of users. */
@@ -231,12 +231,8 @@ final class AccountEndpoints {
   }
 
   private static List<User> reread(AppRequest request, List<User> listed) {
-    return listed.isEmpty()
-        ? listed
-        : request.users(
-            BatchGetUsersRequest.newBuilder()
-                .addAllIds(Lists.transform(listed, User::getId))
-                .setViewer(request.viewer()));
+    List<Long> ids = Lists.transform(listed, User::getId);
+    return ids.isEmpty() ? listed : request.read().users(ids, request.viewer());
   }
 
   /**

@@ -13,7 +13,6 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AddressPrefix;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.log.TextLinks;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.User;
 
 /**
@@ -36,12 +35,12 @@ record AddressedText(List<String> first, List<String> further, String text) {
 
   /** Reads a text, and looks its names up. */
   static AddressedText read(AppRequest request, String written) {
-    return of(written, request.self(), among(request, names(users(request, written))));
+    return of(written, request.self(), among(request, names(request, written)));
   }
 
   /** Returns the users whom the text of a post mentions. */
   static List<String> mentions(AppRequest request, String text) {
-    return TextLinks.mentions(text, among(request, names(users(request, text))));
+    return TextLinks.mentions(text, among(request, names(request, text)));
   }
 
   /**
@@ -49,8 +48,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
    * take these names from the answered message. So it may name people who have since left, were
    * deleted, or are hidden by a block. They do not get the answer.
    */
-  static String readAnswer(AppRequest request, MessageEndpoints.Found answered) {
-    String written = request.value("status");
+  static String readAnswer(AppRequest request, String written, MessageEndpoints.Found answered) {
     List<String> expected = new ArrayList<>(answered.message().getPeopleList());
     expected.add(answered.message().getAuthor());
 
@@ -76,17 +74,13 @@ record AddressedText(List<String> first, List<String> further, String text) {
     return text.text;
   }
 
-  /** Reads the users whom a text may name. */
-  static List<User> users(AppRequest request, String text) {
-    List<String> names = localNames(request, text).toList();
-    return names.isEmpty()
-        ? List.of()
-        : request.users(
-            BatchGetUsersRequest.newBuilder().addAllNames(names).setViewer(request.viewer()));
+  /** Reads the names of the users whom a text may name. */
+  static List<String> names(AppRequest request, String text) {
+    return users(request, text).stream().map(User::getName).toList();
   }
 
-  private static List<String> names(List<User> users) {
-    return users.stream().map(User::getName).toList();
+  private static List<User> users(AppRequest request, String text) {
+    return request.read().named(localNames(request, text).toList(), request.viewer());
   }
 
   private static Stream<String> localNames(AppRequest request, String text) {

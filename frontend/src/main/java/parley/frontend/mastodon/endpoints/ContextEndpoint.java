@@ -100,6 +100,7 @@ final class ContextEndpoint {
             page(request, post.getIndex(), token, left)
                 .thenCompose(following -> threadPart(request, post, following, left, parts - 1));
     return request
+        .read()
         .namingAsync(
             Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names),
             page.getUsersList())
@@ -118,7 +119,7 @@ final class ContextEndpoint {
 
   /** Reads the replies after a cut. Those whose parent is missing answer the opened status. */
   private static ContextPart continuation(AppRequest request, MoreReplies opened) {
-    Post post = request.post(opened.post());
+    Post post = request.read().post(opened.post());
     List<JsonText> replies =
         request
             .await(
@@ -136,7 +137,8 @@ final class ContextEndpoint {
       ids.add(reply.get("id"));
       attached.add(JsonText.of(reply));
     }
-    return new ContextPart(request.statuses(List.of(post), List.of()), attached, Optional.empty());
+    return new ContextPart(
+        request.read().statuses(List.of(post), List.of()), attached, Optional.empty());
   }
 
   /**
@@ -165,7 +167,7 @@ final class ContextEndpoint {
         new ArrayList<>(
             asked.getReplyTo() == 0
                 ? List.of()
-                : request.findStatuses(List.of(asked.getReplyTo())));
+                : request.read().findStatuses(List.of(asked.getReplyTo())));
     long start = findStart(request, asked);
     ContextPart part = request.await(() -> messages(request, asked, start, LATER_MESSAGES_MAX));
     ancestors.addAll(part.ancestors());
@@ -217,6 +219,7 @@ final class ContextEndpoint {
             || page.getTalk().hasLastMessage()
                 && newest >= page.getTalk().getLastMessage().getIndex();
     return request
+        .read()
         .namingAsync(
             Stream.concat(earlier.stream(), later.stream()).flatMap(MessageEntities::names))
         .thenApply(

@@ -23,7 +23,7 @@ final class DirectoryEndpoint {
    * first, or with {@code order=new} those who joined last.
    */
   static Response list(AppRequest request) {
-    Order order = request.value("order").equals("new") ? Order.NEWEST : Order.ACTIVE;
+    Order order = request.form().value("order").equals("new") ? Order.NEWEST : Order.ACTIVE;
     return JsonText.array(accounts(request, users(request, order))).response();
   }
 
@@ -48,7 +48,7 @@ final class DirectoryEndpoint {
         ListUsersRequest.newBuilder()
             .setWithLastPosts(true)
             .setOrder(order)
-            .setSkip(Ints.saturatedCast(request.number("offset", 0)))
+            .setSkip(Ints.saturatedCast(request.form().number("offset", 0)))
             .setPageSize(PageLinks.of(request, PAGE_MAX).limit())
             .build();
     return request.call(ParleyGrpc.getListUsersMethod(), page).getUsersList();

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import parley.frontend.mastodon.entities.Html;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.web.Response;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
@@ -37,8 +38,8 @@ final class DiscoveryEndpoints {
   }
 
   static Response nodeInfo(AppRequest request) {
-    Community community = request.community();
-    Cluster cluster = request.cluster();
+    Community community = request.read().community();
+    Cluster cluster = request.read().cluster();
     JsonObject usage =
         object("users", object("total", cluster.getUsers()), "localPosts", cluster.getPosts());
     return Response.json(
@@ -73,13 +74,13 @@ final class DiscoveryEndpoints {
 
   /** Finds the page of a user, who is named like {@code acct:alice@host1} or by that page. */
   static Response webFinger(AppRequest request) {
-    String resource = request.value("resource").strip();
+    String resource = request.form().value("resource").strip();
     List<User> found =
         PageAddress.ofHandle(resource.replaceFirst("^acct:", ""))
             .or(() -> PageAddress.of(resource))
             .map(address -> address.users(request))
             .orElse(List.of());
-    User user = AppRequest.first(found, "there is no user " + resource);
+    User user = Lookups.first(found, "there is no user " + resource);
     return Response.json(request.entities().accounts().webFinger(user))
         .with("content-type", "application/jrd+json");
   }

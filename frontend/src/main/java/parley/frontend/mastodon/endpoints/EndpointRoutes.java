@@ -6,7 +6,7 @@ import static parley.frontend.mastodon.endpoints.GroupEndpoints.listOr;
 import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.function.LongSupplier;
-import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.mastodon.request.Routes;
 import parley.frontend.web.Response;
 import parley.proto.v1.Reaction;
@@ -137,9 +137,9 @@ public final class EndpointRoutes {
     routes.addAsync("GET /api/v1/timelines/public", TimelineEndpoints::publicTimeline);
     routes.addAsync("GET /api/v1/timelines/tag/{tag}", TimelineEndpoints::tagged);
     add("GET /api/v1/statuses", StatusEndpoints::some);
-    add("POST /api/v1/statuses", StatusEndpoints::create);
+    add("POST /api/v1/statuses", StatusWriter::create);
     add("GET /api/v1/statuses/{id}", StatusEndpoints::one);
-    add("PUT /api/v1/statuses/{id}", StatusEndpoints::edit);
+    add("PUT /api/v1/statuses/{id}", StatusWriter::edit);
     add("DELETE /api/v1/statuses/{id}", StatusEndpoints::remove);
     add("GET /api/v1/statuses/{id}/source", StatusEndpoints::source);
     add("GET /api/v1/statuses/{id}/context", ContextEndpoint::answer);
@@ -158,9 +158,7 @@ public final class EndpointRoutes {
     routes.addUpload("POST /api/v2/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
     add("GET /api/v1/scheduled_statuses", ScheduleEndpoints::list);
     add("GET /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::one);
-    add(
-        "PUT /api/v1/scheduled_statuses/{id}",
-        StatusAudience.keepingScheduled(ScheduleEndpoints::move));
+    add("PUT /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::move);
     add("DELETE /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::cancel);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
     add("PUT /api/v1/media/{id}", MediaEndpoints::update);
@@ -228,7 +226,7 @@ public final class EndpointRoutes {
     add(
         route,
         request ->
-            request.user().isEmpty() && !AppRequest.isClosed(request.community())
+            request.user().isEmpty() && !Lookups.isClosed(request.read().community())
                 ? Response.json(new JsonArray())
                 : list.answer(request));
   }

@@ -20,6 +20,7 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.FilterEntities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.Routes;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreateFilterRequest;
@@ -105,7 +106,7 @@ final class FilterEndpoints {
   }
 
   private static JsonObject addKeyword(AppRequest request) {
-    KeywordChange added = keywordChange(request::field, "keyword").build();
+    KeywordChange added = keywordChange(request.form()::field, "keyword").build();
     Filter filter = update(request, request.id(), FilterChange.newBuilder().addKeywords(added));
     return FilterEntities.keyword(
         Iterables.find(
@@ -119,7 +120,7 @@ final class FilterEndpoints {
 
   private static Part<Filter.Keyword> editKeyword(
       AppRequest request, Filter old, String textField, FilterChange.Builder change) {
-    change.addKeywords(keywordChange(request::field, textField).setId(request.id()));
+    change.addKeywords(keywordChange(request.form()::field, textField).setId(request.id()));
     return keyword(request, List.of(update(request, old.getId(), change)));
   }
 
@@ -132,13 +133,13 @@ final class FilterEndpoints {
 
   private static JsonObject addStatus(AppRequest request) {
     long id = filter(request).getId();
-    if (!request.has("status_id")) {
+    if (!request.form().has("status_id")) {
       throw AppErrors.impossible("name the post in status_id");
     }
-    long named = AppRequest.id(request.value("status_id"));
+    long named = Form.id(request.form().value("status_id"));
     long index =
         MessageEndpoints.orMessage(
-            request, named, () -> request.post(named).getIndex(), message -> named);
+            request, named, () -> request.read().post(named).getIndex(), message -> named);
     Filter filter = update(request, id, FilterChange.newBuilder().addAddPosts(index));
     return FilterEntities.status(
         Iterables.find(filter.getPostsList(), it -> it.getIndex() == index));
@@ -154,8 +155,10 @@ final class FilterEndpoints {
   }
 
   private static JsonObject createPhrase(AppRequest request) {
-    FilterChange.Builder change = phraseChange(request, false).setTitle(request.value("phrase"));
-    Filter filter = create(request, change.addKeywords(keywordChange(request::field, "phrase")));
+    FilterChange.Builder change =
+        phraseChange(request, false).setTitle(request.form().value("phrase"));
+    Filter filter =
+        create(request, change.addKeywords(keywordChange(request.form()::field, "phrase")));
     return FilterEntities.phrase(filter, filter.getKeywords(0));
   }
 
@@ -171,7 +174,7 @@ final class FilterEndpoints {
     }
     boolean movesExpiry = change.getSeconds() != 0 || (change.hasSeconds() && old.hasExpireTime());
     if (old.getKeywordsCount() == 1) {
-      request.field("phrase").ifPresent(change::setTitle);
+      request.form().field("phrase").ifPresent(change::setTitle);
     } else if (movesContexts || movesExpiry || change.getActionValue() != 0) {
       throw AppErrors.impossible(
           Text.of(
@@ -200,22 +203,23 @@ final class FilterEndpoints {
 
   private static FilterChange.Builder change(AppRequest request) {
     FilterChange.Builder change = scopeChange(request);
-    request.field("title").ifPresent(change::setTitle);
-    for (Map<String, String> fields : request.unevenObjects("keywords_attributes")) {
+    request.form().field("title").ifPresent(change::setTitle);
+    for (Map<String, String> fields : request.form().unevenObjects("keywords_attributes")) {
       String id = fields.getOrDefault("id", "");
       change.addKeywords(
           keywordChange(name -> Optional.ofNullable(fields.get(name)), "keyword")
-              .setId(id.isEmpty() ? 0 : AppRequest.id(id))
-              .setRemove(AppRequest.isTrue(fields.getOrDefault("_destroy", ""), false)));
+              .setId(id.isEmpty() ? 0 : Form.id(id))
+              .setRemove(Form.isTrue(fields.getOrDefault("_destroy", ""), false)));
     }
     boolean hasOtherSettings = !change.build().equals(FilterChange.getDefaultInstance());
-    known(ACTIONS, request.all("filter_action"), hasOtherSettings).forEach(change::setAction);
+    known(ACTIONS, request.form().all("filter_action"), hasOtherSettings)
+        .forEach(change::setAction);
     return change;
   }
 
   private static FilterChange.Builder phraseChange(AppRequest request, boolean wasHiding) {
     FilterChange.Builder change = scopeChange(request);
-    boolean hides = request.flag("irreversible", wasHiding);
+    boolean hides = request.form().flag("irreversible", wasHiding);
     return hides == wasHiding
         ? change
         : change.setAction(hides ? Filter.Action.HIDE : Filter.Action.WARN);
@@ -223,12 +227,12 @@ final class FilterEndpoints {
 
   private static FilterChange.Builder scopeChange(AppRequest request) {
     FilterChange.Builder change = FilterChange.newBuilder();
-    change.addAllContexts(known(CONTEXTS, request.all("context"), false));
-    if (request.hasList("context") && change.getContextsCount() == 0) {
+    change.addAllContexts(known(CONTEXTS, request.form().all("context"), false));
+    if (request.form().hasList("context") && change.getContextsCount() == 0) {
       throw AppErrors.impossible(Text.of("Choose at least one place where the filter applies."));
     }
-    return request.names("expires_in")
-        ? change.setSeconds(request.signedNumber("expires_in", 0))
+    return request.form().names("expires_in")
+        ? change.setSeconds(request.form().signedNumber("expires_in", 0))
         : change;
   }
 
@@ -236,9 +240,7 @@ final class FilterEndpoints {
       Function<String, Optional<String>> fields, String textField) {
     KeywordChange.Builder change = KeywordChange.newBuilder();
     fields.apply(textField).ifPresent(change::setText);
-    fields
-        .apply("whole_word")
-        .ifPresent(sent -> change.setWholeWord(AppRequest.isTrue(sent, true)));
+    fields.apply("whole_word").ifPresent(sent -> change.setWholeWord(Form.isTrue(sent, true)));
     return change;
   }
 

@@ -59,7 +59,7 @@ final class FollowRequestEndpoints {
       AppRequest request,
       MethodDescriptor<AnswerFollowRequestRequest, AnswerFollowRequestResponse> method) {
     String self = request.self();
-    String follower = request.accountInPath().getName();
+    String follower = request.read().accountInPath().getName();
     var answer = AnswerFollowRequestRequest.newBuilder().setUser(self).setFollower(follower);
     if (follower.equals(self) || !request.call(method, answer.build()).getChanged()) {
       throw AppErrors.notFound("there is no follow request from " + follower);

@@ -10,12 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
-import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.log.TextLinks;
 import parley.proto.v1.Group;
 import parley.proto.v1.Post;
-import parley.proto.v1.User;
 
 /**
  * Decides whether a status goes to a group, because apps can name a group only in the text. When in
@@ -46,37 +44,29 @@ final class GroupAddress {
   /** The users and groups that the text names. */
   private final List<TextLinks.Link> names;
 
-  private GroupAddress(AppRequest request, Optional<Post> context) {
+  /** A reply or an edit keeps the group of its post. For any other status, that has the index 0. */
+  GroupAddress(AppRequest request, StatusDraft draft, Post post) {
     this.request = request;
-    written = request.value("status");
-    users = Lists.transform(AddressedText.users(request, written), User::getName);
+    written = draft.post().getText();
+    users = AddressedText.names(request, written);
     // Most texts name only users, or the group itself, and need no list of groups.
     joined =
         Suppliers.memoize(
             () -> Lists.transform(request.groups().joinedOrRequested(), Group::getName));
-    group = context.map(Post::getGroup).orElseGet(this::firstGroup);
+    boolean isNew = post.getIndex() == 0;
+    group = isNew ? firstGroup() : post.getGroup();
     names = namesIn(written);
-    refuseMistakes();
-  }
-
-  /** Reads a status that is not a reply. Its first word may name a group. */
-  static GroupAddress ofNew(AppRequest request) {
-    GroupAddress address = new GroupAddress(request, Optional.empty());
-    if (address.isGroup()
-        && request.value("visibility").equals(MessageEntities.DIRECT)
-        && ANY_NAME.matcher(address.written).results().count() > 1) {
+    refuseMistakes(draft.post().getWarning());
+    if (isNew
+        && isGroup()
+        && draft.audience().isDirect()
+        && ANY_NAME.matcher(written).results().count() > 1) {
       throw AppErrors.impossible(
           Text.of(
               "All of @{name} would read this. For a private message, remove @{name}. For the"
                   + " group, choose another visibility.",
-              address.group));
+              group));
     }
-    return address;
-  }
-
-  /** Reads a reply to a post, or an edit of it. Both keep that post's group. */
-  static GroupAddress within(AppRequest request, Post post) {
-    return new GroupAddress(request, Optional.of(post));
   }
 
   boolean isGroup() {
@@ -144,7 +134,7 @@ final class GroupAddress {
     return among.stream().filter(name::equalsIgnoreCase).findFirst();
   }
 
-  private void refuseMistakes() {
+  private void refuseMistakes(String warning) {
     Matcher first = FIRST_NAME.matcher(written);
     if (first.lookingAt()
         && (names.isEmpty() || names.get(0).start() != first.start("name"))
@@ -154,7 +144,7 @@ final class GroupAddress {
               "There is no {name} here. Correct the name, or write it without @.",
               "%.80s".formatted(first.group("name"))));
     }
-    for (TextLinks.Link name : Iterables.concat(names, namesIn(request.value("spoiler_text")))) {
+    for (TextLinks.Link name : Iterables.concat(names, namesIn(warning))) {
       if (!name.user().equals(group) && !users.contains(name.user())) {
         throw AppErrors.impossible(
             Text.of(

@@ -107,7 +107,7 @@ final class GroupEndpoints {
                 .setUser(request.self())
                 .setGroup(group.getName())
                 .build());
-    boolean notify = request.flag("notify", joined.getNotify());
+    boolean notify = request.form().flag("notify", joined.getNotify());
     if (!AccountEntities.isMember(joined) || notify == joined.getNotify()) {
       return relationship(request, joined);
     }
@@ -141,7 +141,7 @@ final class GroupEndpoints {
 
   /** Lists a page of the members, or 1,000 of them for {@code limit=0}. */
   static Response listMembers(AppRequest request, Group group) {
-    if (request.number("limit", 1) > 0) {
+    if (request.form().number("limit", 1) > 0) {
       return followers(request, group);
     }
     PageLinks links = new PageLinks(request, ForwardPage.WIDEST);

@@ -22,6 +22,7 @@ import parley.frontend.mastodon.entities.Html;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSize;
@@ -70,7 +71,7 @@ final class InstanceEndpoints {
 
   /** Answers in the form of Mastodon 3, which most programs still read. */
   static Response first(AppRequest request) {
-    return Response.json(first(request, request.community(), request.cluster()));
+    return Response.json(first(request, request.read().community(), request.read().cluster()));
   }
 
   private static JsonObject first(AppRequest request, Community community, Cluster cluster) {
@@ -104,7 +105,7 @@ final class InstanceEndpoints {
 
   /** Answers in the form of Mastodon 4. */
   static Response second(AppRequest request) {
-    return Response.json(second(request, request.community()));
+    return Response.json(second(request, request.read().community()));
   }
 
   private static JsonObject second(AppRequest request, Community community) {
@@ -166,7 +167,7 @@ final class InstanceEndpoints {
 
   /** Answers with the community's description, contact and retention, which strangers may read. */
   static Response extendedDescription(AppRequest request) {
-    Community community = request.community();
+    Community community = request.read().community();
     String contact = community.getContact();
     String text =
         community.getAbout()
@@ -222,7 +223,7 @@ final class InstanceEndpoints {
   }
 
   static Response rules(AppRequest request) {
-    return Response.json(Json.array(rules(request.community())));
+    return Response.json(Json.array(rules(request.read().community())));
   }
 
   private static List<JsonObject> rules(Community community) {
@@ -263,7 +264,7 @@ final class InstanceEndpoints {
   /** Reads the first administrator whom the caller may know. Apps have room for one. */
   private static Optional<JsonText> administrator(AppRequest request, Community community) {
     List<String> names = community.getAdministratorsList();
-    Entities entities = request.naming(names.stream());
+    Entities entities = request.read().naming(names.stream());
     return names.stream()
         .map(entities.users()::get)
         .filter(Objects::nonNull)
@@ -339,7 +340,7 @@ final class InstanceEndpoints {
         "translation",
         object("enabled", false),
         "limited_federation",
-        AppRequest.isClosed(community));
+        Lookups.isClosed(community));
   }
 
   private static String domain(AppRequest request) {

@@ -11,9 +11,9 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.CreateUserListRequest;
 import parley.proto.v1.ListUserListsRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -35,7 +35,7 @@ final class ListEndpoints {
   }
 
   static Response withAccount(AppRequest request) {
-    long id = request.accountInPath().getId();
+    long id = request.read().accountInPath().getId();
     return Response.json(matching(request, list -> list.getMemberIdsList().contains(id)));
   }
 
@@ -57,9 +57,9 @@ final class ListEndpoints {
     CreateUserListRequest list =
         CreateUserListRequest.newBuilder()
             .setUser(request.self())
-            .setTitle(request.value("title"))
+            .setTitle(request.form().value("title"))
             .setRepliesPolicy(policy(request))
-            .setExclusive(request.flag("exclusive"))
+            .setExclusive(request.form().flag("exclusive"))
             .setRequestId(UUID.randomUUID().toString())
             .build();
     return Response.json(entity(request.call(ParleyGrpc.getCreateUserListMethod(), list)));
@@ -68,9 +68,9 @@ final class ListEndpoints {
   static Response update(AppRequest request) {
     UpdateUserListRequest.Builder change =
         UpdateUserListRequest.newBuilder().setRepliesPolicy(policy(request));
-    request.field("title").ifPresent(change::setTitle);
-    if (request.has("exclusive")) {
-      change.setExclusive(request.flag("exclusive"));
+    request.form().field("title").ifPresent(change::setTitle);
+    if (request.form().has("exclusive")) {
+      change.setExclusive(request.form().flag("exclusive"));
     }
     return Response.json(entity(save(request, change)));
   }
@@ -85,18 +85,18 @@ final class ListEndpoints {
     List<Long> ids =
         Lists.reverse(
             request.call(ParleyGrpc.getGetUserListMethod(), inPath(request)).getMemberIdsList());
-    return request.number("limit", PAGE_MAX) == 0
+    return request.form().number("limit", PAGE_MAX) == 0
         ? JsonText.array(accounts(request, ids)).response()
         : PageLinks.of(request, PAGE_MAX).slice(ids, id -> id, page -> accounts(request, page));
   }
 
   private static List<JsonText> accounts(AppRequest request, List<Long> ids) {
-    List<User> users = request.users(BatchGetUsersRequest.newBuilder().addAllIds(ids));
+    List<User> users = request.read().users(ids, "");
     return Lists.transform(users, request.entities().accounts()::account);
   }
 
   static Response addMembers(AppRequest request) {
-    List<Long> ids = request.all("account_ids").stream().map(id -> AppRequest.id(id)).toList();
+    List<Long> ids = request.form().all("account_ids").stream().map(id -> Form.id(id)).toList();
     save(request, UpdateUserListRequest.newBuilder().addAllAddMemberIds(ids));
     return Response.json(Json.object());
   }
@@ -104,7 +104,8 @@ final class ListEndpoints {
   static Response removeMembers(AppRequest request) {
     save(
         request,
-        UpdateUserListRequest.newBuilder().addAllRemoveMemberIds(request.ids("account_ids")));
+        UpdateUserListRequest.newBuilder()
+            .addAllRemoveMemberIds(request.form().ids("account_ids")));
     return Response.json(Json.object());
   }
 
@@ -123,11 +124,11 @@ final class ListEndpoints {
 
   /** Reads the policy. It ignores an unknown one if the request has another setting. */
   private static UserList.RepliesPolicy policy(AppRequest request) {
-    String policy = request.value("replies_policy");
+    String policy = request.form().value("replies_policy");
     if (List.of("followed", "list", "none").contains(policy)) {
       return UserList.RepliesPolicy.valueOf(policy.toUpperCase(Locale.ROOT));
     }
-    if (policy.isEmpty() || request.has("title") || request.has("exclusive")) {
+    if (policy.isEmpty() || request.form().has("title") || request.form().has("exclusive")) {
       return UserList.RepliesPolicy.REPLIES_POLICY_UNSPECIFIED;
     }
     throw AppErrors.impossible("the replies_policy must be followed, list or none, not " + policy);

@@ -29,7 +29,7 @@ final class MarkerEndpoints {
 
   /** Answers with the indexes up to which the user has read. */
   Response read(AppRequest request) {
-    List<String> wanted = request.all("timeline");
+    List<String> wanted = request.form().all("timeline");
     JsonObject markers = new JsonObject();
     if (wanted.isEmpty() || wanted.contains(HOME)) {
       ListHomeTimelineRequest newest =
@@ -74,6 +74,6 @@ final class MarkerEndpoints {
 
   /** Reads a marker; 0 if the app has sent none, or no id. The other marker still applies. */
   private static long lastRead(AppRequest request, String timeline) {
-    return request.ids(timeline + "[last_read_id]").stream().findFirst().orElse(0L);
+    return request.form().ids(timeline + "[last_read_id]").stream().findFirst().orElse(0L);
   }
 }

@@ -100,7 +100,7 @@ final class MediaEndpoints {
 
   /** Gives a picture the description in the request, if there is a new one. */
   private static Picture describe(AppRequest request, Picture picture) {
-    String description = request.field(DESCRIPTION).orElse(picture.getDescription());
+    String description = request.form().field(DESCRIPTION).orElse(picture.getDescription());
     return description.equals(picture.getDescription())
         ? picture
         : request.call(

@@ -1,6 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
@@ -10,27 +9,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.DeleteMessageRequest;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListMessagesRequest;
 import parley.proto.v1.ListMessagesResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Range;
-import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
 
 /**
- * Reads, sends and deletes messages. Apps know them as statuses with the visibility "direct", under
- * the paths of posts. So {@link StatusEndpoints} comes here when it finds no post at an index.
+ * Reads and deletes messages. Apps know them as statuses with the visibility "direct", under the
+ * paths of posts. So {@link StatusEndpoints} comes here when it finds no post at an index.
  */
 final class MessageEndpoints {
   /**
@@ -115,56 +112,10 @@ final class MessageEndpoints {
 
   /** Converts one message. */
   static JsonText status(AppRequest request, TalkMessage message) {
-    return request
-        .naming(MessageEntities.names(message))
-        .messages()
-        .statuses(List.of(message))
-        .stream()
+    Entities entities = request.read().naming(MessageEntities.names(message));
+    return entities.messages().statuses(List.of(message)).stream()
         .findFirst()
         .orElseThrow(() -> StatusEndpoints.authorDeleted(message.getAuthor()));
-  }
-
-  /**
-   * Sends a message to the people whom its text names.
-   *
-   * @param post the post that it refers to; 0 for none
-   */
-  static Response write(AppRequest request, String text, long post) {
-    AddressedText written = AddressedText.read(request, text);
-    List<String> people = written.people();
-    SendMessageRequest message =
-        Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post).build();
-    return AllowedMentions.forPeople(request, people, () -> send(request, message));
-  }
-
-  /** Sends an answer to a message. It stays in the talk, whichever visibility the app asks for. */
-  static Response answer(AppRequest request, Found answered) {
-    Talk talk = answered.talk();
-    String text = AddressedText.readAnswer(request, answered);
-    SendMessageRequest message = Draft.message(request, text).setTalk(talk.getId()).build();
-    return AllowedMentions.forPeople(request, talk.getPeopleList(), () -> send(request, message));
-  }
-
-  private static Response send(AppRequest request, SendMessageRequest message) {
-    TalkMessage sent;
-    try {
-      sent = request.call(ParleyGrpc.getSendMessageMethod(), message);
-    } catch (StatusRuntimeException e) {
-      Optional<String> unreachable =
-          ApiError.detail(e, ErrorInfo.class)
-              .filter(info -> AppErrors.reason(e) == ErrorReason.RECIPIENT_UNREACHABLE)
-              .map(info -> info.getMetadataMap().get("name"));
-      if (unreachable.isPresent()) {
-        throw AddressedText.unreachable("@" + unreachable.get());
-      }
-      if (AppErrors.reason(e) == ErrorReason.NO_RECIPIENTS_LEFT && message.getPeopleCount() > 0) {
-        throw AddressedText.unreachable("@" + message.getPeople(0));
-      }
-      // Apps show no text with a 404, but the user must learn which person or picture is missing.
-      boolean isMissing = AppErrors.hasCode(e, Status.Code.NOT_FOUND) && !request.isFromNobody(e);
-      throw isMissing ? AppErrors.impossible(e.getStatus().getDescription()) : e;
-    }
-    return status(request, sent).response();
   }
 
   /**

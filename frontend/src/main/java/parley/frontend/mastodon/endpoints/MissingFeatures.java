@@ -114,7 +114,7 @@ final class MissingFeatures {
       routes.add(
           "GET " + path,
           request -> {
-            request.accountInPath();
+            request.read().accountInPath();
             return empty;
           });
     }
@@ -139,7 +139,7 @@ final class MissingFeatures {
   private static Response notificationPolicy(AppRequest request) {
     JsonObject policy = new JsonObject();
     for (String field : POLICY_FIELDS) {
-      if (!List.of("", ACCEPT).contains(request.value(field))) {
+      if (!List.of("", ACCEPT).contains(request.form().value(field))) {
         throw AppErrors.impossible(
             Text.of("Notifications can't be filtered here. You can mute or block people."));
       }
@@ -156,9 +156,9 @@ final class MissingFeatures {
    * request that asks for nothing else: apps hide errors, so the rest would be lost unnoticed.
    */
   static void refuseSettings(AppRequest request) {
-    refuse(ALWAYS_OFF, request::flag);
-    refuse(ALWAYS_ON, setting -> !request.flag(setting, true));
-    refuse(ALWAYS_EMPTY, request::has);
+    refuse(ALWAYS_OFF, request.form()::flag);
+    refuse(ALWAYS_ON, setting -> !request.form().flag(setting, true));
+    refuse(ALWAYS_EMPTY, request.form()::has);
   }
 
   private static void refuse(Map<String, Text> settings, Predicate<String> isWanted) {

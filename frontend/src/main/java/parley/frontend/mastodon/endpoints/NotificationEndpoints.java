@@ -86,11 +86,11 @@ final class NotificationEndpoints {
    * Returns the kinds that the app wants. Mastodon has more, and some of its names stand for two.
    */
   static List<Notification.Kind> kinds(AppRequest request) {
-    if (!request.value("account_id").isEmpty()) {
+    if (!request.form().value("account_id").isEmpty()) {
       throw AppErrors.impossible("notifications cannot be listed for one account_id");
     }
-    List<String> wanted = request.all("types");
-    List<String> unwanted = request.all("exclude_types");
+    List<String> wanted = request.form().all("types");
+    List<String> unwanted = request.form().all("exclude_types");
     return NotificationLookup.KINDS.stream()
         .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationEntities.type(kind)))
         .filter(kind -> !unwanted.contains(NotificationEntities.type(kind)))

@@ -10,6 +10,7 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.NotificationEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.request.PageLinks;
@@ -61,7 +62,7 @@ final class NotificationGroups {
   }
 
   private static ListNotificationsRequest.Builder question(AppRequest request) {
-    List<String> types = request.all("grouped_types");
+    List<String> types = request.form().all("grouped_types");
     return NotificationLookup.question(request, NotificationEndpoints.kinds(request))
         .addAllGroupedKinds(
             GROUPABLE.stream()
@@ -91,7 +92,8 @@ final class NotificationGroups {
     List<String> names = Lists.transform(page.items(), Notification::getUser);
     return links.answer(
         Lists.transform(page.items(), Notification::getIndex),
-        accountsOf(request.await(() -> request.namingAsync(names.stream(), page.users())), names),
+        accountsOf(
+            request.await(() -> request.read().namingAsync(names.stream(), page.users())), names),
         !page.next().isEmpty());
   }
 
@@ -132,7 +134,6 @@ final class NotificationGroups {
 
   /** Returns the id of the notification whose group is in the path. */
   private static long id(AppRequest request) {
-    return AppRequest.id(
-        request.http().part("id").replaceFirst("^" + NotificationEntities.GROUP, ""));
+    return Form.id(request.http().part("id").replaceFirst("^" + NotificationEntities.GROUP, ""));
   }
 }

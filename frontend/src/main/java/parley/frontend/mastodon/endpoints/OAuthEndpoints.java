@@ -18,6 +18,7 @@ import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.oauth.App;
 import parley.frontend.oauth.AppAuthorization;
 import parley.frontend.oauth.AuthorizationCode;
@@ -65,21 +66,21 @@ final class OAuthEndpoints {
   /** Registers an app. */
   Response register(AppRequest request) {
     List<String> redirects =
-        request.all("redirect_uris").stream()
+        request.form().all("redirect_uris").stream()
             .flatMap(uris -> Arrays.stream(uris.strip().split("\\s+")))
             .toList();
-    App.Registration registration = App.register(request.value("client_name"), redirects);
+    App.Registration registration = App.register(request.form().value("client_name"), redirects);
     return Response.json(
         Json.object(
             "id", "1",
             "name", registration.app().name(),
-            "website", request.has("website") ? request.value("website") : null,
+            "website", request.form().has("website") ? request.form().value("website") : null,
             "scopes", List.of(scope(request).split(" ")),
             "redirect_uri", String.join("\n", redirects),
             "redirect_uris", redirects,
             "client_id", registration.app().id(),
             "client_secret", registration.secret(),
-            "vapid_key", request.community().getPushKey()));
+            "vapid_key", request.read().community().getPushKey()));
   }
 
   /** Describes these calls, as RFC 8414 says. Some apps use {@code code_challenge} only then. */
@@ -112,7 +113,8 @@ final class OAuthEndpoints {
   }
 
   private static String scope(AppRequest request) {
-    return Scopes.normalize(request.value("scope") + " " + String.join(" ", request.all("scopes")));
+    return Scopes.normalize(
+        request.form().value("scope") + " " + String.join(" ", request.form().all("scopes")));
   }
 
   /** Shows the page where users sign in. */
@@ -121,7 +123,7 @@ final class OAuthEndpoints {
         request,
         community ->
             new SignInPage(community, request.language())
-                .form(AppAuthorization.of(request.http()), request.value("username"), ""));
+                .form(AppAuthorization.of(request.http()), request.form().value("username"), ""));
   }
 
   /** Handles the filled-in page. */
@@ -134,9 +136,9 @@ final class OAuthEndpoints {
     SignInPage page = new SignInPage(community, request.language());
     SignInRequest credentials =
         credentials(request, app.appName()).toBuilder()
-            .setTicket(request.value(SecondStep.TICKET))
-            .setCode(request.value("code"))
-            .setPasskey(request.value("passkey"))
+            .setTicket(request.form().value(SecondStep.TICKET))
+            .setCode(request.form().value("code"))
+            .setPasskey(request.form().value("passkey"))
             .build();
     String token;
     try {
@@ -144,7 +146,7 @@ final class OAuthEndpoints {
     } catch (StatusRuntimeException e) {
       return SecondStep.after(e, request.http())
           .map(step -> page.form(app, step, SecondStep.problem(e, page)))
-          .orElseGet(() -> page.form(app, request.value("username"), page.reason(e)))
+          .orElseGet(() -> page.form(app, request.form().value("username"), page.reason(e)))
           .withStatus(403);
     }
     return app.handOver(page, token, clusterMs.getAsLong());
@@ -152,7 +154,7 @@ final class OAuthEndpoints {
 
   /** Shows errors as a page, because people read them. */
   private static Response showingErrors(AppRequest request, Function<Community, Response> answer) {
-    Community community = request.community();
+    Community community = request.read().community();
     try {
       return answer.apply(community);
     } catch (StatusRuntimeException e) {
@@ -166,9 +168,9 @@ final class OAuthEndpoints {
 
     static Client of(AppRequest request) {
       String header = request.http().header("authorization").orElse("");
-      if (!request.value("client_id").isEmpty()
+      if (!request.form().value("client_id").isEmpty()
           || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-        return new Client(request.value("client_id"), request.value("client_secret"));
+        return new Client(request.form().value("client_id"), request.form().value("client_secret"));
       }
       try {
         byte[] pair = Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
@@ -188,7 +190,7 @@ final class OAuthEndpoints {
 
   /** Gives a user's token for a password or a code, or a token without a user. */
   Response token(AppRequest request) {
-    return switch (request.value("grant_type")) {
+    return switch (request.form().value("grant_type")) {
       case "password" -> passwordGrant(request);
       case "authorization_code" -> redeem(request);
       case "client_credentials" -> introduce(request);
@@ -251,12 +253,12 @@ final class OAuthEndpoints {
             "redirect_uris",
             redirects,
             "vapid_key",
-            request.community().getPushKey()));
+            request.read().community().getPushKey()));
   }
 
   private Response redeem(AppRequest request) {
     Optional<AuthorizationCode> opened =
-        AuthorizationCode.open(request.value("code"), Client.of(request).secret);
+        AuthorizationCode.open(request.form().value("code"), Client.of(request).secret);
     if (opened.isEmpty()) {
       return refuse("invalid_grant", "this code is not for who has this client_secret");
     }
@@ -264,10 +266,10 @@ final class OAuthEndpoints {
     if (code.untilMs() < clusterMs.getAsLong()) {
       return refuse("invalid_grant", "this code is too old; sign in again");
     }
-    if (!code.redirect().equals(request.value("redirect_uri"))) {
+    if (!code.redirect().equals(request.form().value("redirect_uri"))) {
       return refuse("invalid_grant", "this code was given out for another redirect_uri");
     }
-    if (!code.accepts(request.value("code_verifier"))) {
+    if (!code.accepts(request.form().value("code_verifier"))) {
       return refuse("invalid_grant", "the code_verifier does not fit this code");
     }
     return token(code.token(), Scopes.granted(code.scope()));
@@ -341,21 +343,21 @@ final class OAuthEndpoints {
 
   private static SignInRequest credentials(AppRequest request, String device) {
     return SignInRequest.newBuilder()
-        .setName(UserHandle.name(request.value("username")))
-        .setPassword(request.value("password"))
+        .setName(UserHandle.name(request.form().value("username")))
+        .setPassword(request.form().value("password"))
         .setDevice(device)
         .build();
   }
 
   /** Returns whether a user has no password. Does not look where names are secret. */
   private static boolean lacksPassword(AppRequest request, String name) {
-    return !AppRequest.isClosed(request.community())
-        && !request.findUser(name).stream().allMatch(User::getHasPassword);
+    return !Lookups.isClosed(request.read().community())
+        && !request.read().findUser(name).stream().allMatch(User::getHasPassword);
   }
 
   /** Ends a token. Succeeds if the token is not valid, but not if it may still work (RFC 7009). */
   Response revoke(AppRequest request) {
-    AppRequest ending = request.with(request.value("token"));
+    AppRequest ending = request.with(request.form().value("token"));
     try {
       ending.call(
           ParleyGrpc.getSignOutMethod(),

@@ -70,12 +70,14 @@ record PageAddress(String host, String name, long index) {
   /** Returns whether the address belongs to a host of this cluster. */
   private boolean isHere(AppRequest request) {
     return isOn(request.http().origin())
-        || request.cluster().getHostsList().stream().map(Host::getWebAddress).anyMatch(this::isOn);
+        || request.read().cluster().getHostsList().stream()
+            .map(Host::getWebAddress)
+            .anyMatch(this::isOn);
   }
 
   /** Finds the user or group at this address; none if it leads to a post, or elsewhere. */
   List<User> users(AppRequest request) {
-    return index == 0 && isHere(request) ? request.findAccount(name) : List.of();
+    return index == 0 && isHere(request) ? request.read().findAccount(name) : List.of();
   }
 
   /** Finds the post at this address; none if it leads to a user, or elsewhere. */
@@ -83,7 +85,7 @@ record PageAddress(String host, String name, long index) {
     if (index == 0 || !isHere(request)) {
       return List.of();
     }
-    return request.findPosts(List.of(index)).stream()
+    return request.read().findPost(index).stream()
         .filter(post -> name.isEmpty() || Entities.bringer(post).equalsIgnoreCase(name))
         .toList();
   }

@@ -47,19 +47,19 @@ final class PeopleSearch {
   PeopleSearch(PageLinks pageLinks) {
     this.pageLinks = pageLinks;
     request = pageLinks.request();
-    name = UserHandle.name(request.value("q"));
+    name = UserHandle.name(request.form().value("q"));
   }
 
   List<JsonText> results() {
     if (name.isEmpty()) {
       return List.of();
     }
-    Optional<PageAddress> handle = PageAddress.ofHandle(request.value("q"));
-    if (handle.isPresent() && !request.flag("following")) {
+    Optional<PageAddress> handle = PageAddress.ofHandle(request.form().value("q"));
+    if (handle.isPresent() && !request.form().flag("following")) {
       return AccountEndpoints.accounts(request, handle.get().users(request));
     }
     AccountEntities accounts = request.entities().accounts();
-    return pageLinks.results(request.flag("following") ? followed() : similar()).stream()
+    return pageLinks.results(request.form().flag("following") ? followed() : similar()).stream()
         .map(
             found ->
                 groupsById.containsKey(found.getId())
@@ -84,7 +84,8 @@ final class PeopleSearch {
    */
   private ForwardPage.Source<User> similar() {
     int count =
-        pageLinks.limit() + (int) Math.min(request.number("offset", 0), PageLinks.RESULTS_MAX);
+        pageLinks.limit()
+            + (int) Math.min(request.form().number("offset", 0), PageLinks.RESULTS_MAX);
     int groupCount = 1 + STAFF_MAX + count;
     ListUsersRequest users =
         ListUsersRequest.newBuilder().setQuery(name).setWithLastPosts(true).build();
@@ -128,6 +129,7 @@ final class PeopleSearch {
     CompletableFuture<List<User>> exact =
         request.mayBeName(name)
             ? request
+                .read()
                 .usersAsync(BatchGetUsersRequest.newBuilder().addNames(name))
                 .toCompletableFuture()
             : CompletableFuture.completedFuture(List.of());

@@ -11,6 +11,7 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.web.Response;
 import parley.log.More;
 import parley.proto.v1.GetPreferencesRequest;
@@ -31,7 +32,7 @@ final class PreferenceEndpoints {
 
   /** In an open community, a program without a token gets the defaults of a new user. */
   static Response get(AppRequest request) {
-    boolean isAnonymous = request.user().isEmpty() && !AppRequest.isClosed(request.community());
+    boolean isAnonymous = request.user().isEmpty() && !Lookups.isClosed(request.read().community());
     Preferences own = isAnonymous ? Preferences.getDefaultInstance() : read(request);
     return Response.json(
         Json.object(
@@ -57,12 +58,12 @@ final class PreferenceEndpoints {
 
   /** Returns whether the app has sent a default visibility that Parley supports. */
   static boolean hasVisibility(AppRequest request) {
-    return VISIBILITIES.contains(request.value(PRIVACY));
+    return VISIBILITIES.contains(request.form().value(PRIVACY));
   }
 
   /** Refuses any other default visibility. */
   static void refuseUnknownVisibility(AppRequest request) {
-    if (request.has(PRIVACY) && !hasVisibility(request)) {
+    if (request.form().has(PRIVACY) && !hasVisibility(request)) {
       throw AppErrors.impossible(
           Text.of("Choose public, unlisted or followers only as the default for your posts."));
     }
@@ -83,12 +84,12 @@ final class PreferenceEndpoints {
   }
 
   private static int narrowing(AppRequest request, Preferences old) {
-    return VISIBILITIES.indexOf(request.value(PRIVACY))
+    return VISIBILITIES.indexOf(request.form().value(PRIVACY))
         - VISIBILITIES.indexOf(AccountEntities.defaultVisibility(old));
   }
 
   private static void saveVisibility(AppRequest request) {
-    String visibility = request.value(PRIVACY);
+    String visibility = request.form().value(PRIVACY);
     save(
         request,
         UpdatePreferencesRequest.newBuilder()
@@ -102,6 +103,7 @@ final class PreferenceEndpoints {
    */
   static void updateLanguage(AppRequest request, Preferences old) {
     request
+        .form()
         .field(LANGUAGE)
         .map(code -> code.strip().replace('_', '-'))
         .filter(code -> code.isEmpty() || More.isLanguage(code))
@@ -111,7 +113,7 @@ final class PreferenceEndpoints {
 
   /** Stores the default quote policy if the app has sent another one. */
   static void updateQuotePolicy(AppRequest request, Preferences old) {
-    QuoteEndpoints.policy(request, QUOTE_POLICY)
+    QuoteEndpoints.policy(request.form(), QUOTE_POLICY)
         .filter(policy -> policy != old.getQuotePolicy())
         .ifPresent(
             policy -> save(request, UpdatePreferencesRequest.newBuilder().setQuotePolicy(policy)));

@@ -39,16 +39,16 @@ final class PushEndpoints {
 
   static Response create(AppRequest request) {
     SetPushRequest.Builder push = wishes(request);
-    String endpoint = request.value("subscription[endpoint]");
+    String endpoint = request.form().value("subscription[endpoint]");
     if (endpoint.isEmpty()) {
       throw AppErrors.impossible("name the address of the push service in subscription[endpoint]");
     }
     return set(
         request,
         push.setEndpoint(endpoint)
-            .setP256Dh(request.value("subscription[keys][p256dh]"))
-            .setAuth(request.value("subscription[keys][auth]"))
-            .setStandard(request.flag("subscription[standard]"))
+            .setP256Dh(request.form().value("subscription[keys][p256dh]"))
+            .setAuth(request.form().value("subscription[keys][auth]"))
+            .setStandard(request.form().flag("subscription[standard]"))
             .setOrigin(request.http().origin())
             .setWithToken(true));
   }
@@ -62,13 +62,12 @@ final class PushEndpoints {
    * Reads what should ring. Mastodon's documentation has the policy in two places, and so do apps.
    */
   private static SetPushRequest.Builder wishes(AppRequest request) {
-    SetPushRequest.Builder push =
-        SetPushRequest.newBuilder()
-            .setUser(request.self())
-            .setPolicy(request.value(request.has("data[policy]") ? "data[policy]" : "policy"));
+    SetPushRequest.Builder push = SetPushRequest.newBuilder().setUser(request.self());
+    push.setPolicy(
+        request.form().value(request.form().has("data[policy]") ? "data[policy]" : "policy"));
     for (String field : request.http().values().keySet()) {
       Matcher alert = ALERT.matcher(field);
-      if (alert.matches() && request.flag(field)) {
+      if (alert.matches() && request.form().flag(field)) {
         push.addAlerts(alert.group("name"));
       }
     }

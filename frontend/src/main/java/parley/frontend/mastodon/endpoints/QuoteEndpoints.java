@@ -6,6 +6,7 @@ import java.util.function.LongFunction;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
@@ -49,14 +50,14 @@ final class QuoteEndpoints {
         ForwardPage.find(StatusEndpoints.listOf(request, quotes), pageLinks.limit(), "");
     return pageLinks.answer(
         page.items().stream().map(Post::getIndex).toList(),
-        request.statuses(page.items(), page.users()),
+        request.read().statuses(page.items(), page.users()),
         !page.next().isEmpty());
   }
 
   /** Answers with the quoting status. */
   static Response revoke(AppRequest request) {
     String self = request.self();
-    Post quoting = request.post(AppRequest.id(request.http().part("index")));
+    Post quoting = request.read().post(Form.id(request.http().part("index")));
     if (quoting.getQuoteOf() != request.id()
         && quoting.getQuote().getState() != Quote.State.DETACHED) {
       throw AppErrors.notFound(
@@ -72,33 +73,30 @@ final class QuoteEndpoints {
   /** Changes who may quote a status. Nobody can quote a message, whatever the app asks for. */
   static Response setPolicy(AppRequest request) {
     request.self();
-    if (policy(request, POLICY).isEmpty()) {
-      throw unknownPolicy(POLICY);
-    }
+    Post.Policy policy = policy(request.form(), POLICY).orElseThrow(() -> unknownPolicy(POLICY));
     return MessageEndpoints.orMessage(
         request,
         request.id(),
-        () -> StatusEndpoints.answer(request, applyPolicy(request, request.post(request.id()))),
+        () ->
+            StatusEndpoints.answer(
+                request, applyPolicy(request, request.read().post(request.id()), policy)),
         message -> StatusEndpoints.one(request));
   }
 
-  /**
-   * Stores the request's policy. Apps also send an unchanged one, even before all hosts know
-   * policies.
-   */
-  static Post applyPolicy(AppRequest request, Post old) {
+  /** Stores a policy. Apps also send an unchanged one, even before all hosts know policies. */
+  static Post applyPolicy(AppRequest request, Post old, Post.Policy policy) {
     UpdatePostPolicyRequest.Builder change =
         UpdatePostPolicyRequest.newBuilder().setAuthor(request.self()).setIndex(old.getIndex());
-    policy(request, POLICY)
-        .filter(policy -> policy != old.getQuotePolicy())
-        .ifPresent(change::setQuotePolicy);
+    if (policy != old.getQuotePolicy()) {
+      change.setQuotePolicy(policy);
+    }
     // Without a change, the call still checks the token and the author.
     return request.call(ParleyGrpc.getUpdatePostPolicyMethod(), change.build());
   }
 
   /** Reads a policy; empty if the field is missing or empty. */
-  static Optional<Post.Policy> policy(AppRequest request, String field) {
-    String name = request.value(field);
+  static Optional<Post.Policy> policy(Form form, String field) {
+    String name = form.value(field);
     if (!name.isEmpty() && !QuoteEntities.POLICIES.containsValue(name)) {
       throw unknownPolicy(field);
     }

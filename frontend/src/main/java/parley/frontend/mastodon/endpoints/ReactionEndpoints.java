@@ -1,11 +1,11 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonArray;
-import java.util.List;
 import java.util.function.LongFunction;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.mastodon.request.Lookups;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.AddReactionRequest;
@@ -29,7 +29,7 @@ final class ReactionEndpoints {
   /** Answers with the post, or with the new boost. */
   static Response add(AppRequest request, Reaction reaction) {
     if (reaction == Reaction.BOOST) {
-      StatusAudience.checkBoost(request);
+      StatusAudience.of(request.form()).checkBoost(request);
     }
     AddReactionRequest wanted =
         AddReactionRequest.newBuilder()
@@ -44,7 +44,7 @@ final class ReactionEndpoints {
             Text.of("Messages can't be liked, boosted or bookmarked."));
     boolean hasBoost = reaction == Reaction.BOOST && added.getIndex() > 0;
     return StatusEndpoints.answer(
-        request, request.post(hasBoost ? added.getIndex() : request.id()));
+        request, request.read().post(hasBoost ? added.getIndex() : request.id()));
   }
 
   /** Answers with the post, even if the app names the boost that this ends. */
@@ -57,16 +57,12 @@ final class ReactionEndpoints {
   }
 
   private static Response removeFromPost(AppRequest request, Reaction reaction) {
-    long index =
-        request.findPosts(List.of(request.id())).stream()
-            .map(Post::getIndex)
-            .findFirst()
-            .orElse(request.id());
+    Lookups read = request.read();
+    long index = read.findPost(request.id()).map(Post::getIndex).orElse(request.id());
     boolean changed = remove(request, reaction, index);
     Post post =
-        request.findPosts(List.of(index)).stream()
-            .findFirst()
-            .orElseGet(() -> changed ? placeholder(request, index) : request.post(index));
+        read.findPost(index)
+            .orElseGet(() -> changed ? placeholder(request, index) : read.post(index));
     return StatusEndpoints.answer(request, post);
   }
 
@@ -107,7 +103,8 @@ final class ReactionEndpoints {
             ListReactedPostsResponse::getPostsList,
             ListReactedPostsResponse::getUsersList);
     ForwardPage<Post> page = ForwardPage.read(pageLinks, Post::getIndex, reacted);
-    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items(), page.users()));
+    return pageLinks.answer(
+        page, Post::getIndex, request.read().statuses(page.items(), page.users()));
   }
 
   /** Lists the users who have reacted to a post. A message has none. */

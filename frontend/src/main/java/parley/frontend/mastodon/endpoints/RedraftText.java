@@ -1,19 +1,13 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.common.base.Splitter;
-import io.grpc.StatusRuntimeException;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import parley.frontend.error.AppErrors;
-import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AddressPrefix;
-import parley.frontend.web.Response;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Document;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.NewDocument;
 import parley.proto.v1.Post;
 
@@ -58,11 +52,12 @@ final class RedraftText {
   }
 
   /**
-   * Starts a post with the text and the parts in its lines. They count anywhere in the text,
-   * because the author may have written below them.
+   * Gives a post the text and the parts in its lines. They count anywhere in the text, because the
+   * author may have written below them.
    */
-  static CreatePostRequest.Builder parse(String written) {
-    CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
+  static CreatePostRequest.Builder parse(String written, CreatePostRequest.Builder post) {
+    // An app may send its default with a redraft, so its parameter can only narrow a line's limit.
+    boolean forbidsQuotes = post.getQuotePolicy() == Post.Policy.NOBODY;
     StringJoiner text = new StringJoiner("\n");
     for (String line : Splitter.on('\n').split(written)) {
       Matcher part = PART.matcher(line);
@@ -71,7 +66,7 @@ final class RedraftText {
       } else if (part.group("replies") != null) {
         post.setReplyPolicy(policy(part.group("replies")));
       } else if (part.group("quotes") != null) {
-        post.setQuotePolicy(policy(part.group("quotes")));
+        post.setQuotePolicy(forbidsQuotes ? Post.Policy.NOBODY : policy(part.group("quotes")));
       } else if (part.group("id") == null) {
         post.setAnnounce(true);
       } else {
@@ -82,20 +77,5 @@ final class RedraftText {
       }
     }
     return post.setText(text.toString());
-  }
-
-  /** Sends a post. Apps would show the 404 for a missing document as "Record not found". */
-  static Response explainingLostDocuments(Supplier<Response> send) {
-    try {
-      return send.get();
-    } catch (StatusRuntimeException e) {
-      if (AppErrors.reason(e) != ErrorReason.DOCUMENT_NOT_FOUND) {
-        throw e;
-      }
-      throw AppErrors.impossible(
-          Text.of(
-              "A document is no longer available. Delete its line from the text, or attach it again"
-                  + " in the browser."));
-    }
   }
 }

@@ -20,7 +20,6 @@ import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.FollowUserRequest;
@@ -49,15 +48,12 @@ final class RelationshipEndpoints {
   private RelationshipEndpoints() {}
 
   static Response relationships(AppRequest request) {
-    List<User> users =
-        request.users(
-            BatchGetUsersRequest.newBuilder()
-                .setViewer(request.self())
-                .addAllIds(request.ids("id")));
+    List<Long> ids = request.form().ids("id");
+    List<User> users = request.read().users(ids, request.self());
     Map<Long, JsonObject> byId = new HashMap<>();
     entities(request, users).forEach(each -> byId.put(each.get("id").getAsLong(), each));
     return Response.json(
-        Json.array(request.groups().fillIn(request.ids("id"), byId, AccountEntities::membership)));
+        Json.array(request.groups().fillIn(ids, byId, AccountEntities::membership)));
   }
 
   private static List<JsonObject> entities(AppRequest request, List<User> users) {
@@ -86,11 +82,11 @@ final class RelationshipEndpoints {
 
   static Response note(AppRequest request) {
     return update(
-        request, UpdateRelationshipRequest.newBuilder().setNote(request.value("comment")));
+        request, UpdateRelationshipRequest.newBuilder().setNote(request.form().value("comment")));
   }
 
   private static Response update(AppRequest request, UpdateRelationshipRequest.Builder change) {
-    User other = request.accountInPath(request.self());
+    User other = request.read().accountInPath(request.self());
     change.setUser(request.self()).setOther(other.getName());
     return Response.json(
         AccountEntities.relationship(
@@ -99,12 +95,12 @@ final class RelationshipEndpoints {
 
   /** Answers with the relation between the app's user and another one. */
   static Response relationship(AppRequest request) {
-    return Response.json(entity(request, request.accountInPath(request.self())));
+    return Response.json(entity(request, request.read().accountInPath(request.self())));
   }
 
   /** Follows, or asks to. Apps repeat this request to change the settings of a follow. */
   static Response follow(AppRequest request) {
-    boolean wasFollowing = request.accountInPath(request.self()).getFollowedByViewer();
+    boolean wasFollowing = request.read().accountInPath(request.self()).getFollowedByViewer();
     User other =
         apply(
             request,
@@ -118,12 +114,12 @@ final class RelationshipEndpoints {
     Relationship old = ownSettings(request, List.of(other)).get(0);
     // Apps send both settings with a plain follow, which must work before all hosts know them.
     UpdateRelationshipRequest.Builder change = UpdateRelationshipRequest.newBuilder();
-    boolean notify = request.flag("notify", old.getNotify());
+    boolean notify = request.form().flag("notify", old.getNotify());
     // An alert needs a follow. The answer tells the app that a pending request has none.
     if (notify != old.getNotify() && !other.getRequestedByViewer()) {
       change.setNotify(notify);
     }
-    boolean hidesBoosts = !request.flag("reblogs", !old.getHideBoosts());
+    boolean hidesBoosts = !request.form().flag("reblogs", !old.getHideBoosts());
     if (hidesBoosts != old.getHideBoosts()) {
       change.setHideBoosts(hidesBoosts);
     }
@@ -169,12 +165,12 @@ final class RelationshipEndpoints {
 
   static Response mute(AppRequest request) {
     return orDuringUpgrade(
-        () -> setMute(request, !request.flag("notifications", true)),
+        () -> setMute(request, !request.form().flag("notifications", true)),
         () -> setMute(request, false));
   }
 
   private static Response setMute(AppRequest request, boolean keepsNotifications) {
-    long seconds = request.number("duration", 0);
+    long seconds = request.form().number("duration", 0);
     return change(
         request,
         ParleyGrpc.getMuteUserMethod(),
@@ -221,12 +217,12 @@ final class RelationshipEndpoints {
   private static <Q> User apply(
       AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
     String self = request.self();
-    User other = request.accountInPath();
+    User other = request.read().accountInPath();
     if (other.getName().equals(self)) {
       throw AppErrors.impossible(Text.of("This is your own account."));
     }
     request.call(method, change.apply(self, other.getName()));
-    return request.accountOrPlaceholder(request.id(), self);
+    return request.read().accountOrPlaceholder(request.id(), self);
   }
 
   static Response followees(AppRequest request) {
@@ -257,7 +253,7 @@ final class RelationshipEndpoints {
     } catch (StatusRuntimeException e) {
       if (AppErrors.hasCode(e, Status.Code.INVALID_ARGUMENT)) {
         // The page token may be that of a group's members. Then no user has this id.
-        request.accountInPath();
+        request.read().accountInPath();
       }
       throw e;
     }

@@ -8,6 +8,7 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.NotificationEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.log.ReportText;
@@ -27,11 +28,11 @@ final class ReportEndpoints {
 
   static Response create(AppRequest request) {
     AddReportRequest.Builder report = AddReportRequest.newBuilder().setUser(request.self());
-    if (request.value("account_id").isEmpty()) {
+    if (request.form().value("account_id").isEmpty()) {
       throw AppErrors.impossible("name the reported account in account_id");
     }
-    request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
-    long about = AppRequest.id(request.value("account_id"));
+    request.form().all("status_ids").stream().map(Form::id).distinct().forEach(report::addPosts);
+    long about = Form.id(request.form().value("account_id"));
     List<String> rules = rules(request);
     report.setAboutId(about).setText(text(request, rules));
     Report added = request.call(ParleyGrpc.getAddReportMethod(), report.build());
@@ -39,23 +40,24 @@ final class ReportEndpoints {
         request,
         rules,
         NotificationEntities.report(
-            request.entities(), added, request.accountOrPlaceholder(about, "")));
+            request.entities(), added, request.read().accountOrPlaceholder(about, "")));
   }
 
   /** Returns the rules that the app names. Apps cache them, so it skips those that are gone. */
   private static List<String> rules(AppRequest request) {
-    Set<String> present = InstanceEndpoints.rulesById(request.community()).keySet();
-    return request.all("rule_ids").stream().distinct().filter(present::contains).toList();
+    Set<String> present = InstanceEndpoints.rulesById(request.read().community()).keySet();
+    return request.form().all("rule_ids").stream().distinct().filter(present::contains).toList();
   }
 
   /** Returns the category. As in Mastodon, rules make each report a violation. */
   private static String category(AppRequest request) {
-    String category = request.all("rule_ids").isEmpty() ? request.value("category") : "violation";
+    String category =
+        request.form().all("rule_ids").isEmpty() ? request.form().value("category") : "violation";
     return CATEGORIES.containsKey(category) ? category : "other";
   }
 
   private static String text(AppRequest request, List<String> rules) {
-    String comment = request.value("comment");
+    String comment = request.form().value("comment");
     String text =
         rules.isEmpty()
             ? (CATEGORIES.getOrDefault(category(request), "") + "\n" + comment).strip()
@@ -71,7 +73,7 @@ final class ReportEndpoints {
   /** Answers with the report in the parts in which the app has sent it. */
   private static Response answer(AppRequest request, List<String> rules, JsonObject report) {
     report.addProperty("category", category(request));
-    report.addProperty("comment", request.value("comment"));
+    report.addProperty("comment", request.form().value("comment"));
     report.add("rule_ids", rules.isEmpty() ? null : Json.array(rules));
     return Response.json(report);
   }

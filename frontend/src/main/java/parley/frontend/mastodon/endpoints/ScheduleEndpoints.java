@@ -9,16 +9,16 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.stream.Stream;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.AppErrors;
-import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.proto.v1.CancelScheduledPostRequest;
@@ -27,37 +27,14 @@ import parley.proto.v1.MoveScheduledPostRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
-import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.ScheduledPost;
 
-/** Creates, lists, moves and cancels scheduled statuses. */
+/** Lists, moves and cancels scheduled statuses. */
 final class ScheduleEndpoints {
-  private static final String TIME = "scheduled_at";
+  static final String TIME = "scheduled_at";
   private static final int PAGE_MAX = 40;
 
   private ScheduleEndpoints() {}
-
-  /** Schedules a new status if it has a time, and otherwise posts it now. */
-  static Response scheduleOrPost(
-      AppRequest request, SchedulePostRequest.Builder draft, Supplier<Post> post) {
-    return RedraftText.explainingLostDocuments(
-        () ->
-            request.has(TIME)
-                ? Response.json(
-                    entity(
-                        request,
-                        request.call(
-                            ParleyGrpc.getSchedulePostMethod(),
-                            draft.setPublishTime(time(request)).build())))
-                : StatusEndpoints.answer(request, post.get()));
-  }
-
-  /** Refuses a time for a direct message or an edit, which would take effect at once. */
-  static void refuseTime(AppRequest request) {
-    if (request.has(TIME)) {
-      throw AppErrors.impossible(Text.of("Direct messages and edits can't be scheduled."));
-    }
-  }
 
   static Response list(AppRequest request) {
     List<ScheduledPost> newestFirst =
@@ -79,14 +56,14 @@ final class ScheduleEndpoints {
   }
 
   static Response move(AppRequest request) {
-    if (!request.has(TIME)) {
+    var move = MoveScheduledPostRequest.newBuilder().setUser(request.self()).setId(request.id());
+    all(request)
+        .filter(one -> one.getId() == move.getId())
+        .forEach(one -> StatusAudience.of(request.form()).checkUnchanged(request, one.getPost()));
+    time(request.form()).ifPresent(move::setPublishTime);
+    if (!move.hasPublishTime()) {
       return one(request);
     }
-    var move =
-        MoveScheduledPostRequest.newBuilder()
-            .setUser(request.self())
-            .setId(request.id())
-            .setPublishTime(time(request));
     return Response.json(
         entity(request, request.call(ParleyGrpc.getMoveScheduledPostMethod(), move.build())));
   }
@@ -103,7 +80,7 @@ final class ScheduleEndpoints {
     return Response.json(Json.object());
   }
 
-  static Stream<ScheduledPost> all(AppRequest request) {
+  private static Stream<ScheduledPost> all(AppRequest request) {
     var own = ListScheduledPostsRequest.newBuilder().setUser(request.self()).build();
     return request
         .call(ParleyGrpc.getListScheduledPostsMethod(), own)
@@ -111,9 +88,13 @@ final class ScheduleEndpoints {
         .stream();
   }
 
+  /** Reads when to publish a status; empty for now. */
+  static Optional<Timestamp> time(Form form) {
+    return form.has(TIME) ? Optional.of(time(form.value(TIME))) : Optional.empty();
+  }
+
   /** Reads a time of ISO 8601. One without an offset is UTC. */
-  private static Timestamp time(AppRequest request) {
-    String text = request.value(TIME);
+  private static Timestamp time(String text) {
     try {
       Instant time =
           DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneOffset.UTC).parse(text, Instant::from);
@@ -128,7 +109,7 @@ final class ScheduleEndpoints {
     }
   }
 
-  private static JsonObject entity(AppRequest request, ScheduledPost scheduled) {
+  static JsonObject entity(AppRequest request, ScheduledPost scheduled) {
     return Json.object(
         "id",
         Json.id(scheduled.getId()),

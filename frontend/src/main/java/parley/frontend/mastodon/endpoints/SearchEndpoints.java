@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import parley.frontend.mastodon.entities.AccountEntities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListPostsResponse;
@@ -36,8 +36,9 @@ final class SearchEndpoints {
   static Response all(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     SearchBudget budget = new SearchBudget(request);
-    boolean isLink = request.flag("resolve") && LINK.matcher(request.value("q")).find();
-    Optional<PageAddress> address = PageAddress.of(request.value("q").strip());
+    boolean isLink =
+        request.form().flag("resolve") && LINK.matcher(request.form().value("q")).find();
+    Optional<PageAddress> address = PageAddress.of(request.form().value("q").strip());
     List<JsonText> accounts = List.of();
     if (wants(request, "accounts")) {
       accounts =
@@ -53,7 +54,7 @@ final class SearchEndpoints {
           isLink
               ? address.map(at -> at.posts(request)).orElse(List.of())
               : posts(pageLinks, budget, authors);
-      statuses = request.statuses(posts, authors);
+      statuses = request.read().statuses(posts, authors);
     }
     boolean lacksPosts = budget.hasTimedOut();
     List<JsonText> tags =
@@ -76,7 +77,7 @@ final class SearchEndpoints {
   }
 
   private static boolean wants(AppRequest request, String type) {
-    return List.of("", type).contains(request.value("type"));
+    return List.of("", type).contains(request.form().value("type"));
   }
 
   static Response accounts(AppRequest request) {
@@ -90,18 +91,17 @@ final class SearchEndpoints {
     AppRequest request = pageLinks.request();
     SearchPostsRequest.Builder search =
         SearchPostsRequest.newBuilder()
-            .setQuery(request.value("q"))
+            .setQuery(request.form().value("q"))
             .setOperators(true)
             .setRange(pageLinks.range())
             .setViewer(request.viewer());
-    String account = request.value("account_id");
+    String account = request.form().value("account_id");
     if (!account.isEmpty()) {
-      List<User> author =
-          request.users(BatchGetUsersRequest.newBuilder().addIds(AppRequest.id(account)));
+      List<User> author = request.read().users(List.of(Form.id(account)), "");
       if (author.isEmpty()) {
         return request
             .groups()
-            .withId(AppRequest.id(account))
+            .withId(Form.id(account))
             .filter(AccountEntities::isMember)
             .map(group -> postsIn(group, pageLinks, budget))
             .orElse(List.of());
@@ -113,13 +113,13 @@ final class SearchEndpoints {
 
   private static List<Post> postsIn(Group group, PageLinks pageLinks, SearchBudget budget) {
     AppRequest request = pageLinks.request();
-    if (request.value("q").isBlank()) {
+    if (request.form().value("q").isBlank()) {
       return List.of();
     }
     var search =
         ListGroupPostsRequest.newBuilder()
             .setGroup(group.getName())
-            .setQuery(request.value("q"))
+            .setQuery(request.form().value("q"))
             .setRange(pageLinks.range())
             .setViewer(request.viewer());
     return pageLinks.results(

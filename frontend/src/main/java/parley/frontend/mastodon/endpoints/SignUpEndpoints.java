@@ -46,7 +46,7 @@ final class SignUpEndpoints {
   static Response invitation(AppRequest request) {
     String sent = request.http().part("code");
     String code = InvitationCode.find(sent).orElse(sent);
-    Community community = request.community(code);
+    Community community = request.read().community(code);
     if (!community.hasInvitation()) {
       throw AppErrors.unauthenticated(InvitationCode.explainRefusal(code));
     }
@@ -60,24 +60,24 @@ final class SignUpEndpoints {
   /** Creates a user, and answers with a token. Ignores the e-mail address. */
   static Response create(AppRequest request, OAuthEndpoints oauth) {
     App app = request.app().orElseThrow(NO_APP::asRuntimeException);
-    if (!request.flag("agreement")) {
+    if (!request.form().flag("agreement")) {
       return refusal(
           "agreement",
           "ERR_ACCEPTED",
           Text.of("Agree to the rules to sign up.").in(request.language()));
     }
     // Without a password, parley.v1 would create a name that anybody can use.
-    if (request.value("password").isEmpty()) {
+    if (request.form().value("password").isEmpty()) {
       return refusal("password", "ERR_BLANK", Text.of("Choose a password.").in(request.language()));
     }
     try {
       request.call(
           ParleyGrpc.getCreateUserMethod(),
           CreateUserRequest.newBuilder()
-              .setName(request.value("username").strip())
-              .setPassword(request.value("password"))
-              .setJoinReason(request.value("reason"))
-              .setInvitation(request.value("invite_code").strip())
+              .setName(request.form().value("username").strip())
+              .setPassword(request.form().value("password"))
+              .setJoinReason(request.form().value("reason"))
+              .setInvitation(request.form().value("invite_code").strip())
               .build());
       return oauth.welcome(request, app);
     } catch (StatusRuntimeException e) {

@@ -6,7 +6,8 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
-import parley.frontend.mastodon.request.Routes;
+import parley.frontend.mastodon.request.Form;
+import parley.frontend.mastodon.request.Lookups;
 import parley.proto.v1.Post;
 
 /**
@@ -15,9 +16,10 @@ import parley.proto.v1.Post;
  *
  * <p>GoToSocial's {@code interaction_policy} and {@code searchability} are ignored, because they do
  * not change who may read.
+ *
+ * @param visibility empty for the author's default
  */
-final class StatusAudience {
-  private static final String VISIBILITY = "visibility";
+record StatusAudience(String visibility, boolean isLocalOnly) {
   private static final String PUBLIC = "public";
 
   /** Pleroma's visibility for all signed-in users of the server. */
@@ -37,20 +39,20 @@ final class StatusAudience {
           "scheduled_in",
           "preview");
 
-  private StatusAudience() {}
-
   /** Refuses limits that no audience in Parley keeps, not even a group or a conversation. */
-  static void refuseUnknownLimits(AppRequest request) {
-    String visibility = request.value(VISIBILITY);
+  static StatusAudience of(Form form) {
+    String visibility = form.value("visibility");
     if (!FOR_EVERYBODY.contains(visibility) && !FOR_SOME.contains(visibility)) {
-      throw unsupported("%s=%.40s".formatted(VISIBILITY, visibility));
+      throw unsupported("visibility=%.40s".formatted(visibility));
     }
     for (String field : LIMITS) {
       // Apps send 0 or false for no limit.
-      if (request.flag(field)) {
+      if (form.flag(field)) {
         throw unsupported(field);
       }
     }
+    boolean staysHere = form.flag("local_only") || !form.flag("federated", true);
+    return new StatusAudience(visibility, staysHere || visibility.equals(LOCAL));
   }
 
   private static RuntimeException unsupported(String option) {
@@ -61,42 +63,38 @@ final class StatusAudience {
             option));
   }
 
+  boolean isDirect() {
+    return visibility.equals(MessageEntities.DIRECT);
+  }
+
   /** Returns whether a status outside groups and followers-only threads is for followers only. */
-  static boolean isForFollowers(AppRequest request) {
-    return request.has(VISIBILITY)
-        ? request.value(VISIBILITY).equals(Entities.PRIVATE)
-        : PreferenceEndpoints.read(request).getFollowersOnly();
+  boolean isForFollowers(AppRequest request) {
+    return visibility.isEmpty()
+        ? PreferenceEndpoints.read(request).getFollowersOnly()
+        : visibility.equals(Entities.PRIVATE);
   }
 
   /** Refuses a local-only status for everybody if visitors can read without signing in. */
-  static void checkLocalOnly(AppRequest request) {
-    boolean isLocalOnly =
-        request.value(VISIBILITY).equals(LOCAL)
-            || request.flag("local_only")
-            || !request.flag("federated", true);
-    if (isLocalOnly && !AppRequest.isClosed(request.community())) {
+  void checkLocalOnly(AppRequest request) {
+    if (isLocalOnly && !Lookups.isClosed(request.read().community())) {
       throw AppErrors.impossible(
           Text.of("A post can't be local-only here, because visitors read without signing in."));
     }
   }
 
-  static void checkBoost(AppRequest request) {
-    refuseUnknownLimits(request);
-    if (FOR_SOME.contains(request.value(VISIBILITY))) {
+  void checkBoost(AppRequest request) {
+    if (FOR_SOME.contains(visibility)) {
       throw AppErrors.impossible(
           Text.of(
-              "A boost can't be {visibility}. Boost publicly, or not at all.",
-              name(request.value(VISIBILITY))));
+              "A boost can't be {visibility}. Boost publicly, or not at all.", name(visibility)));
     }
     checkLocalOnly(request);
   }
 
   /** Refuses an edit with another audience, because a post keeps its place in all lists. */
-  static void checkUnchanged(AppRequest request, Post old) {
-    refuseUnknownLimits(request);
+  void checkUnchanged(AppRequest request, Post old) {
     String present = Entities.visibility(old);
-    String wanted = request.value(VISIBILITY);
-    if (!List.of("", present).contains(wanted.equals(LOCAL) ? PUBLIC : wanted)) {
+    if (!List.of("", present).contains(visibility.equals(LOCAL) ? PUBLIC : visibility)) {
       throw AppErrors.impossible(
           Text.of(
               "This post is {visibility}, and an edit can't change that. Delete it, and post it"
@@ -106,18 +104,6 @@ final class StatusAudience {
     if (!present.equals(Entities.PRIVATE)) {
       checkLocalOnly(request);
     }
-  }
-
-  /** Does the same before a change of the scheduled status whose id is in the path. */
-  static Routes.Handler keepingScheduled(Routes.Handler change) {
-    return request -> {
-      request.self();
-      long id = request.id();
-      ScheduleEndpoints.all(request)
-          .filter(scheduled -> scheduled.getId() == id)
-          .forEach(scheduled -> checkUnchanged(request, scheduled.getPost()));
-      return change.answer(request);
-    };
   }
 
   private static Text name(String visibility) {

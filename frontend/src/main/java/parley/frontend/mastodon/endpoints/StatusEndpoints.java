@@ -9,12 +9,9 @@ import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.JsonText;
-import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
-import parley.proto.v1.CreateGroupPostRequest;
-import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.MuteThreadRequest;
@@ -22,11 +19,9 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.PinPostRequest;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
-import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.Standing;
-import parley.proto.v1.UpdatePostRequest;
 
-/** Reads, writes, edits and deletes posts. It hands messages on to {@link MessageEndpoints}. */
+/** Reads and deletes posts. It hands messages on to {@link MessageEndpoints}. */
 final class StatusEndpoints {
   private static final int PAGE_MAX = 40;
 
@@ -34,7 +29,7 @@ final class StatusEndpoints {
 
   static Response one(AppRequest request) {
     return MoreReplies.inPath(request)
-        .map(more -> more.status(request, request.post(more.post())))
+        .map(more -> more.status(request, request.read().post(more.post())))
         .orElseGet(() -> inPath(request))
         .response();
   }
@@ -88,14 +83,14 @@ final class StatusEndpoints {
   /** Reads the post or the message whose id is in the path. */
   private static JsonText inPath(AppRequest request) {
     // If there is no post, GetPost says why.
-    return request.findStatuses(List.of(request.id())).stream()
+    return request.read().findStatuses(List.of(request.id())).stream()
         .findFirst()
         .orElseGet(
             () ->
                 MessageEndpoints.orMessage(
                     request,
                     request.id(),
-                    () -> status(request, request.post(request.id())),
+                    () -> status(request, request.read().post(request.id())),
                     found -> MessageEndpoints.status(request, found.message())));
   }
 
@@ -108,18 +103,18 @@ final class StatusEndpoints {
     long id = request.id();
     return (size, token) -> {
       ForwardPage<T> page = list.apply(id).read(size, token);
-      long post = page.items().isEmpty() ? request.post(id).getIndex() : id;
+      long post = page.items().isEmpty() ? request.read().post(id).getIndex() : id;
       return post == id ? page : list.apply(post).read(size, token);
     };
   }
 
   /** Reads some posts by their ids, and leaves out those that do not exist. */
   static Response some(AppRequest request) {
-    List<Long> ids = request.ids("id");
+    List<Long> ids = request.form().ids("id");
     if (ids.size() > PAGE_MAX) {
       throw AppErrors.impossible("ask for %d posts at most".formatted(PAGE_MAX));
     }
-    return JsonText.array(request.findStatuses(ids)).response();
+    return JsonText.array(request.read().findStatuses(ids)).response();
   }
 
   /**
@@ -131,12 +126,12 @@ final class StatusEndpoints {
         (post.getQuoteOf() == 0 || post.hasQuote())
                 && (post.getQuotePolicy() == Post.Policy.EVERYBODY || post.hasViewerMayQuote())
             ? List.of()
-            : request.findStatuses(List.of(post.getIndex()));
+            : request.read().findStatuses(List.of(post.getIndex()));
     return (whole.isEmpty() ? status(request, post) : whole.get(0)).response();
   }
 
   private static JsonText status(AppRequest request, Post post, Object... changes) {
-    Entities entities = request.naming(Entities.names(List.of(post)));
+    Entities entities = request.read().naming(Entities.names(List.of(post)));
     if (!entities.isKnown(post)) {
       throw authorDeleted(post.getAuthor());
     }
@@ -183,121 +178,6 @@ final class StatusEndpoints {
         "emojis", List.of());
   }
 
-  /** Edits a post of the app's user. Other users find no such post of their own. */
-  static Response edit(AppRequest request) {
-    request.self();
-    long index = request.id();
-    Post old =
-        MessageEndpoints.refusingMessage(
-            request,
-            () -> request.post(index),
-            Text.of("Messages can't be edited. You can delete yours, and write it anew."));
-    StatusAudience.checkUnchanged(request, old);
-    String text = GroupAddress.within(request, old).text();
-    UpdatePostRequest edit = Draft.edit(request, text, old).setIndex(index).build();
-    // The policy comes first, so that it protects the new text, and streams report it with the
-    // edit.
-    if (request.has(QuoteEndpoints.POLICY)) {
-      QuoteEndpoints.applyPolicy(request, old);
-    }
-    request.call(ParleyGrpc.getUpdatePostMethod(), edit);
-    // Only a post that is read has its numbers, and the user's own reactions.
-    return answer(request, request.post(index));
-  }
-
-  /**
-   * Writes a post or a message. An answer can only become a post after the answered post was read.
-   * So no failure makes an answer to a message public.
-   */
-  static Response create(AppRequest request) {
-    request.self();
-    StatusAudience.refuseUnknownLimits(request);
-    String answered = request.value("in_reply_to_id");
-    if (answered.isEmpty()) {
-      return write(request, GroupAddress.ofNew(request), 0);
-    }
-    long index = AppRequest.id(answered);
-    return MessageEndpoints.orMessage(
-        request,
-        index,
-        () -> reply(request, request.post(index)),
-        found -> MessageEndpoints.answer(request, found));
-  }
-
-  private static Response reply(AppRequest request, Post parent) {
-    GroupAddress address = GroupAddress.within(request, parent);
-    if (address.isGroup() && request.value("visibility").equals(MessageEntities.DIRECT)) {
-      if (AddressedText.read(request, address.text()).first().isEmpty()) {
-        // Otherwise "@class5b about @dora" would go to Dora.
-        throw AppErrors.impossible(
-            Text.of(
-                "Begin a private reply with the names of its readers. For the group, choose another"
-                    + " visibility."));
-      }
-      // The recipients need not be members, so the message must not reveal the post.
-      return MessageEndpoints.write(request, address.text(), 0);
-    }
-    if (!parent.getFollowersOf().isEmpty()
-        && !request.value("visibility").equals(MessageEntities.DIRECT)) {
-      return writePost(request, address.text(), parent.getIndex(), true);
-    }
-    return write(request, address, parent.getIndex());
-  }
-
-  /**
-   * @param replyTo the index of a post; 0 for none
-   */
-  private static Response write(AppRequest request, GroupAddress address, long replyTo) {
-    if (address.isGroup()) {
-      CreateGroupPostRequest draft =
-          CreateGroupPostRequest.newBuilder()
-              .setGroup(address.group())
-              .setPost(Draft.post(request, address.text()).setReplyTo(replyTo))
-              .build();
-      return AllowedMentions.forGroupPost(
-          request,
-          draft,
-          () ->
-              ScheduleEndpoints.scheduleOrPost(
-                  request,
-                  SchedulePostRequest.newBuilder()
-                      .setGroup(draft.getGroup())
-                      .setPost(draft.getPost()),
-                  () -> request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
-    }
-    if (request.value("visibility").equals(MessageEntities.DIRECT)) {
-      return MessageEndpoints.write(request, address.text(), replyTo);
-    }
-    if (StatusAudience.isForFollowers(request)) {
-      if (replyTo == 0 && !FollowRequestEndpoints.isLocked(request)) {
-        throw AppErrors.impossible(
-            Text.of(
-                "To post to followers only, lock your account first. To write to a group, begin"
-                    + " with its name, as in @class5b."));
-      }
-      return writePost(request, address.text(), replyTo, true);
-    }
-    StatusAudience.checkLocalOnly(request);
-    return writePost(request, address.text(), replyTo, false);
-  }
-
-  private static Response writePost(
-      AppRequest request, String text, long replyTo, boolean isForFollowers) {
-    CreatePostRequest draft = Draft.post(request, text).setReplyTo(replyTo).build();
-    var method =
-        isForFollowers
-            ? ParleyGrpc.getCreateFollowersPostMethod()
-            : ParleyGrpc.getCreatePostMethod();
-    var scheduled =
-        SchedulePostRequest.newBuilder().setFollowersOnly(isForFollowers).setPost(draft);
-    return AllowedMentions.forPost(
-        request,
-        draft.getText(),
-        () ->
-            ScheduleEndpoints.scheduleOrPost(
-                request, scheduled, () -> request.call(method, draft)));
-  }
-
   static Response remove(AppRequest request) {
     return MessageEndpoints.orMessage(
         request,
@@ -313,7 +193,8 @@ final class StatusEndpoints {
    */
   private static Response removePost(AppRequest request) {
     String self = request.self();
-    Post post = request.groups().ownPost(request.id()).orElseGet(() -> request.post(request.id()));
+    Post post =
+        request.groups().ownPost(request.id()).orElseGet(() -> request.read().post(request.id()));
     boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
     Post shown = losesFiles ? post.toBuilder().clearPictures().build() : post;
     JsonText status =
@@ -336,7 +217,7 @@ final class StatusEndpoints {
   private static void delete(AppRequest request, Post post) {
     boolean moderates =
         !post.getAuthor().equals(request.self())
-            && (request.community().getStanding() == Standing.ADMINISTRATOR
+            && (request.read().community().getStanding() == Standing.ADMINISTRATOR
                 || request
                     .groups()
                     .named(post.getGroup())
@@ -347,7 +228,7 @@ final class StatusEndpoints {
         DeletePostRequest.newBuilder()
             .setAuthor(moderates ? post.getAuthor() : request.self())
             .setIndex(request.id())
-            .setKeepPictures(!moderates && !request.flag("delete_media"))
+            .setKeepPictures(!moderates && !request.form().flag("delete_media"))
             .build());
   }
 }

@@ -163,7 +163,7 @@ final class TagEndpoints {
    * however old its posts are. The others are those of new posts, the most frequent first.
    */
   static List<JsonText> search(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
-    String written = request.value("q").strip();
+    String written = request.form().value("q").strip();
     Optional<String> asked = TextLinks.asTagBeginning(written);
     if (asked.isEmpty()) {
       return List.of();

@@ -45,9 +45,8 @@ final class TalkEndpoints {
 
   private static List<JsonText> conversations(AppRequest request, List<Talk> talks) {
     String self = request.self();
-    Entities entities =
-        request.naming(
-            Stream.concat(Stream.of(self), talks.stream().flatMap(MessageEntities::names)));
+    Stream<String> people = talks.stream().flatMap(MessageEntities::names);
+    Entities entities = request.read().naming(Stream.concat(Stream.of(self), people));
     return Lists.transform(talks, talk -> entities.messages().conversation(talk, self));
   }
 

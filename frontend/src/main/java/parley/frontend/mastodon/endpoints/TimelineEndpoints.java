@@ -94,7 +94,7 @@ final class TimelineEndpoints {
 
   static CompletionStage<Response> publicTimeline(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    if (request.flag("remote")) {
+    if (request.form().flag("remote")) {
       return EMPTY;
     }
     return page(
@@ -114,9 +114,9 @@ final class TimelineEndpoints {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
 
     long id = request.id();
-    if (!request.flag("pinned") && request.value("tagged").isEmpty()) {
+    if (!request.form().flag("pinned") && request.form().value("tagged").isEmpty()) {
       return withMediaLists(
-              request.flag("only_media"), onlyMedia -> ofAuthor(pageLinks, id, onlyMedia))
+              request.form().flag("only_media"), onlyMedia -> ofAuthor(pageLinks, id, onlyMedia))
           .exceptionallyCompose(
               why ->
                   AppErrors.hasCode(why, Status.Code.NOT_FOUND)
@@ -146,7 +146,7 @@ final class TimelineEndpoints {
               if (!AccountEntities.isMember(group)) {
                 return EMPTY;
               }
-              return pageLinks.request().flag("pinned")
+              return pageLinks.request().form().flag("pinned")
                   ? pinned(pageLinks, group.getName())
                   : ofGroup(pageLinks, group);
             });
@@ -158,7 +158,7 @@ final class TimelineEndpoints {
     if (!pageLinks.range().equals(Range.getDefaultInstance())) {
       return EMPTY;
     }
-    String tag = TextLinks.tag(request.value("tagged"));
+    String tag = TextLinks.tag(request.form().value("tagged"));
     return page(
         pageLinks,
         ParleyGrpc.getListPinnedPostsMethod(),
@@ -193,7 +193,7 @@ final class TimelineEndpoints {
   private static CompletionStage<Response> ofGroup(PageLinks pageLinks, Group group) {
     AppRequest request = pageLinks.request();
     return withMediaLists(
-        request.flag("only_media") && request.value("tagged").isEmpty(),
+        request.form().flag("only_media") && request.form().value("tagged").isEmpty(),
         onlyMedia -> ofGroup(pageLinks, group, onlyMedia));
   }
 
@@ -206,7 +206,7 @@ final class TimelineEndpoints {
         ListGroupPostsRequest.newBuilder()
             .setGroup(group.getName())
             .setOnlyMedia(onlyMedia)
-            .setTag(request.value("tagged"))
+            .setTag(request.form().value("tagged"))
             .setPageSize(pageLinks.limit())
             .setRange(pageLinks.range())
             .setViewer(request.viewer())
@@ -218,11 +218,13 @@ final class TimelineEndpoints {
 
   private static CompletionStage<Response> pinnedOrTagged(PageLinks pageLinks, String author) {
     AppRequest request = pageLinks.request();
-    return request.flag("pinned")
+    return request.form().flag("pinned")
         ? pinned(pageLinks, author)
         : search(
             pageLinks,
-            SearchPostsRequest.newBuilder().setTag(request.value("tagged")).setAuthor(author));
+            SearchPostsRequest.newBuilder()
+                .setTag(request.form().value("tagged"))
+                .setAuthor(author));
   }
 
   private static CompletionStage<Response> ofAuthor(
@@ -237,8 +239,8 @@ final class TimelineEndpoints {
             .setPageSize(pageLinks.limit())
             .setRange(pageLinks.range())
             .setViewer(request.viewer())
-            .setWithBoosts(!request.flag("exclude_reblogs"))
-            .setWithoutReplies(request.flag("exclude_replies"))
+            .setWithBoosts(!request.form().flag("exclude_reblogs"))
+            .setWithoutReplies(request.form().flag("exclude_replies"))
             .setWithUsers(true)
             .build(),
         ListPostsResponse::getPostsList,
@@ -248,7 +250,7 @@ final class TimelineEndpoints {
   /** Lists the posts with a tag, or with several. */
   static CompletionStage<Response> tagged(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    if (request.flag("remote")) {
+    if (request.form().flag("remote")) {
       return EMPTY;
     }
     return search(
@@ -277,7 +279,7 @@ final class TimelineEndpoints {
 
   /** Reads further tags. Like Mastodon, it ignores all after the fourth. */
   private static List<String> tags(AppRequest request, String field) {
-    return request.all(field).stream().limit(TAGS_MAX).toList();
+    return request.form().all(field).stream().limit(TAGS_MAX).toList();
   }
 
   /**
@@ -301,8 +303,8 @@ final class TimelineEndpoints {
       Function<R, List<User>> users,
       int pagesLeft) {
     AppRequest request = pageLinks.request();
-    boolean isAlbum = request.flag("only_media");
-    boolean hasReplies = !request.flag("exclude_replies");
+    boolean isAlbum = request.form().flag("only_media");
+    boolean hasReplies = !request.form().flag("exclude_replies");
     return request
         .callAsync(method, question)
         .thenCompose(
@@ -374,7 +376,7 @@ final class TimelineEndpoints {
     AppRequest request = pageLinks.request();
     CompletionStage<Entities> named =
         users.isEmpty()
-            ? request.namingAsync(Entities.names(posts))
+            ? request.read().namingAsync(Entities.names(posts))
             : CompletableFuture.completedStage(request.entities(users));
     return named.thenApply(
         entities ->

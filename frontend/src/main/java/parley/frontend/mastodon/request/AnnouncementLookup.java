@@ -28,6 +28,7 @@ public final class AnnouncementLookup {
       AppRequest request, ListAnnouncementsResponse all, Predicate<Post> filter) {
     List<Post> posts = Lists.reverse(all.getPostsList()).stream().filter(filter).toList();
     return request
+        .read()
         .namingAsync(Entities.names(posts))
         .thenApply(
             entities ->

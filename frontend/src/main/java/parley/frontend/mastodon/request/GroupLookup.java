@@ -58,7 +58,7 @@ public record GroupLookup(AppRequest request) {
   public CompletionStage<Group> ofListAsync(String id) {
     request.self();
     return CompletableFuture.completedStage(id.substring(LIST_PREFIX.length()))
-        .thenCompose(number -> withIdAsync(AppRequest.id(number)))
+        .thenCompose(number -> withIdAsync(Form.id(number)))
         .thenApply(
             found ->
                 found

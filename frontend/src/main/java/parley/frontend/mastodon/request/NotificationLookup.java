@@ -132,6 +132,7 @@ public final class NotificationLookup {
     List<User> whole =
         showsOnlyActors ? known : known.stream().filter(User::hasLastPostTime).toList();
     return request
+        .read()
         .namingAsync(names, whole)
         .thenCombine(
             reports,

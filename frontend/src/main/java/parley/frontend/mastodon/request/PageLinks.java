@@ -34,7 +34,7 @@ public record PageLinks(AppRequest request, int limit) {
    * @param most the largest size; the default is half of it
    */
   public static PageLinks of(AppRequest request, int most) {
-    long asked = request.number("limit", most / 2);
+    long asked = request.form().number("limit", most / 2);
     return new PageLinks(request, (int) Math.max(1, Math.min(asked, most)));
   }
 
@@ -55,7 +55,7 @@ public record PageLinks(AppRequest request, int limit) {
   }
 
   private boolean has(String name) {
-    return !request.value(name).isEmpty();
+    return !request.form().value(name).isEmpty();
   }
 
   /** Reads the results of a search that the app wants: the page after the first {@code offset}. */
@@ -76,12 +76,12 @@ public record PageLinks(AppRequest request, int limit) {
 
   /** Returns whether the app wants the items below the id 0. No list has any. */
   boolean isBelowAll() {
-    return request.value(OLDER).equals("0");
+    return request.form().value(OLDER).equals("0");
   }
 
   /** Returns the page token that a link had in place of an id, for a {@link ForwardPage}. */
   String token() {
-    String number = request.value(OLDER);
+    String number = request.form().value(OLDER);
     return TOKEN.matcher(number).matches()
         ? new String(new BigInteger(number).toByteArray(), StandardCharsets.UTF_8)
         : number;
@@ -98,7 +98,7 @@ public record PageLinks(AppRequest request, int limit) {
   }
 
   private long id(String name) {
-    return request.number(name, 0);
+    return request.form().number(name, 0);
   }
 
   /**

@@ -145,7 +145,7 @@ public final class Routes {
             () ->
                 Opening.newBuilder()
                     .setUser(self)
-                    .setDescription(request.value("description"))
+                    .setDescription(request.form().value("description"))
                     .build());
   }
 }

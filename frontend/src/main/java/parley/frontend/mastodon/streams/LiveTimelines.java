@@ -115,9 +115,9 @@ final class LiveTimelines {
     LiveTimelines live = new LiveTimelines(request, statuses, allNotices);
     request.self();
     if (stream.equals(LIST)) {
-      return live.subscribeToList(request.value(LIST)).thenCompose(list -> live.start());
+      return live.subscribeToList(request.form().value(LIST)).thenCompose(list -> live.start());
     } else if (!stream.isEmpty()) {
-      live.subscribe(stream, request.value("tag"));
+      live.subscribe(stream, request.form().value("tag"));
     } else if (!request.http().opensSocket()) {
       live.subscribe(HOME, "");
     }
@@ -372,6 +372,7 @@ final class LiveTimelines {
       return statuses.json(request, post);
     }
     return request
+        .read()
         .findPostsAsync(List.of(Entities.index(post)))
         .thenApply(BatchGetPostsResponse::getPostsList)
         .thenCompose(
@@ -395,6 +396,7 @@ final class LiveTimelines {
     String self = request.self();
     Talk talk = MessageEntities.talkAfter(message, self);
     return request
+        .read()
         .namingAsync(MessageEntities.names(message))
         .thenAccept(
             entities -> {

@@ -52,7 +52,7 @@ final class PublicStream {
    */
   PublicStream(AppRequest request, String name, String tag) {
     this.request = request;
-    this.isAlbum = ALBUMS.contains(name) || request.flag("only_media");
+    this.isAlbum = ALBUMS.contains(name) || request.form().flag("only_media");
     this.tag = TAGGED.contains(name) ? tag(tag) : "";
   }
 
@@ -82,6 +82,7 @@ final class PublicStream {
             .thenCompose(
                 page ->
                     request
+                        .read()
                         .namingAsync(Entities.names(begins ? List.of() : wanted(page)))
                         .thenApply(entities -> entities.statuses(begins ? List.of() : wanted(page)))
                         .thenAccept(

@@ -86,7 +86,7 @@ final class SharedStatuses {
   /** Reports every error in its result, because other streams wait for that. */
   private static CompletionStage<Rendered> render(AppRequest request, Post post) {
     return CompletableFuture.completedStage(List.of(post))
-        .thenCompose(one -> request.namingAsync(Entities.names(one)))
+        .thenCompose(one -> request.read().namingAsync(Entities.names(one)))
         .thenApply(
             entities ->
                 new Rendered(

@@ -41,7 +41,8 @@ public final class StreamRoutes {
     SharedStatuses statuses = new SharedStatuses(mayBeBlocked);
     routes.addAsync(
         "GET /api/v1/streaming",
-        request -> LiveTimelines.open(request, statuses, allNotices, request.value("stream")));
+        request ->
+            LiveTimelines.open(request, statuses, allNotices, request.form().value("stream")));
     STREAM_PATHS.forEach(
         path ->
             routes.addAsync(
