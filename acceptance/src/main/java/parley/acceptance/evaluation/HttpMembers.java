@@ -6,7 +6,11 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,12 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import okhttp3.ConnectionPool;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.evaluation.reading.LiveStream;
@@ -32,15 +30,11 @@ final class HttpMembers implements AutoCloseable {
   /** All members share one address, and a single one exceeds her usual share. */
   static final String SETTINGS = "web.plaintext=yes\nshare.calls=100000\nshare.posts=100000";
 
-  private static final MediaType JSON = MediaType.get("application/json");
+  private static final int TIMEOUT_MS = 30_000;
   private static final Gson GSON = new Gson();
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofSeconds(60));
 
   private final LocalCluster hosts;
-  private final OkHttpClient http =
-      new OkHttpClient.Builder()
-          .connectionPool(new ConnectionPool(100, 1, TimeUnit.MINUTES))
-          .build();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final EventLoopGroup streams =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -119,21 +113,20 @@ final class HttpMembers implements AutoCloseable {
 
   private String call(Member member, String method, String path, Map<String, String> body)
       throws IOException {
-    Request.Builder request =
-        new Request.Builder()
-            .url("http://" + hosts.web(member.host) + path)
-            .method(
-                method,
-                RequestBody.create(GSON.toJson(body).getBytes(StandardCharsets.UTF_8), JSON));
+    URI address = URI.create("http://" + hosts.web(member.host) + path);
+    var request = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+    request.setRequestMethod(method);
+    request.setConnectTimeout(TIMEOUT_MS);
+    request.setReadTimeout(TIMEOUT_MS);
+    request.setRequestProperty("Accept", "application/json");
+    request.setRequestProperty("Content-Type", "application/json");
     if (!member.token.isEmpty()) {
-      request.header("Authorization", "Bearer " + member.token);
+      request.setRequestProperty("Authorization", "Bearer " + member.token);
     }
-    try (Response response = http.newCall(request.build()).execute()) {
-      String answer = response.body().string();
-      if (!response.isSuccessful()) {
-        throw new IOException("status %d for %s: %s".formatted(response.code(), path, answer));
-      }
-      return answer;
+    request.setDoOutput(true);
+    request.getOutputStream().write(GSON.toJson(body).getBytes(StandardCharsets.UTF_8));
+    try (InputStream answer = request.getInputStream()) {
+      return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
@@ -141,6 +134,5 @@ final class HttpMembers implements AutoCloseable {
   public void close() {
     threads.shutdownNow();
     streams.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
-    http.connectionPool().evictAll();
   }
 }
