@@ -293,7 +293,8 @@ public final class AccessControl implements AccessListener {
     String user = token.user();
     ByteString digest = token.digest();
     Remembered known = remembered.get(digest);
-    if (known != null && known.changes == changes(user) && isSufficient(known.caller)) {
+    // An expired token may have been renewed elsewhere.
+    if (known != null && known.changes == changes(user) && !renewal.isExpired(known.caller)) {
       then.accept(unlessExpired(known.caller), false);
       return;
     }
@@ -323,12 +324,6 @@ public final class AccessControl implements AccessListener {
           then.accept(unlessExpired(caller), true);
         },
         () -> then.accept(ended, false));
-  }
-
-  /** An expired token may have been renewed elsewhere, and the log needs a token's index. */
-  private boolean isSufficient(Principal.SignedIn known) {
-    return !renewal.isExpired(known)
-        && (known.lease().index != 0 || logFormat.getAsInt() < EntryCodec.PRECONDITION_FORMAT);
   }
 
   private Principal unlessExpired(Principal.SignedIn caller) {

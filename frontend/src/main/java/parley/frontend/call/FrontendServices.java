@@ -5,13 +5,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
-import parley.frontend.delivery.Followees;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.Platform;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
-import parley.frontend.replicas.FolloweesQuery;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.Reader;
@@ -74,32 +72,6 @@ public record FrontendServices(
   /** Returns the newest settings that this frontend knows. A call behind the gate may ask. */
   public CommunitySettings settings() {
     return timeline.settings().orElseThrow();
-  }
-
-  /**
-   * Reads whom a user follows, for a subscription. Answers once this frontend's own timeline can
-   * continue from there.
-   */
-  public void readFollowees(
-      Reader user, Requester requester, Consumer<Followees> then, Runnable unknown) {
-    Consumer<Followees> onApplied =
-        followees -> {
-          if (timeline.holds(followees.index() + 1)) {
-            then.accept(followees);
-          } else {
-            readFollowees(user, requester, then, unknown);
-          }
-        };
-    replicas.ask(
-        user,
-        FolloweesQuery.of(user.caller(), 0),
-        requester,
-        answer ->
-            answer.ifPresentOrElse(
-                found ->
-                    timeline.whenApplied(
-                        found.index(), () -> requester.guard(() -> onApplied.accept(found))),
-                unknown));
   }
 
   /** See {@link ReplicaReader#ask}. */

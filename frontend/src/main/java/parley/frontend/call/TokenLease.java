@@ -8,8 +8,8 @@ public final class TokenLease {
   /** For work in a user's name that no client has asked for with a token. */
   static final TokenLease NONE = new TokenLease(0, Long.MAX_VALUE);
 
-  /** 0 while only a replica of release 1.1 or older has told about the token. */
-  long index;
+  /** The index of the token's entry; 0 for a frontend's own work. */
+  final long index;
 
   /** In cluster time, like {@link #dueMs}. Another frontend may have extended it. */
   long expiresMs;

@@ -55,10 +55,10 @@ public final class TokenRenewal {
         && caller.lease().expiresMs <= time.nowMs();
   }
 
-  /** Renews a token that has not expired, if that is due. Also fills in a missing index. */
+  /** Renews a token that has not expired, if that is due. */
   void onUse(Principal.SignedIn caller) {
     long nowMs = time.nowMs();
-    if ((nowMs < caller.lease().dueMs && caller.lease().index != 0)
+    if (nowMs < caller.lease().dueMs
         || underWay == UNDER_WAY_MAX
         || logFormat.getAsInt() < EntryCodec.PRECONDITION_FORMAT) {
       return;
@@ -81,7 +81,7 @@ public final class TokenRenewal {
 
   private Optional<Command.RenewToken> renewal(
       Principal.SignedIn caller, PrivateAccount account, Command.Token token) {
-    caller.lease().index = account.indexOf(token);
+
     caller.lease().expiresMs = Math.max(caller.lease().expiresMs, token.expiresMs());
     if (time.nowMs() < dueMs(token.expiresMs())) {
       caller.lease().dueMs = dueMs(token.expiresMs());

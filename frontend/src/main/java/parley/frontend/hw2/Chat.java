@@ -319,11 +319,13 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
     }
     presence = counted;
     become(State.READING_HISTORY);
-    services.readFollowees(
-        Reader.of(name, () -> end(Replies.mayNotActAs(client.caller(), name))),
-        this,
-        this::onFollowees,
-        this::onUnknownUser);
+    services
+        .replicas()
+        .readFollowees(
+            Reader.of(name, () -> end(Replies.mayNotActAs(client.caller(), name))),
+            this,
+            this::onFollowees,
+            this::onUnknownUser);
   }
 
   private void onFollowees(Followees followees) {

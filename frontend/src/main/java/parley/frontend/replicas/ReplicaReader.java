@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import parley.common.QueryLane;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.delivery.Followees;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.RecordKind;
@@ -105,5 +106,31 @@ public final class ReplicaReader {
   /** Drops or cancels questions for which nobody waits any more. Call it regularly. */
   public void dropUnwanted() {
     queues.values().forEach(QuestionQueue::dropUnwanted);
+  }
+
+  /**
+   * Reads whom a user follows, for a subscription. Answers once this frontend's own timeline can
+   * continue from there.
+   */
+  public void readFollowees(
+      Reader user, Requester requester, Consumer<Followees> then, Runnable unknown) {
+    Consumer<Followees> onApplied =
+        followees -> {
+          if (timeline.holds(followees.index() + 1)) {
+            then.accept(followees);
+          } else {
+            readFollowees(user, requester, then, unknown);
+          }
+        };
+    ask(
+        user,
+        FolloweesQuery.of(user.caller(), 0),
+        requester,
+        answer ->
+            answer.ifPresentOrElse(
+                found ->
+                    timeline.whenApplied(
+                        found.index(), () -> requester.guard(() -> onApplied.accept(found))),
+                unknown));
   }
 }

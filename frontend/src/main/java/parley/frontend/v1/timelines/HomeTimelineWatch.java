@@ -342,11 +342,13 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   private void readFollowees(long index) {
-    services.readFollowees(
-        readerAs(user.name()),
-        this,
-        followees -> open(followees, index),
-        () -> fail(CallError.noUser(user)));
+    services
+        .replicas()
+        .readFollowees(
+            readerAs(user.name()),
+            this,
+            followees -> open(followees, index),
+            () -> fail(CallError.noUser(user)));
   }
 
   private void open(Followees followees, long index) {
