@@ -679,7 +679,8 @@ public sealed interface Command {
               newTimeMs,
               token.expiresMs(),
               token.session(),
-              token.secondFactor()));
+              token.secondFactor(),
+              token.rights()));
     }
 
     @Override
@@ -1831,9 +1832,21 @@ public sealed interface Command {
       long createdMs,
       long expiresMs,
       ByteString session,
-      boolean secondFactor) {
+      boolean secondFactor,
+      TokenRights rights) {
     /** A placeholder that no client's token matches. */
     public static final Token NONE = new Token(ByteString.EMPTY, "", 0, 0);
+
+    /** Creates a token for the whole account. */
+    public Token(
+        ByteString digest,
+        String device,
+        long createdMs,
+        long expiresMs,
+        ByteString session,
+        boolean secondFactor) {
+      this(digest, device, createdMs, expiresMs, session, secondFactor, TokenRights.WHOLE);
+    }
 
     /** Creates the token of a sign-in without a second factor. */
     public Token(
@@ -1856,7 +1869,7 @@ public sealed interface Command {
 
     /** Returns the same token with another end. */
     public Token until(long newExpiresMs) {
-      return new Token(digest, device, createdMs, newExpiresMs, session, secondFactor);
+      return new Token(digest, device, createdMs, newExpiresMs, session, secondFactor, rights);
     }
 
     /** Returns whether a logout at the sign-on provider ends the token. */

@@ -80,7 +80,8 @@ final class CommandCodec {
                   message.getAddToken().getTimeMs(),
                   message.getAddToken().getExpiresMs(),
                   message.getAddToken().getSession(),
-                  message.getAddToken().getSecondFactor()));
+                  message.getAddToken().getSecondFactor(),
+                  new TokenRights(message.getAddToken().getScopes())));
       case REACT -> EntryCodec.react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -303,6 +304,7 @@ final class CommandCodec {
             .setDevice(add.token().device())
             .setSession(add.token().session())
             .setSecondFactor(add.token().secondFactor())
+            .setScopes(add.token().rights().scopes())
             .setTimeMs(add.token().createdMs())
             .setExpiresMs(add.token().expiresMs()));
   }

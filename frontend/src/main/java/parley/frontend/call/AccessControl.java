@@ -317,6 +317,7 @@ public final class AccessControl implements AccessListener {
                   user,
                   digest,
                   new TokenLease(privateAccount.indexOf(found), found.expiresMs()),
+                  found.rights(),
                   privateAccount.standing(),
                   false,
                   SecondFactorStatus.of(privateAccount, staffNeedSecondFactor()));

@@ -2,15 +2,18 @@ package parley.frontend.call;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.List;
 import java.util.function.Function;
+import parley.log.TokenScope;
 
 /**
  * How the calls of one method get in, as {@link ServiceBuilder} was told.
  *
  * @param audience returns the audience for a request; takes null for a stream
+ * @param scopes returns all scopes that a token needs for a request; takes null for a stream
  * @param hasSignIn whether the method's clients can sign in
  */
-record Door(Turn turn, Function<Object, Audience> audience, boolean hasSignIn) {
+record Door(Turn turn, Function<Object, Audience> audience, Function<Object, List<TokenScope>> scopes, boolean hasSignIn) {
 
   /** Returns a refusal as the method's clients know it. */
   Status worded(Status refusal) {

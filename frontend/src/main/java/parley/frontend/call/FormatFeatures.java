@@ -39,6 +39,8 @@ public final class FormatFeatures {
           "replies, quotes and messages can't be limited, and there is no logo or notice";
       case EntryCodec.RELATIONSHIP_FORMAT ->
           "boosts can't be hidden, and a mute includes notifications";
+      case EntryCodec.SCOPE_FORMAT ->
+          "every token has the whole account, and administrators can't sign members out";
       case EntryCodec.MAIL_FORMAT -> "there is no email";
       case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
       case EntryCodec.MODERATION_FORMAT ->

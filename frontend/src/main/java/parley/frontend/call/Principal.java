@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
 import parley.log.Standing;
+import parley.log.TokenRights;
 import parley.proto.v1.ErrorReason;
 
 /** The authenticated identity behind a call. */
@@ -24,6 +25,9 @@ public sealed interface Principal {
    * talks. An operator's key does not, although it may act in any name.
    */
   boolean proves(String user);
+
+  /** Returns the limits of the caller's token. Callers without a token have no such limits. */
+  TokenRights rights();
 
   /** Returns whether the caller may read in a closed community. */
   boolean isMember();
@@ -55,6 +59,11 @@ public sealed interface Principal {
 
   /** A caller without a user's token. Defaults in Principal could deadlock its initialization. */
   sealed interface WithoutToken extends Principal {
+    @Override
+    default TokenRights rights() {
+      return TokenRights.WHOLE;
+    }
+
     @Override
     default boolean proves(String user) {
       return false;
@@ -146,6 +155,7 @@ public sealed interface Principal {
       String name,
       ByteString token,
       TokenLease lease,
+      TokenRights rights,
       Standing standing,
       boolean readsGroups,
       SecondFactorStatus secondFactor)
@@ -154,7 +164,7 @@ public sealed interface Principal {
      * Creates a user for a frontend's own work, which needs no second factor, and never expires.
      */
     public SignedIn(String name, ByteString token, Standing standing) {
-      this(name, token, TokenLease.NONE, standing, false, SecondFactorStatus.EXEMPT);
+      this(name, token, TokenLease.NONE, TokenRights.WHOLE, standing, false, SecondFactorStatus.EXEMPT);
     }
 
     /** Returns whether a user whom the {@link Gate} has admitted is staff or an administrator. */
@@ -163,16 +173,16 @@ public sealed interface Principal {
     }
 
     SignedIn with(Standing other) {
-      return new SignedIn(name, token, lease, other, readsGroups, secondFactor);
+      return new SignedIn(name, token, lease, rights, other, readsGroups, secondFactor);
     }
 
     SignedIn with(UnaryOperator<SecondFactorStatus> change) {
-      return new SignedIn(name, token, lease, standing, readsGroups, change.apply(secondFactor));
+      return new SignedIn(name, token, lease, rights, standing, readsGroups, change.apply(secondFactor));
     }
 
     @Override
     public SignedIn withGroups() {
-      return new SignedIn(name, token, lease, standing, true, secondFactor);
+      return new SignedIn(name, token, lease, rights, standing, true, secondFactor);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import parley.frontend.loop.FrontendLoop;
+import parley.log.TokenScope;
 
 /**
  * Builds a gRPC service whose methods run on the loop. It answers unreadable requests with a text.
@@ -30,6 +31,9 @@ public final class ServiceBuilder {
    */
   private static final int MESSAGE_BYTES_MAX = 4 << 20;
 
+  private static final Function<Object, List<TokenScope>> WHOLE_ACCOUNT =
+      request -> List.of(TokenScope.ACCOUNT);
+
   private final ServiceDescriptor published;
   private final FrontendLoop loop;
   private final FrontendServices services;
@@ -40,6 +44,7 @@ public final class ServiceBuilder {
   /** The audience of the next method, by its request. */
   private Function<Object, Audience> audience = request -> Audience.MEMBERS;
 
+  private Function<Object, List<TokenScope>> scopes = WHOLE_ACCOUNT;
   private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
 
   /**
@@ -89,9 +94,22 @@ public final class ServiceBuilder {
     return this;
   }
 
+  /** Opens the next method to tokens with all of these scopes. */
+  public ServiceBuilder needs(TokenScope... all) {
+    List<TokenScope> fixed = List.of(all);
+    return needs(request -> fixed);
+  }
+
+  /** Does the same by the request, which is null for a stream. */
+  public ServiceBuilder needs(Function<Object, List<TokenScope>> ofNext) {
+    scopes = ofNext;
+    return this;
+  }
+
   /** Uses up the mark, so that no method is opened by the one before it. */
   private Door takeDoor() {
-    Door door = new Door(isWatching ? Turn.BESIDE_OTHERS : turn, audience, hasSignIn);
+    Door door = new Door(isWatching ? Turn.BESIDE_OTHERS : turn, audience, scopes, hasSignIn);
+    scopes = WHOLE_ACCOUNT;
     isWatching = false;
     audience = request -> Audience.MEMBERS;
     return door;

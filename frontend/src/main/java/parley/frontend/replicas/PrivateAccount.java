@@ -6,6 +6,7 @@ import java.util.Optional;
 import parley.log.Command;
 import parley.log.Identity;
 import parley.log.Standing;
+import parley.log.TokenRights;
 import parley.proto.store.AccountReply;
 
 /** The part of a user's data that only this user and the hosts know. */
@@ -92,7 +93,8 @@ public record PrivateAccount(AccountReply reply) {
         token.getCreatedMs(),
         token.getExpiresMs(),
         token.getSession(),
-        token.getSecondFactor());
+        token.getSecondFactor(),
+        new TokenRights(token.getScopes()));
   }
 
   /** Returns the index up to which notifications are read or cleared. */

@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.proto.v1.ErrorReason;
 
@@ -32,7 +33,11 @@ import parley.proto.v1.ErrorReason;
 final class InProcessServer implements ServerInterceptor, AutoCloseable {
   /** The client of a call. Inside a process, gRPC passes on the object itself. */
   static final Metadata.Key<HttpCaller> CALLER =
-      Metadata.Key.of("parley-caller-bin", new ByReference());
+      Metadata.Key.of("parley-caller-bin", new ByReference<>(HttpCaller.class));
+
+  /** Only this server reads the header, and no header of a client reaches it. */
+  static final Metadata.Key<RouteScope> SCOPE =
+      Metadata.Key.of("parley-scope-bin", new ByReference<>(RouteScope.class));
 
   private static final Status PLAINTEXT =
       new ApiError(
@@ -73,12 +78,17 @@ final class InProcessServer implements ServerInterceptor, AutoCloseable {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     HttpCaller httpCaller = headers.get(CALLER);
+    RouteScope scope = headers.get(SCOPE);
+    Attributes attributes =
+        scope == null
+            ? httpCaller.attributes()
+            : httpCaller.attributes().toBuilder().set(RouteScope.KEY, scope).build();
     ServerCall.Listener<Q> listener =
         next.startCall(
             new SimpleForwardingServerCall<>(call) {
               @Override
               public Attributes getAttributes() {
-                return httpCaller.attributes();
+                return attributes;
               }
 
               @Override
@@ -126,24 +136,24 @@ final class InProcessServer implements ServerInterceptor, AutoCloseable {
     }
   }
 
-  private static final class ByReference implements Metadata.BinaryStreamMarshaller<HttpCaller> {
+  private record ByReference<T>(Class<T> type) implements Metadata.BinaryStreamMarshaller<T> {
     @Override
-    public InputStream toStream(HttpCaller httpCaller) {
-      return new Reference(httpCaller);
+    public InputStream toStream(T value) {
+      return new Reference(value);
     }
 
     @Override
-    public HttpCaller parseStream(InputStream stream) {
-      return ((Reference) stream).httpCaller;
+    public T parseStream(InputStream stream) {
+      return type.cast(((Reference) stream).value);
     }
   }
 
   private static final class Reference extends ByteArrayInputStream {
-    private final HttpCaller httpCaller;
+    private final Object value;
 
-    Reference(HttpCaller httpCaller) {
+    Reference(Object value) {
       super(new byte[0]);
-      this.httpCaller = httpCaller;
+      this.value = value;
     }
   }
 }

@@ -48,6 +48,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import parley.frontend.call.Connections;
+import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
 import parley.proto.v1.AddPictureRequest.Opening;
@@ -353,6 +354,13 @@ public final class Request {
   public Request withAuthorization(String authorization) {
     Metadata headers = new Metadata();
     headers.put(HttpRequestCalls.AUTHORIZATION, authorization);
+    return withHeaders(headers);
+  }
+
+  /** Returns the same request, whose calls need this scope in place of their own. */
+  public Request withScope(RouteScope scope) {
+    Metadata headers = new Metadata();
+    headers.put(InProcessServer.SCOPE, scope);
     return withHeaders(headers);
   }
 

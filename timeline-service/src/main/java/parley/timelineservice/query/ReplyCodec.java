@@ -144,6 +144,7 @@ final class ReplyCodec {
               .setDevice(EntryCodec.unlessErased(token.device()))
               .setSession(token.session())
               .setSecondFactor(token.secondFactor())
+              .setScopes(token.rights().scopes())
               .setCreatedMs(token.createdMs())
               .setExpiresMs(token.expiresMs()));
     }

@@ -105,8 +105,9 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.AddToken add) {
-    return withIfSet(
-        of(15, add.name(), add.token().expiresMs()), add.token().secondFactor() ? 1 : 0);
+    long whole =
+        withIfSet(of(15, add.name(), add.token().expiresMs()), add.token().secondFactor() ? 1 : 0);
+    return withIfSet(whole, add.token().rights().scopes());
   }
 
   @Override

@@ -203,6 +203,8 @@ public record SignInMethods(Passwords passwords) {
         .setCreateTime(PostMapping.time(token.createdMs()))
         .setExpireTime(PostMapping.time(token.expiresMs()))
         .setCurrent(token.digest().equals(own))
+        .setScoped(!token.rights().isWhole())
+        .addAllScopes(token.rights().words())
         .build();
   }
 

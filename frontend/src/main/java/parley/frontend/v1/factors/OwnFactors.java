@@ -62,7 +62,7 @@ record OwnFactors(Call call, NamedUser user) {
   private boolean isFresh(Factors factors) {
     long nowMs = call.services().time().nowMs();
     return factors.account().tokens().stream()
-        .filter(token -> token.digest().equals(ownToken()))
+        .filter(token -> token.digest().equals(ownToken()) && token.rights().isWhole())
         .filter(token -> nowMs - token.createdMs() < FRESH_MS)
         .anyMatch(
             token ->

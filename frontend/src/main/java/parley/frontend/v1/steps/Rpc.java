@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
+import parley.log.TokenScope;
 
 /**
  * Declares a call: its method, HTTP route, handler, audience and log format. Unless it says
@@ -26,6 +28,7 @@ public final class Rpc<F> {
   private final List<String> routes = new ArrayList<>();
   private final Binding<F> binding;
   private Function<Object, Audience> audience = request -> Audience.MEMBERS;
+  private Optional<Function<Object, List<TokenScope>>> scopes = Optional.empty();
   private int format;
   private boolean isForMonitoring;
 
@@ -120,10 +123,27 @@ public final class Rpc<F> {
     return this;
   }
 
-  /** Sets who may call. */
+  /** Sets all scopes that a token needs. Every call declares them. */
+  public Rpc<F> needs(TokenScope... all) {
+    List<TokenScope> fixed = List.of(all);
+    return needs(Object.class, request -> fixed);
+  }
+
+  /** Does the same for a unary call whose scopes depend on the request. */
+  public <Q> Rpc<F> needs(Class<Q> type, Function<Q, List<TokenScope>> all) {
+    scopes = Optional.of(all.compose(type::cast));
+    return this;
+  }
+
+  /** Returns false if the declaration is incomplete. Such a call refuses all scoped tokens. */
+  public boolean declaresScopes() {
+    return scopes.isPresent();
+  }
+
+  /** Sets who may call. A call for administrators needs the whole account. */
   public Rpc<F> allow(Audience callers) {
     audience = request -> callers;
-    return this;
+    return callers == Audience.ADMINISTRATORS ? needs(TokenScope.ACCOUNT) : this;
   }
 
   /** Sets who may send some requests. The others are for members. */
@@ -155,6 +175,7 @@ public final class Rpc<F> {
   /** Serves the call with this object. */
   public void bind(Server server, F feature) {
     server.builder.audience(audience);
+    scopes.ifPresent(declared -> server.builder.needs(declared));
     if (isForMonitoring) {
       server.builder.watching();
     }

@@ -1,0 +1,39 @@
+package parley.log;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a token may do. Frontends enforce it. Anything but {@link #WHOLE} needs {@link
+ * EntryCodec#SCOPE_FORMAT}.
+ *
+ * @param scopes one bit for each {@link TokenScope}; 0 for the whole account
+ */
+public record TokenRights(long scopes) {
+  /** All that the user may do. */
+  public static final TokenRights WHOLE = new TokenRights(0);
+
+  /** Returns limited rights. Even without any scope, they differ from {@link #WHOLE}. */
+  public static TokenRights of(Collection<TokenScope> granted) {
+    return new TokenRights(
+        granted.stream().mapToLong(TokenScope::bit).reduce(TokenScope.ANY.bit(), (a, b) -> a | b));
+  }
+
+  public boolean isWhole() {
+    return scopes == 0;
+  }
+
+  /** Returns whether the token has this scope, or one that includes it. */
+  public boolean allows(TokenScope needed) {
+    return isWhole() || needed != TokenScope.ACCOUNT && (scopes & needed.grantedBy) != 0;
+  }
+
+  /** Returns the OAuth names of the scopes, as they were granted; none for the whole account. */
+  public List<String> words() {
+    return Stream.of(TokenScope.values())
+        .filter(scope -> scope != TokenScope.ANY && (scopes & scope.bit()) != 0)
+        .map(TokenScope::word)
+        .toList();
+  }
+}
