@@ -20,6 +20,17 @@ public record TokenRights(long scopes) {
         granted.stream().mapToLong(TokenScope::bit).reduce(TokenScope.ANY.bit(), (a, b) -> a | b));
   }
 
+  /**
+   * Reads OAuth's {@code scope}, such as "read write:statuses". A blank text means the whole
+   * account. Unknown words grant nothing. Some apps separate the words with pluses or commas.
+   */
+  public static TokenRights parse(String scope) {
+    List<String> asked = List.of(scope.split("[\\s+,]+"));
+    return scope.isBlank()
+        ? WHOLE
+        : of(TokenScope.OF_APPS.stream().filter(it -> asked.contains(it.word())).toList());
+  }
+
   public boolean isWhole() {
     return scopes == 0;
   }

@@ -1,6 +1,9 @@
 package parley.log;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,10 @@ public enum TokenScope {
   WRITE_REPORTS(WRITE),
   WRITE_STATUSES(WRITE),
   PROFILE(READ_ACCOUNTS);
+
+  /** The scopes for which apps can ask. */
+  public static final Set<TokenScope> OF_APPS =
+      Collections.unmodifiableSet(EnumSet.range(READ, PROFILE));
 
   /** The bits of this scope and of all that include it. */
   final long grantedBy;

@@ -136,6 +136,6 @@ public interface Accounts {
    */
   CompletableFuture<Void> signOut(String name, String id);
 
-  /** Ends all tokens of a user. */
+  /** Ends all tokens of a user. Administrators and operators may name any user. */
   CompletableFuture<Void> signOutEverywhere(String name);
 }

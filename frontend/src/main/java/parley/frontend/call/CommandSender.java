@@ -69,10 +69,14 @@ record CommandSender(
       return deedByRole();
     }
     if (isAnnouncement(command)) {
-      boolean isOwn = principal.administers() && principal.mayActAs(command.user());
+      boolean isOwn = principal.moderates() && principal.mayActAs(command.user());
       return isOwn ? new Deed(command.user(), write.rule()) : Deed.NONE;
     }
-    if (!principal.administers()
+    if (command instanceof Command.RemoveToken) {
+      // The audit log omits the routine sign-outs that hosts send for single sign-on.
+      return principal.administers() ? deedByRole() : Deed.NONE;
+    }
+    if (!(command instanceof Command.RemovePost ? principal.moderates() : principal.administers())
         || !Deed.isPossibleFor(command)
         || logFormat.getAsInt() < EntryCodec.COMMUNITY_FORMAT
         || isCheck(command)) {

@@ -1,8 +1,10 @@
 package parley.frontend.call;
 
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import parley.log.TokenScope;
 
@@ -23,8 +25,8 @@ record Door(Turn turn, Function<Object, Audience> audience, Function<Object, Lis
   }
 
   /** Reads a call's headers. The clients of {@code hw2} cannot ask for groups. */
-  Credentials credentials(Metadata headers) {
-    Credentials sent = Credentials.of(headers);
-    return hasSignIn ? sent : new Credentials(sent.authorization(), false);
+  Credentials credentials(Metadata headers, Attributes transport) {
+    Credentials sent = Credentials.of(headers, transport);
+    return hasSignIn ? sent : new Credentials(sent.authorization(), false, Optional.empty());
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
@@ -16,6 +17,8 @@ import parley.frontend.error.Requester;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.log.TokenDigest;
+import parley.log.TokenRights;
+import parley.log.TokenScope;
 
 /**
  * Lets each call of each interface through to its method, or refuses it. It remembers the calls
@@ -144,34 +147,49 @@ public final class Gate implements AccessListener {
    * Lets a call in, or refuses it. A refusal includes everything that was committed before the
    * call. So a user who was approved a moment ago gets in at every frontend.
    *
-   * @param turn programs that watch the cluster do not wait until the gate {@link #isReady}
+   * <p>Programs that watch the cluster do not wait until the gate {@link #isReady}.
+   *
+   * @param request null for a stream
    */
-  void admit(Credentials credentials, Audience audience, Turn turn, Entrant call) {
-    if (!isReady() && turn != Turn.BESIDE_OTHERS) {
-      early.put(call, () -> admit(credentials, audience, turn, call));
+  void admit(Credentials credentials, Door door, Object request, Entrant call) {
+    if (!isReady() && door.turn() != Turn.BESIDE_OTHERS) {
+      early.put(call, () -> admit(credentials, door, request, call));
       return;
     }
-
-    Runnable decide =
-        () ->
-            access.identify(
-                credentials, call, (found, isConfirmed) -> decide(found, audience, call));
+    Audience audience = door.audience().apply(request);
+    List<TokenScope> scopes = door.scopes().apply(request);
+    Function<Principal, Optional<Status>> check =
+        found -> missingScope(found, scopes, credentials).or(() -> refusal(found, audience));
+    AccessControl.Identified decide =
+        (found, isConfirmed) ->
+            check
+                .apply(found)
+                .ifPresentOrElse(
+                    why -> call.onRefused(found, why), () -> enter(found, audience, call, true));
     access.identify(
         credentials,
         call,
         (found, isConfirmed) -> {
-          if (refusal(found, audience).isEmpty()) {
+          if (check.apply(found).isEmpty()) {
             enter(found, audience, call, isConfirmed);
           } else {
-            access.whenCurrent(call, decide);
+            access.whenCurrent(call, () -> access.identify(credentials, call, decide));
           }
         });
   }
 
-  private void decide(Principal principal, Audience audience, Entrant call) {
-    refusal(principal, audience)
-        .ifPresentOrElse(
-            why -> call.onRefused(principal, why), () -> enter(principal, audience, call, true));
+  /** A token's scopes never change, so a call that is in needs no further check. */
+  private static Optional<Status> missingScope(
+      Principal principal, List<TokenScope> ofCall, Credentials credentials) {
+    TokenRights rights = principal.rights();
+    if (rights.isWhole()) {
+      return Optional.empty();
+    }
+    credentials.route().ifPresent(route -> route.setRights(rights));
+    return credentials.route().map(route -> route.inPlaceOf(ofCall)).orElse(ofCall).stream()
+        .filter(scope -> !rights.allows(scope))
+        .findFirst()
+        .map(Refusals::missingScope);
   }
 
   private void enter(Principal principal, Audience audience, Entrant call, boolean isConfirmed) {
@@ -201,7 +219,7 @@ public final class Gate implements AccessListener {
     } else if (!access.hasCommunity()) {
       return Optional.of(FormatFeatures.notYet(EntryCodec.COMMUNITY_FORMAT));
     }
-    return principal.administers()
+    return principal.moderates()
         ? Optional.empty()
         : Optional.of(Refusals.notAdministrator(principal));
   }

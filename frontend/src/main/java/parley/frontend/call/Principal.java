@@ -36,6 +36,12 @@ public sealed interface Principal {
   boolean administers();
 
   /**
+   * Does the same, but also counts an administrator's scoped token. That may do only what apps
+   * offer: announce, delete posts, and show reports in notifications.
+   */
+  boolean moderates();
+
+  /**
    * Returns whether the caller must add a second factor. Until then, it has no administrator's
    * rights, and the {@link Gate} refuses its calls for members.
    */
@@ -62,6 +68,11 @@ public sealed interface Principal {
     @Override
     default TokenRights rights() {
       return TokenRights.WHOLE;
+    }
+
+    @Override
+    default boolean moderates() {
+      return administers();
     }
 
     @Override
@@ -169,7 +180,7 @@ public sealed interface Principal {
 
     /** Returns whether a user whom the {@link Gate} has admitted is staff or an administrator. */
     public boolean isOfficial() {
-      return secondFactor.isStaff() || administers();
+      return secondFactor.isStaff() || moderates();
     }
 
     SignedIn with(Standing other) {
@@ -202,6 +213,11 @@ public sealed interface Principal {
 
     @Override
     public boolean administers() {
+      return moderates() && rights.isWhole();
+    }
+
+    @Override
+    public boolean moderates() {
       return standing == Standing.ADMINISTRATOR && !needsSecondFactor();
     }
 

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import parley.frontend.error.ApiError;
 import parley.log.CommunitySettings;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 
 /** The errors for callers whom the community does not let in, or not that far. */
@@ -48,10 +49,21 @@ public final class Refusals {
   public static Status notAdministrator(Principal caller) {
     if (caller.needsSecondFactor()) {
       return SECOND_FACTOR_SETUP;
+    } else if (!caller.rights().isWhole()) {
+      return missingScope(TokenScope.ACCOUNT);
     }
     return caller instanceof Principal.Anybody anybody
         ? stranger(anybody.why(), "only administrators can do this: sign in")
         : new ApiError(ErrorReason.ADMINISTRATORS_ONLY, "only administrators can do this").status();
+  }
+
+  /** Returns the error for a token that lacks a scope. */
+  public static Status missingScope(TokenScope scope) {
+    String text =
+        scope == TokenScope.ACCOUNT
+            ? "this needs a token for the whole account, and this one has only some scopes"
+            : "this needs the scope %s, which the token lacks".formatted(scope.word());
+    return new ApiError(ErrorReason.SCOPE_MISSING, text).with("scope", scope.word()).status();
   }
 
   /** Returns the error for a post that the community reserves for staff. */

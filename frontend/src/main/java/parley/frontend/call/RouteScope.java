@@ -14,11 +14,16 @@ import parley.log.TokenScope;
 public final class RouteScope {
   public static final Attributes.Key<RouteScope> KEY = Attributes.Key.create("route-scope");
 
-  private final TokenScope needed;
+  private volatile TokenScope needed;
   private volatile TokenRights rights = TokenRights.WHOLE;
 
   public RouteScope(TokenScope needed) {
     this.needed = needed;
+  }
+
+  /** Replaces the scope, for a route whose parameters decide it. Call it before the first call. */
+  public void require(TokenScope other) {
+    needed = other;
   }
 
   /** Returns the token's rights, which are known after the first call. Any thread may ask. */
@@ -26,12 +31,15 @@ public final class RouteScope {
     return rights;
   }
 
-  void setRights(TokenRights found) {
-    rights = found;
+  /** Takes only limited rights, so a token that ends during the request keeps its limits. */
+  void setRights(TokenRights limited) {
+    rights = limited;
   }
 
-  /** No route opens a call that needs the whole account. */
+  /** No route opens a call that needs the whole account, unless it names a scope for routes. */
   List<TokenScope> inPlaceOf(List<TokenScope> ofCall) {
-    return ofCall.contains(TokenScope.ACCOUNT) ? ofCall : List.of(needed);
+    return ofCall.contains(TokenScope.ACCOUNT)
+        ? List.of(needed, ofCall.get(ofCall.size() - 1))
+        : List.of(needed);
   }
 }

@@ -92,7 +92,8 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
     StreamCall<Q, R> started = new StreamCall<>(call, loop, services, door, unreadable);
     call.setOnReadyThreshold(UNREAD_BYTES);
     call.sendHeaders(new Metadata());
-    loop.execute(() -> started.guard(() -> started.begin(door.credentials(headers), opener)));
+    Credentials credentials = door.credentials(headers, call.getAttributes());
+    loop.execute(() -> started.guard(() -> started.begin(credentials, opener)));
     return started;
   }
 
@@ -164,7 +165,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
             refuse(why);
           }
         };
-    services.gate().admit(credentials, door.audience().apply(null), door.turn(), atGate);
+    services.gate().admit(credentials, door, null, atGate);
     if (state == State.IDENTIFYING && isLimited && !services.openCalls().add(this)) {
       close(OpenCalls.TOO_MANY);
     }

@@ -53,7 +53,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
       Q unreadable,
       BiConsumer<UnaryCall<Q, R>, Q> handler) {
     super(call, loop, services, door, unreadable);
-    this.credentials = door.credentials(headers);
+    this.credentials = door.credentials(headers, call.getAttributes());
     this.handler = handler;
     // Request two messages, so that gRPC notices a client that wrongly sends a second one.
     call.request(2);
@@ -222,9 +222,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
                   "the request can't be read: it must be valid UTF-8, and smaller than 128 KB")
               .status());
     } else {
-      services
-          .gate()
-          .admit(credentials, door.audience().apply(taken), door.turn(), new AtGate(taken));
+      services.gate().admit(credentials, door, taken, new AtGate(taken));
     }
   }
 

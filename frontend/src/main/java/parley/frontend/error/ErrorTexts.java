@@ -253,6 +253,8 @@ public final class ErrorTexts {
       case POLL_ENDED -> Text.of("This poll has ended.");
       case ALREADY_VOTED -> Text.of("You have already voted, and a vote can’t be changed.");
       case HOSTS_UNAVAILABLE -> Text.of("Can’t reach Parley right now. Please try again.");
+      case SCOPE_MISSING ->
+          Text.of("This app isn’t allowed to do this. It lacks “{scope}”.", value.apply("scope"));
       case SIGN_IN_REQUIRED -> Text.of("Sign in to do this.");
       case SESSION_ENDED -> Text.of("You were signed out. Please sign in again.");
       case WRONG_NAME_OR_PASSWORD -> Text.of("Wrong username or password.");

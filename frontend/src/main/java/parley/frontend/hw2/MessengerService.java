@@ -8,6 +8,7 @@ import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Query;
 import parley.log.More;
+import parley.log.TokenScope;
 import parley.proto.hw2.MessengerServerGrpc;
 
 /** Connects each method of {@code hw2.MessengerServer} with the class that answers it. */
@@ -22,10 +23,15 @@ public final class MessengerService {
             .patient()
             .withoutSignIn()
             .anybody()
+            .needs(TokenScope.READ_ACCOUNTS)
             .unary(MessengerServerGrpc.getLoginMethod(), unaryMethods::login)
+            .needs(TokenScope.READ_ACCOUNTS)
             .unary(MessengerServerGrpc.getListMethod(), new EncodedMarshaller(), unaryMethods::list)
+            .needs(TokenScope.WRITE_FOLLOWS)
             .unary(MessengerServerGrpc.getJoinMethod(), unaryMethods::join)
+            .needs(TokenScope.WRITE_FOLLOWS)
             .unary(MessengerServerGrpc.getLeaveMethod(), unaryMethods::leave)
+            .needs(TokenScope.READ_STATUSES, TokenScope.WRITE_STATUSES)
             .stream(
                 MessengerServerGrpc.getChatMethod(),
                 new EncodedMarshaller(),

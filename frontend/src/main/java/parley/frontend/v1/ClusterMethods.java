@@ -12,6 +12,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.TokenScope;
 import parley.proto.store.BackupStatus;
 import parley.proto.store.StatusReply;
 import parley.proto.v1.Cluster;
@@ -37,6 +38,7 @@ public record ClusterMethods(
   public static final List<Rpc<ClusterMethods>> CALLS =
       List.of(
           Rpc.onLoop(ParleyGrpc.getGetClusterMethod(), "GET /v1/cluster", ClusterMethods::get)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY)
               .forMonitoring());
 

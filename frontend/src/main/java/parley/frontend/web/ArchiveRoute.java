@@ -20,11 +20,13 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.archive.Archive;
 import parley.frontend.archive.FormerMemberArchive;
 import parley.frontend.archive.MemberArchive;
+import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Bugs;
 import parley.frontend.i18n.Language;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
+import parley.log.TokenScope;
 import parley.proto.archive.FormerMembersGrpc;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListTokensRequest;
@@ -102,7 +104,7 @@ final class ArchiveRoute implements Router.Handler {
     request
         .value(Request.TOKEN)
         .ifPresent(token -> headers.put(HttpRequestCalls.AUTHORIZATION, "Bearer " + token));
-    Request asMember = request.withHeaders(headers);
+    Request asMember = request.withHeaders(headers).withScope(new RouteScope(TokenScope.ACCOUNT));
     String name = request.part("user");
     String domain = request.origin().replaceFirst("^https?://", "");
     return asMember

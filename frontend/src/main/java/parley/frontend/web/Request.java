@@ -76,8 +76,9 @@ public final class Request {
   private final QueryStringDecoder target;
 
   private final BodyStream bodyStream;
-  private final Channel parley;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private Channel parley;
+  private Optional<RouteScope> scope = Optional.empty();
   private ByteBuf body;
   private Map<String, String> parts = Map.of();
   private Map<String, List<String>> values;
@@ -357,11 +358,19 @@ public final class Request {
     return withHeaders(headers);
   }
 
-  /** Returns the same request, whose calls need this scope in place of their own. */
-  public Request withScope(RouteScope scope) {
+  /** Lets this request's calls need a scope in place of their own, and returns the request. */
+  public Request withScope(RouteScope ofRoute) {
     Metadata headers = new Metadata();
-    headers.put(InProcessServer.SCOPE, scope);
-    return withHeaders(headers);
+    headers.put(InProcessServer.SCOPE, ofRoute);
+    parley =
+        ClientInterceptors.intercept(parley, MetadataUtils.newAttachHeadersInterceptor(headers));
+    scope = Optional.of(ofRoute);
+    return this;
+  }
+
+  /** Returns the argument of {@link #withScope}, which the route must have called. */
+  public RouteScope scope() {
+    return scope.orElseThrow();
   }
 
   /** Returns the same request, whose calls have further headers. */

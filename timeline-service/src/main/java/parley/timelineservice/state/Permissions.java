@@ -34,7 +34,7 @@ final class Permissions {
             && (token == 0 || graph.packedAccount(graph.id(entry.sender())).hasTokenAt(token));
     return entry.deed().isNone()
         ? allowUser(entry, isAuthenticated, format)
-        : isAuthenticated && allowDeed(entry);
+        : isAuthenticated && allowDeed(entry, format);
   }
 
   private boolean allowUser(Entry entry, boolean isAuthenticated, int format) {
@@ -94,10 +94,11 @@ final class Permissions {
             || drop.kind() == RecordKind.MAIL_JOB.number());
   }
 
-  private boolean allowDeed(Entry entry) {
+  private boolean allowDeed(Entry entry, int format) {
     String by = entry.deed().by();
     Command command = entry.command();
-    if (!Deed.isPossibleFor(command) && !entry.isAnnouncement()) {
+    if (!Deed.isPossibleFor(command) && !entry.isAnnouncement()
+        || command instanceof Command.RemoveToken && format < EntryCodec.SCOPE_FORMAT) {
       return false;
     }
     // GroupOutcomes checks that the sender is a manager.

@@ -89,8 +89,13 @@ public final class MemberCommand implements Callable<Integer> {
                 + " this needs an operator.")
     private boolean removeSecondFactor;
 
+    @Option(
+        names = "--sign-out",
+        description = "Sign the user out everywhere, as for a lost phone. New sign-ins still work.")
+    private boolean signOut;
+
     boolean isGiven() {
-      return administrator || staff || approve || suspend || removeSecondFactor;
+      return administrator || staff || approve || suspend || removeSecondFactor || signOut;
     }
   }
 
@@ -126,6 +131,10 @@ public final class MemberCommand implements Callable<Integer> {
         changeStaff(community, Members.named(community, name));
       } else if (action.removeSecondFactor) {
         removeSecondFactor(community, Members.named(community, name).account().name());
+      } else if (action.signOut) {
+        Member member = Members.named(community, name);
+        ParleyClient.await(client.accounts().signOutEverywhere(member.account().name()));
+        print(member, "is signed out everywhere", true);
       } else if (action.isGiven()) {
         change(community, Members.named(community, name));
       } else {

@@ -171,7 +171,8 @@ public record LinkedAccountMethods(Passwords passwords) {
                 call,
                 new Proven(request.getUsername(), account, 0),
                 request.getDevice(),
-                request.getSession())
+                request.getSession(),
+                SignInMethods.rights(call, request.getScope()))
             .getToken();
     return IssuedToken.newBuilder().setToken(token).build();
   }

@@ -28,9 +28,12 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.log.TokenRights;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse;
@@ -50,22 +53,26 @@ public record SignInMethods(Passwords passwords) {
                   ParleyGrpc.getSignInMethod(),
                   "POST /v1/users/{name}/tokens",
                   SignInMethods::signIn)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY)
               .alsoAt("POST /v1/tokens"),
           Rpc.of(
-              ParleyGrpc.getListTokensMethod(),
-              "GET /v1/users/{name}/tokens",
-              SignInMethods::listTokens),
+                  ParleyGrpc.getListTokensMethod(),
+                  "GET /v1/users/{name}/tokens",
+                  SignInMethods::listTokens)
+              .needs(TokenScope.ANY),
           Rpc.of(
                   ParleyGrpc.getSignOutMethod(),
                   "DELETE /v1/users/{name}/tokens",
                   SignInMethods::signOut)
+              .needs(SignOutRequest.class, SignInMethods::scopes)
               .allow(Audience.SIGNED_IN)
               .alsoAt("DELETE /v1/users/{name}/tokens/{tokenId}"),
           Rpc.of(
                   ParleyGrpc.getSetPasswordMethod(),
                   "PUT /v1/users/{name}/password",
                   SignInMethods::setPassword)
+              .needs(TokenScope.ACCOUNT)
               .allow(Audience.ANYBODY));
 
   /** The same text for every refusal, so that it does not reveal which users exist. */
@@ -90,9 +97,20 @@ public record SignInMethods(Passwords passwords) {
 
   private SignInResponse signIn(Call call, SignInRequest request) {
     call.rules().checkLabel("device", request.getDevice());
+    TokenRights rights = rights(call, request.getScope());
     Proven proven =
         new Authentication(passwords).verify(call, request, it -> refuseSuspended(call, it));
-    return giveToken(call, proven, request.getDevice(), ByteString.EMPTY);
+    return giveToken(call, proven, request.getDevice(), ByteString.EMPTY, rights);
+  }
+
+  /** Fails for limited rights while an older host would take them for the whole account. */
+  static TokenRights rights(Call call, String scope) {
+    TokenRights rights = TokenRights.parse(scope);
+    if (!rights.isWhole()) {
+      call.sync();
+      call.requireFormat(EntryCodec.SCOPE_FORMAT);
+    }
+    return rights;
   }
 
   /**
@@ -101,13 +119,15 @@ public record SignInMethods(Passwords passwords) {
    *
    * @param session see {@link Command.Token}
    */
-  static SignInResponse giveToken(Call call, Proven proven, String device, ByteString session) {
+  static SignInResponse giveToken(
+      Call call, Proven proven, String device, ByteString session, TokenRights rights) {
     String name = proven.name();
     refuseSuspended(call, proven.account());
     AccessToken token = AccessToken.draw(name);
     long expiresMs = call.services().access().newExpiryMs();
     Command.Token stored =
-        new Command.Token(token.digest(), device, 0, expiresMs, session, proven.factorIndex() != 0);
+        new Command.Token(
+            token.digest(), device, 0, expiresMs, session, proven.factorIndex() != 0, rights);
     boolean isAdded =
         call.submit(Write.of(new Command.AddToken(name, stored)).by(userNamed(name)))
             .failWith(SecondFactorCheck.EXPIRED, Outcome.NEEDS_SECOND_FACTOR)
@@ -149,6 +169,12 @@ public record SignInMethods(Passwords passwords) {
     return new Principal.SignedIn(name, ByteString.EMPTY, Standing.MEMBER);
   }
 
+  /** Every token may end itself. */
+  private static List<TokenScope> scopes(SignOutRequest request) {
+    boolean isOwn = !request.getEverywhere() && request.getTokenId().isEmpty();
+    return List.of(isOwn ? TokenScope.ANY : TokenScope.ACCOUNT);
+  }
+
   private SignOutResponse signOut(Call call, SignOutRequest request) {
     NamedUser user = call.user("name", request.getName());
     if (!request.getEverywhere() && request.getTokenId().isEmpty() && own(call).isEmpty()) {
@@ -166,12 +192,25 @@ public record SignInMethods(Passwords passwords) {
             ErrorReason.TOKEN_NOT_FOUND,
             "there is no token with the id '{}'",
             request.getTokenId());
-    call.submit(new Command.RemoveToken(user.name(), digest))
+    Write removal = Write.of(new Command.RemoveToken(user.name(), digest));
+    call.submit(isDeed(call, user, request) ? removal.moderating(GroupRef.NONE) : removal)
         .failWith(noToken.at("token_id"), Outcome.NO_SUCH_TOKEN)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     call.sync(); // Otherwise this frontend might still accept the token after the reply.
     return SignOutResponse.getDefaultInstance();
+  }
+
+  /** Returns whether the audit log gets this sign-out. Operators need no new format for it. */
+  private static boolean isDeed(Call call, NamedUser user, SignOutRequest request) {
+    if (!request.getEverywhere() || call.caller().proves(user.name())) {
+      return false;
+    }
+    call.sync();
+    if (call.caller().administers() && call.caller() != Principal.OPERATOR) {
+      call.requireFormat(EntryCodec.SCOPE_FORMAT);
+    }
+    return call.caller().administers() && call.knows(EntryCodec.SCOPE_FORMAT);
   }
 
   private static ByteString own(Call call) {
@@ -191,6 +230,7 @@ public record SignInMethods(Passwords passwords) {
     call.sync();
     ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
     call.actAs(user).tokens().stream()
+        .filter(token -> call.caller().rights().isWhole() || token.digest().equals(own(call)))
         .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
         .forEach(token -> response.addTokens(encode(token, own(call))));
     return response.build();

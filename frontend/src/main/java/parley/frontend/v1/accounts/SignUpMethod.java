@@ -25,6 +25,7 @@ import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
@@ -38,6 +39,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
   public static final List<Rpc<SignUpMethod>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getCreateUserMethod(), "POST /v1/users", SignUpMethod::create)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY));
 
   private static final ApiError MANY_WAIT =

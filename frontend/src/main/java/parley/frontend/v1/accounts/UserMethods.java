@@ -21,6 +21,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.BatchGetUsersRequest;
@@ -38,16 +39,23 @@ import parley.proto.v1.User;
 public record UserMethods(Pages pages) {
   public static final List<Rpc<UserMethods>> CALLS =
       List.of(
-          Rpc.of(ParleyGrpc.getListUsersMethod(), "GET /v1/users", UserMethods::list),
+          Rpc.of(ParleyGrpc.getListUsersMethod(), "GET /v1/users", UserMethods::list)
+              .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(
-              ParleyGrpc.getBatchGetUsersMethod(), "GET /v1/users:batchGet", UserMethods::batchGet),
-          Rpc.of(ParleyGrpc.getGetUserMethod(), "GET /v1/users/{name}", UserMethods::get),
+                  ParleyGrpc.getBatchGetUsersMethod(),
+                  "GET /v1/users:batchGet",
+                  UserMethods::batchGet)
+              .needs(TokenScope.READ_ACCOUNTS),
+          Rpc.of(ParleyGrpc.getGetUserMethod(), "GET /v1/users/{name}", UserMethods::get)
+              .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(ParleyGrpc.getUpdateUserMethod(), "PATCH /v1/users/{name}", UserMethods::update)
+              .needs(TokenScope.WRITE_ACCOUNTS)
               .allowIf(
                   Audience.ANYBODY,
                   UpdateUserRequest.class,
                   it -> it.getName().equals(InputRules.CHECK_NAME)),
           Rpc.of(ParleyGrpc.getDeleteUserMethod(), "DELETE /v1/users/{name}", UserMethods::delete)
+              .needs(TokenScope.ACCOUNT)
               .allow(Audience.SIGNED_IN));
 
   private User update(Call call, UpdateUserRequest request) {

@@ -26,6 +26,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Asset;
 import parley.log.EntryCodec;
 import parley.log.Picture;
+import parley.log.TokenScope;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.v1.ErrorReason;
@@ -48,6 +49,7 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
                   ParleyGrpc.getGetNoticesMethod(),
                   "GET /v1/community/notices",
                   AssetMethods::getNotices)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY),
           Rpc.of(
                   ParleyGrpc.getUpdateNoticesMethod(),
@@ -56,6 +58,7 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
               .allow(Audience.ADMINISTRATORS)
               .since(EntryCodec.POLICY_FORMAT),
           Rpc.of(ParleyGrpc.getGetLogoMethod(), "GET /v1/community/logo", AssetMethods::getLogo)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY),
           Rpc.of(ParleyGrpc.getSetLogoMethod(), "PUT /v1/community/logo", AssetMethods::setLogo)
               .allow(Audience.ADMINISTRATORS)

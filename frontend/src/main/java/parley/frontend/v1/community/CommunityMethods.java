@@ -30,6 +30,7 @@ import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.v1.Community;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetCommunityRequest;
@@ -49,6 +50,7 @@ public record CommunityMethods(
   public static final List<Rpc<CommunityMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getGetCommunityMethod(), "GET /v1/community", CommunityMethods::get)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY),
           Rpc.of(
                   ParleyGrpc.getUpdateCommunityMethod(),
@@ -111,6 +113,7 @@ public record CommunityMethods(
     }
     if (community.getSendsEmail()
         && call.caller() instanceof Principal.SignedIn user
+        && user.rights().isWhole()
         && (community.getStaff() || user.administers())) {
       new EmailRecords(call, user.name()).recentChanges().ifPresent(result::setAccountChanges);
     }
@@ -141,6 +144,7 @@ public record CommunityMethods(
                     : "")
             .setLocked(view.reply().getCallerIsLocked())
             .setSendsEmail(services.sendsMail())
+            .setHasScopes(services.knows(EntryCodec.SCOPE_FORMAT))
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.reply().getLinkUsedUp())

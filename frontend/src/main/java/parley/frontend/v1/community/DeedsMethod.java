@@ -136,6 +136,8 @@ public record DeedsMethod(Pages pages) {
       return deed(Action.DELETE_USER, "deleted the account of " + user);
     } else if (command instanceof Command.RemoveSecondFactors) {
       return deed(Action.RESET_SECOND_FACTORS, "removed the second factors of " + user);
+    } else if (command instanceof Command.RemoveToken) {
+      return deed(Action.SIGN_OUT, "signed %s out everywhere".formatted(user));
     } else if (command instanceof Command.SetProfile) {
       return deed(Action.UPDATE_PROFILE, "changed the profile of " + user);
     } else if (command instanceof Command.SetGroup set) {

@@ -34,6 +34,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.records.MailJob;
 import parley.proto.store.CommunityReply;
 import parley.proto.v1.AddInvitationsRequest;
@@ -61,6 +62,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getAddInvitationsMethod(),
                   "POST /v1/invitations",
                   InvitationMethods::add)
+              .needs(TokenScope.ACCOUNT)
               .allowIf(
                   Audience.ADMINISTRATORS,
                   AddInvitationsRequest.class,
@@ -70,6 +72,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getListInvitationsMethod(),
                   "GET /v1/invitations",
                   InvitationMethods::list)
+              .needs(TokenScope.ACCOUNT)
               .allowIf(
                   Audience.ADMINISTRATORS,
                   ListInvitationsRequest.class,
@@ -79,16 +82,19 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getRemoveInvitationMethod(),
                   "DELETE /v1/invitations/{index}",
                   InvitationMethods::remove)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getListInvitationLinksMethod(),
                   "GET /v1/invitations/{index}/links",
                   InvitationMethods::listLinks)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MODERATION_FORMAT),
           Rpc.of(
                   ParleyGrpc.getWithdrawInvitationLinkMethod(),
                   "DELETE /v1/invitations/{index}/links/{number}",
                   InvitationMethods::withdrawLink)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MODERATION_FORMAT));
 
   private static final int MEMBER_DAYS = 7;

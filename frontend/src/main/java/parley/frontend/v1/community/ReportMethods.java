@@ -39,6 +39,7 @@ import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.ReportText;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.AddReportRequest;
@@ -55,9 +56,12 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   public static final List<Rpc<ReportMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getAddReportMethod(), "POST /v1/reports", ReportMethods::add)
+              .needs(TokenScope.WRITE_REPORTS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(ParleyGrpc.getListReportsMethod(), "GET /v1/reports", ReportMethods::list)
-              .allow(Audience.ADMINISTRATORS),
+              .allow(Audience.ADMINISTRATORS)
+              // Apps show a report in its notification.
+              .onlyForRoutesWith(TokenScope.READ_NOTIFICATIONS),
           Rpc.of(
                   ParleyGrpc.getCloseReportMethod(),
                   "DELETE /v1/reports/{index}",

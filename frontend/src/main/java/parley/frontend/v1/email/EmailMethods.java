@@ -20,6 +20,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
@@ -42,36 +43,43 @@ import parley.proto.v1.VerifyEmailRequest;
 public final class EmailMethods {
   public static final List<Rpc<EmailMethods>> CALLS =
       List.of(
-          Rpc.of(ParleyGrpc.getGetEmailMethod(), "GET /v1/users/{user}/email", EmailMethods::get),
+          Rpc.of(ParleyGrpc.getGetEmailMethod(), "GET /v1/users/{user}/email", EmailMethods::get)
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getSendEmailCodeMethod(),
                   "POST /v1/users/{user}/email/verification",
                   EmailMethods::sendCode)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getCancelEmailCodeMethod(),
                   "DELETE /v1/users/{user}/email/verification",
                   EmailMethods::cancelCode)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getVerifyEmailMethod(),
                   "PUT /v1/users/{user}/email",
                   EmailMethods::verify)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getUpdateEmailMethod(),
                   "PATCH /v1/users/{user}/email",
                   EmailMethods::update)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getDeleteEmailMethod(),
                   "DELETE /v1/users/{user}/email",
                   EmailMethods::delete)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.MAIL_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRequestPasswordResetMethod(),
                   "POST /v1/password-resets",
                   EmailMethods::requestReset)
+              .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY)
               .since(EntryCodec.MAIL_FORMAT));
 

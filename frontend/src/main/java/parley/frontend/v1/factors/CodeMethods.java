@@ -12,6 +12,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
+import parley.log.TokenScope;
 import parley.proto.v1.AuthenticatorSecret;
 import parley.proto.v1.CreateAuthenticatorSecretRequest;
 import parley.proto.v1.DeleteAuthenticatorRequest;
@@ -46,7 +47,7 @@ public final class CodeMethods {
                   ParleyGrpc.getRenewRecoveryCodesMethod(),
                   "POST /v1/users/{user}/recovery-codes",
                   CodeMethods::renewRecoveryCodes))
-          .map(rpc -> rpc.allow(Audience.SIGNED_IN).since(EntryCodec.SECOND_FACTOR_FORMAT))
+          .map(rpc -> rpc.needs(TokenScope.ACCOUNT).allow(Audience.SIGNED_IN).since(EntryCodec.SECOND_FACTOR_FORMAT))
           .toList();
 
   private static final int SECRET_BYTES_MIN = 16;

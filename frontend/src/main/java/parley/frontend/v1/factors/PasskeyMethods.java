@@ -10,6 +10,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
+import parley.log.TokenScope;
 import parley.proto.records.PasskeyUsage;
 import parley.proto.records.StoredPasskey;
 import parley.proto.v1.AddPasskeyRequest;
@@ -30,26 +31,31 @@ public record PasskeyMethods(Worker worker) {
                       ParleyGrpc.getCreatePasskeyChallengeMethod(),
                       "POST /v1/passkey-challenges",
                       PasskeyMethods::createChallenge)
+                  .needs(TokenScope.ANY)
                   .allow(Audience.ANYBODY),
               Rpc.of(
                       ParleyGrpc.getCreatePasskeyOptionsMethod(),
                       "POST /v1/users/{user}/passkey-options",
                       PasskeyMethods::createOptions)
+                  .needs(TokenScope.ACCOUNT)
                   .allow(Audience.SIGNED_IN),
               Rpc.of(
                       ParleyGrpc.getAddPasskeyMethod(),
                       "POST /v1/users/{user}/passkeys",
                       PasskeyMethods::add)
+                  .needs(TokenScope.ACCOUNT)
                   .allow(Audience.SIGNED_IN),
               Rpc.of(
                       ParleyGrpc.getUpdatePasskeyMethod(),
                       "PATCH /v1/users/{user}/passkeys/{id}",
                       PasskeyMethods::update)
+                  .needs(TokenScope.ACCOUNT)
                   .allow(Audience.SIGNED_IN),
               Rpc.of(
                       ParleyGrpc.getDeletePasskeyMethod(),
                       "DELETE /v1/users/{user}/passkeys/{id}",
                       PasskeyMethods::delete)
+                  .needs(TokenScope.ACCOUNT)
                   .allow(Audience.SIGNED_IN))
           .map(rpc -> rpc.since(EntryCodec.SECOND_FACTOR_FORMAT))
           .toList();

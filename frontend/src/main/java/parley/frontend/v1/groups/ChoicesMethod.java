@@ -17,6 +17,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.Group;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateGroupChoicesRequest;
@@ -29,6 +30,7 @@ public record ChoicesMethod() {
                   ParleyGrpc.getUpdateGroupChoicesMethod(),
                   "PATCH /v1/groups/{group}/choices",
                   ChoicesMethod::update)
+              .needs(TokenScope.WRITE_FOLLOWS)
               .since(EntryCodec.GROUP_FORMAT));
 
   private static final OwnRecords.Type<BoolValue> HIDDEN =

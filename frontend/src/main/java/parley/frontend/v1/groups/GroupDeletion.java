@@ -15,6 +15,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.HistoryReply;
 import parley.proto.v1.DeleteGroupRequest;
 import parley.proto.v1.DeleteGroupResponse;
@@ -32,6 +33,7 @@ public record GroupDeletion() {
                   ParleyGrpc.getDeleteGroupMethod(),
                   "DELETE /v1/groups/{group}",
                   GroupDeletion::delete)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT));
 
   static final int POSTS_PER_CALL = 500;

@@ -28,6 +28,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.GroupsReply;
 import parley.proto.store.GroupsRequest;
 import parley.proto.store.HistoryRequest;
@@ -47,18 +48,23 @@ public record GroupMethods(Pages pages) {
   public static final List<Rpc<GroupMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getCreateGroupMethod(), "POST /v1/groups", GroupMethods::create)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT),
-          Rpc.of(ParleyGrpc.getGetGroupMethod(), "GET /v1/groups/{group}", GroupMethods::get),
-          Rpc.of(ParleyGrpc.getListGroupsMethod(), "GET /v1/groups", GroupMethods::list),
+          Rpc.of(ParleyGrpc.getGetGroupMethod(), "GET /v1/groups/{group}", GroupMethods::get)
+              .needs(TokenScope.READ_ACCOUNTS),
+          Rpc.of(ParleyGrpc.getListGroupsMethod(), "GET /v1/groups", GroupMethods::list)
+              .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(
                   ParleyGrpc.getUpdateGroupMethod(),
                   "PATCH /v1/groups/{group}",
                   GroupMethods::update)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListGroupPostsMethod(),
-              "GET /v1/groups/{group}/posts",
-              GroupMethods::listPosts));
+                  ParleyGrpc.getListGroupPostsMethod(),
+                  "GET /v1/groups/{group}/posts",
+                  GroupMethods::listPosts)
+              .needs(TokenScope.READ_STATUSES));
 
   private static final UpdateGroupRequest UNCHANGED = UpdateGroupRequest.getDefaultInstance();
 

@@ -33,6 +33,7 @@ import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.GroupMembersReply;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.Profile;
@@ -55,21 +56,25 @@ public record MemberMethods(Pages pages) {
                   ParleyGrpc.getJoinGroupMethod(),
                   "POST /v1/groups/{group}/members",
                   MemberMethods::join)
+              .needs(TokenScope.WRITE_FOLLOWS)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(
                   ParleyGrpc.getSetGroupMemberMethod(),
                   "PUT /v1/groups/{group}/members/{member}",
                   MemberMethods::set)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveGroupMemberMethod(),
                   "DELETE /v1/groups/{group}/members/{member}",
                   MemberMethods::remove)
+              .needs(TokenScope.WRITE_FOLLOWS)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListGroupMembersMethod(),
-              "GET /v1/groups/{group}/members",
-              MemberMethods::list));
+                  ParleyGrpc.getListGroupMembersMethod(),
+                  "GET /v1/groups/{group}/members",
+                  MemberMethods::list)
+              .needs(TokenScope.READ_ACCOUNTS));
 
   private Group join(Call call, JoinGroupRequest request) {
     String code = request.getInvitation();

@@ -19,6 +19,7 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListAnnouncementsResponse;
@@ -29,9 +30,10 @@ public record AnnouncementsMethod(Pages pages) {
   public static final List<Rpc<AnnouncementsMethod>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListAnnouncementsMethod(),
-              "GET /v1/announcements",
-              AnnouncementsMethod::list));
+                  ParleyGrpc.getListAnnouncementsMethod(),
+                  "GET /v1/announcements",
+                  AnnouncementsMethod::list)
+              .needs(TokenScope.READ_STATUSES));
 
   private static final int LISTED_MAX = 100;
 

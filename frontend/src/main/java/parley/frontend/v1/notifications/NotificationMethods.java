@@ -39,6 +39,7 @@ import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.NoticeGroup;
 import parley.log.ScheduledPosts;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
@@ -54,9 +55,10 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
   public static final List<Rpc<NotificationMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListNotificationsMethod(),
-              "GET /v1/users/{user}/notifications",
-              NotificationMethods::list));
+                  ParleyGrpc.getListNotificationsMethod(),
+                  "GET /v1/users/{user}/notifications",
+                  NotificationMethods::list)
+              .needs(TokenScope.READ_NOTIFICATIONS));
 
   private static final int FOR_PHONES_AT_ONCE = 99;
 

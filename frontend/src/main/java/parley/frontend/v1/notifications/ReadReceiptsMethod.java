@@ -23,6 +23,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.Standing;
+import parley.log.TokenScope;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.GroupMembersReply;
 import parley.proto.store.Profile;
@@ -40,6 +41,7 @@ public record ReadReceiptsMethod(Pages pages) {
                   ParleyGrpc.getGetReadReceiptsMethod(),
                   "GET /v1/users/{author}/posts/{index}/receipts",
                   ReadReceiptsMethod::get)
+              .needs(TokenScope.READ_STATUSES)
               .since(EntryCodec.SAFEGUARD_FORMAT));
 
   private static final int BATCH_MEMBERS = 1_000;

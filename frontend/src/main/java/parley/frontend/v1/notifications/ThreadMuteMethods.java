@@ -12,6 +12,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.MuteThreadResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -21,13 +22,15 @@ public record ThreadMuteMethods(TalkReader talks) {
   public static final List<Rpc<ThreadMuteMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getMuteThreadMethod(),
-              "PUT /v1/users/{user}/muted-threads/{index}",
-              ThreadMuteMethods::mute),
+                  ParleyGrpc.getMuteThreadMethod(),
+                  "PUT /v1/users/{user}/muted-threads/{index}",
+                  ThreadMuteMethods::mute)
+              .needs(TokenScope.WRITE_MUTES),
           Rpc.of(
-              ParleyGrpc.getUnmuteThreadMethod(),
-              "DELETE /v1/users/{user}/muted-threads/{index}",
-              ThreadMuteMethods::unmute));
+                  ParleyGrpc.getUnmuteThreadMethod(),
+                  "DELETE /v1/users/{user}/muted-threads/{index}",
+                  ThreadMuteMethods::unmute)
+              .needs(TokenScope.WRITE_MUTES));
 
   private static final OwnRecords.Type<Empty> MUTES =
       new OwnRecords.Type<>(RecordKind.MUTED_THREAD, Empty.parser(), "muted threads");

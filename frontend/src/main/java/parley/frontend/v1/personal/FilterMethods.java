@@ -14,6 +14,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.CreateFilterRequest;
 import parley.proto.v1.DeleteFilterRequest;
 import parley.proto.v1.DeleteFilterResponse;
@@ -30,21 +31,25 @@ public record FilterMethods(RandomGenerator random) {
   public static final List<Rpc<FilterMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListFiltersMethod(),
-              "GET /v1/users/{user}/filters",
-              FilterMethods::list),
+                  ParleyGrpc.getListFiltersMethod(),
+                  "GET /v1/users/{user}/filters",
+                  FilterMethods::list)
+              .needs(TokenScope.READ_FILTERS),
           Rpc.of(
-              ParleyGrpc.getCreateFilterMethod(),
-              "POST /v1/users/{user}/filters",
-              FilterMethods::create),
+                  ParleyGrpc.getCreateFilterMethod(),
+                  "POST /v1/users/{user}/filters",
+                  FilterMethods::create)
+              .needs(TokenScope.WRITE_FILTERS),
           Rpc.of(
-              ParleyGrpc.getUpdateFilterMethod(),
-              "PATCH /v1/users/{user}/filters/{id}",
-              FilterMethods::update),
+                  ParleyGrpc.getUpdateFilterMethod(),
+                  "PATCH /v1/users/{user}/filters/{id}",
+                  FilterMethods::update)
+              .needs(TokenScope.WRITE_FILTERS),
           Rpc.of(
-              ParleyGrpc.getDeleteFilterMethod(),
-              "DELETE /v1/users/{user}/filters/{id}",
-              FilterMethods::delete));
+                  ParleyGrpc.getDeleteFilterMethod(),
+                  "DELETE /v1/users/{user}/filters/{id}",
+                  FilterMethods::delete)
+              .needs(TokenScope.WRITE_FILTERS));
 
   static final OwnRecords.Type<Filter> FILTERS =
       new OwnRecords.Type<>(RecordKind.FILTER, Filter.parser(), "filters");

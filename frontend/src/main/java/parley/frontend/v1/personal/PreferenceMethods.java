@@ -10,6 +10,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -24,13 +25,15 @@ public record PreferenceMethods(PersonalRulesCache personal) {
   public static final List<Rpc<PreferenceMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getGetPreferencesMethod(),
-              "GET /v1/users/{user}/preferences",
-              PreferenceMethods::get),
+                  ParleyGrpc.getGetPreferencesMethod(),
+                  "GET /v1/users/{user}/preferences",
+                  PreferenceMethods::get)
+              .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(
-              ParleyGrpc.getUpdatePreferencesMethod(),
-              "PATCH /v1/users/{user}/preferences",
-              PreferenceMethods::update));
+                  ParleyGrpc.getUpdatePreferencesMethod(),
+                  "PATCH /v1/users/{user}/preferences",
+                  PreferenceMethods::update)
+              .needs(TokenScope.WRITE_ACCOUNTS));
 
   public static final OwnRecords.Type<Preferences> PREFERENCES =
       new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");

@@ -22,6 +22,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.store.RecordsReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListRelationshipsRequest;
@@ -39,13 +40,15 @@ public record RelationshipMethods() {
   public static final List<Rpc<RelationshipMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListRelationshipsMethod(),
-              "GET /v1/users/{user}/relationships",
-              RelationshipMethods::list),
+                  ParleyGrpc.getListRelationshipsMethod(),
+                  "GET /v1/users/{user}/relationships",
+                  RelationshipMethods::list)
+              .needs(TokenScope.READ_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getUpdateRelationshipMethod(),
-              "PATCH /v1/users/{user}/relationships/{other}",
-              RelationshipMethods::update));
+                  ParleyGrpc.getUpdateRelationshipMethod(),
+                  "PATCH /v1/users/{user}/relationships/{other}",
+                  RelationshipMethods::update)
+              .needs(UpdateRelationshipRequest.class, RelationshipMethods::scopes));
 
   private static final OwnRecords.Type<StringValue> NOTES =
       new OwnRecords.Type<>(RecordKind.NOTE, StringValue.parser(), "notes");
@@ -180,5 +183,14 @@ public record RelationshipMethods() {
         id,
         "notify",
         old -> old.filter(it -> it.getValue() > sinceIndex).orElse(Int64Value.of(sinceIndex)));
+  }
+
+  private static List<TokenScope> scopes(UpdateRelationshipRequest request) {
+    if (!request.hasNote()) {
+      return List.of(TokenScope.WRITE_FOLLOWS);
+    }
+    return request.hasNotify() || request.hasHideBoosts()
+        ? List.of(TokenScope.WRITE_ACCOUNTS, TokenScope.WRITE_FOLLOWS)
+        : List.of(TokenScope.WRITE_ACCOUNTS);
   }
 }

@@ -25,6 +25,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
 import parley.log.Picture;
+import parley.log.TokenScope;
 import parley.proto.v1.DocumentPiece;
 import parley.proto.v1.DownloadDocumentRequest;
 import parley.proto.v1.ErrorReason;
@@ -39,9 +40,10 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   public static final List<Rpc<Rpc.Opener<DownloadDocumentRequest, DocumentPiece>>> CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getDownloadDocumentMethod(),
-              "GET /v1/posts/{index}/documents/{position}",
-              ParleyGrpc.getDownloadDocumentMethod().getResponseMarshaller()));
+                  ParleyGrpc.getDownloadDocumentMethod(),
+                  "GET /v1/posts/{index}/documents/{position}",
+                  ParleyGrpc.getDownloadDocumentMethod().getResponseMarshaller())
+              .needs(TokenScope.READ_STATUSES));
 
   private static final Logger LOG = LoggerFactory.getLogger(DocumentDownload.class);
   private static final int PIECE_BYTES = 64 << 10;

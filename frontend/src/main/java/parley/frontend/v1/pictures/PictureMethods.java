@@ -22,6 +22,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.log.TokenScope;
 import parley.proto.conversion.Conversion;
 import parley.proto.v1.CancelClipResponse;
 import parley.proto.v1.Clip;
@@ -41,21 +42,25 @@ public record PictureMethods(MessageReader messages, Conversions conversions) {
                   ParleyGrpc.getGetPictureMethod(),
                   "GET /v1/users/{user}/pictures/{id}",
                   PictureMethods::get)
+              .needs(TokenScope.WRITE_MEDIA)
               .since(EntryCodec.PICTURE_FORMAT),
           Rpc.of(
                   ParleyGrpc.getUpdatePictureMethod(),
                   "PATCH /v1/users/{user}/pictures/{id}",
                   PictureMethods::update)
+              .needs(TokenScope.WRITE_MEDIA)
               .since(EntryCodec.PICTURE_FORMAT),
           Rpc.of(
                   ParleyGrpc.getDeletePictureMethod(),
                   "DELETE /v1/pictures/{name}",
                   PictureMethods::delete)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.PICTURE_FORMAT),
           Rpc.of(
                   ParleyGrpc.getCancelClipMethod(),
                   "DELETE /v1/users/{user}/clips/{id}",
                   PictureMethods::cancel)
+              .needs(TokenScope.WRITE_MEDIA)
               .since(EntryCodec.CLIP_FORMAT));
 
   private static final ApiError ADMINISTRATORS_ONLY =

@@ -16,6 +16,7 @@ import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.replicas.PictureSender;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
+import parley.log.TokenScope;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.Document;
@@ -31,23 +32,26 @@ public final class PictureUploads {
   public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getAddPictureMethod(),
-              "POST /v1/users/{user}/pictures",
-              ParleyGrpc.getAddPictureMethod().getResponseMarshaller()));
+                  ParleyGrpc.getAddPictureMethod(),
+                  "POST /v1/users/{user}/pictures",
+                  ParleyGrpc.getAddPictureMethod().getResponseMarshaller())
+              .needs(TokenScope.WRITE_MEDIA));
 
   public static final List<Rpc<Rpc.Opener<AddDocumentRequest, Document>>> DOCUMENT_CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getAddDocumentMethod(),
-              "POST /v1/users/{user}/documents",
-              ParleyGrpc.getAddDocumentMethod().getResponseMarshaller()));
+                  ParleyGrpc.getAddDocumentMethod(),
+                  "POST /v1/users/{user}/documents",
+                  ParleyGrpc.getAddDocumentMethod().getResponseMarshaller())
+              .needs(TokenScope.WRITE_MEDIA));
 
   public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CLIP_CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getAddClipMethod(),
-              "POST /v1/users/{user}/clips",
-              ParleyGrpc.getAddClipMethod().getResponseMarshaller()));
+                  ParleyGrpc.getAddClipMethod(),
+                  "POST /v1/users/{user}/clips",
+                  ParleyGrpc.getAddClipMethod().getResponseMarshaller())
+              .needs(TokenScope.WRITE_MEDIA));
 
   private static final int TICK_MS = 5_000;
 

@@ -31,6 +31,7 @@ import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.log.ProfileDetails;
 import parley.log.ScheduledPosts;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.ErrorReason;
@@ -110,6 +111,12 @@ public final class UploadedPictures {
       AddPicture first = (AddPicture) firsts.get(ids.get(i));
       if (isBeingErased(call, first.picture().file(), found.lists().get(i), found)) {
         throw missing.apply(ids.get(i));
+      }
+      if (found.lists().get(i).stream()
+          .limit(1)
+          .anyMatch(newest -> !(found.commands().get(newest) instanceof AddPicture))) {
+        // Ids are easy to guess, so a token that only posts could fetch the files of messages.
+        call.requireScope(TokenScope.READ_STATUSES);
       }
       List<Command> uses =
           found.lists().get(i).stream()
@@ -241,6 +248,11 @@ public final class UploadedPictures {
 
   private static Picture describe(Picture picture, ShownPicture wanted) {
     return wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture;
+  }
+
+  /** Returns whether the caller may keep a deleted post's files, and so read them again. */
+  public static boolean mayRedraft(Call call) {
+    return call.caller().rights().allows(TokenScope.READ_STATUSES);
   }
 
   /**

@@ -32,6 +32,7 @@ import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
@@ -58,6 +59,7 @@ public record EditMethod(Pages pages) {
                   ParleyGrpc.getUpdatePostMethod(),
                   "PUT /v1/users/{author}/posts/{index}",
                   EditMethod::update)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.TALK_FORMAT));
 
   private static final Splitter WORDS = Splitter.on(CharMatcher.whitespace()).omitEmptyStrings();

@@ -30,6 +30,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListPinnedPostsRequest;
@@ -47,10 +48,13 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
   public static final List<Rpc<PinMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getPinPostMethod(), "PUT /v1/posts/{index}/pin", PinMethods::pin)
+              .needs(TokenScope.WRITE_ACCOUNTS)
               .since(EntryCodec.POLL_FORMAT),
           Rpc.of(ParleyGrpc.getUnpinPostMethod(), "DELETE /v1/posts/{index}/pin", PinMethods::unpin)
+              .needs(TokenScope.WRITE_ACCOUNTS)
               .since(EntryCodec.POLL_FORMAT),
-          Rpc.of(ParleyGrpc.getListPinnedPostsMethod(), "GET /v1/pins/{owner}", PinMethods::list));
+          Rpc.of(ParleyGrpc.getListPinnedPostsMethod(), "GET /v1/pins/{owner}", PinMethods::list)
+              .needs(TokenScope.READ_STATUSES));
 
   private PinPostResponse pin(Call call, PinPostRequest request) {
     NamedUser user = call.user("user", request.getUser());

@@ -29,6 +29,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.log.WriteRule;
 import parley.proto.store.PolicyChange;
 import parley.proto.store.PostRules;
@@ -46,17 +47,20 @@ public record PolicyMethods(Pages pages) {
   public static final List<Rpc<PolicyMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getUpdatePostPolicyMethod(),
-              "PATCH /v1/users/{author}/posts/{index}/policy",
-              PolicyMethods::update),
+                  ParleyGrpc.getUpdatePostPolicyMethod(),
+                  "PATCH /v1/users/{author}/posts/{index}/policy",
+                  PolicyMethods::update)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
-              ParleyGrpc.getGetReplyRuleMethod(),
-              "GET /v1/users/{user}/reply-rules/{index}",
-              PolicyMethods::replyRule),
+                  ParleyGrpc.getGetReplyRuleMethod(),
+                  "GET /v1/users/{user}/reply-rules/{index}",
+                  PolicyMethods::replyRule)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getCloseThreadMethod(),
                   "PUT /v1/posts/{index}/closure",
                   PolicyMethods::close)
+              .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.POLICY_FORMAT));
 
   private static final OwnRecords.Type<PolicyChange> CHANGES =

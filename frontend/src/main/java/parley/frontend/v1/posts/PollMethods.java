@@ -17,6 +17,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPollRequest;
@@ -40,8 +41,10 @@ import parley.proto.v1.VoteRequest;
 public record PollMethods() {
   public static final List<Rpc<PollMethods>> CALLS =
       List.of(
-          Rpc.of(ParleyGrpc.getGetPollMethod(), "GET /v1/posts/{index}/poll", PollMethods::get),
+          Rpc.of(ParleyGrpc.getGetPollMethod(), "GET /v1/posts/{index}/poll", PollMethods::get)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(ParleyGrpc.getVoteMethod(), "POST /v1/posts/{index}/poll/votes", PollMethods::vote)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.POLL_FORMAT));
 
   /** A poll with all votes up to {@code checkedIndex}. */

@@ -27,6 +27,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.HistoryReply;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
@@ -41,23 +42,27 @@ public record PostMethods(PostPipeline pipeline) {
   public static final List<Rpc<PostMethods>> CALLS =
       List.of(
           Rpc.onLoop(
-              ParleyGrpc.getCreatePostMethod(),
-              "POST /v1/users/{author}/posts",
-              PostMethods::create),
+                  ParleyGrpc.getCreatePostMethod(),
+                  "POST /v1/users/{author}/posts",
+                  PostMethods::create)
+              .needs(TokenScope.WRITE_STATUSES),
           Rpc.onLoop(
                   ParleyGrpc.getCreateGroupPostMethod(),
                   "POST /v1/groups/{group}/posts",
                   PostMethods::createInGroup)
+              .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.onLoop(
                   ParleyGrpc.getCreateFollowersPostMethod(),
                   "POST /v1/users/{author}/followers-posts",
                   PostMethods::createForFollowers)
+              .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
-              ParleyGrpc.getDeletePostMethod(),
-              "DELETE /v1/users/{author}/posts/{index}",
-              PostMethods::delete));
+                  ParleyGrpc.getDeletePostMethod(),
+                  "DELETE /v1/users/{author}/posts/{index}",
+                  PostMethods::delete)
+              .needs(TokenScope.WRITE_STATUSES));
 
   private void create(UnaryCall<?, Post> call, CreatePostRequest request) {
     pipeline.publish(call, Draft.of(request, "", false));
@@ -93,10 +98,10 @@ public record PostMethods(PostPipeline pipeline) {
     Command.Post post = found.post();
     boolean moderates =
         found.group().isNone()
-            ? call.caller().administers() && !call.caller().mayActAs(post.author())
+            ? call.caller().moderates() && !call.caller().mayActAs(post.author())
             : !call.caller().proves(post.author());
     List<Command> commands = new ArrayList<>();
-    if (request.getKeepPictures() && !moderates) {
+    if (request.getKeepPictures() && UploadedPictures.mayRedraft(call) && !moderates) {
       commands.addAll(UploadedPictures.renewals(post));
     }
     commands.add(
@@ -112,7 +117,7 @@ public record PostMethods(PostPipeline pipeline) {
   }
 
   private static Optional<LoggedPost> findPublic(Call call, NamedUser author, long index) {
-    Reader reader = call.caller().administers() ? Reader.HOST : call.reader();
+    Reader reader = call.caller().moderates() ? Reader.HOST : call.reader();
     HistoryReply newest =
         call.ask(reader, Queries.newestPosts(author.name(), GroupRef.NONE, index, 1));
     author.requireKnown(newest.getUnknownUser());
@@ -125,7 +130,7 @@ public record PostMethods(PostPipeline pipeline) {
    */
   private static Optional<LoggedPost> findInGroup(Call call, NamedUser author, long index) {
     Principal caller = call.caller();
-    if (!caller.readsGroups() && !caller.administers()) {
+    if (!caller.readsGroups() && !caller.moderates()) {
       return Optional.empty();
     }
     return call.ask(Reader.HOST.withGroups(), Lookup.post(index))
@@ -145,7 +150,7 @@ public record PostMethods(PostPipeline pipeline) {
     if (!hasRole && isAuthor) {
       call.requireFormat(EntryCodec.STRICT_FORMAT);
     }
-    if (hasRole || isAuthor || caller.administers() && OpenReports.include(call, found.index())) {
+    if (hasRole || isAuthor || caller.moderates() && OpenReports.include(call, found.index())) {
       return true;
     }
     if (!group.isFollowers() && call.ask(Lookup.post(found.index())).isPresent()) {

@@ -26,6 +26,7 @@ import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
@@ -45,9 +46,10 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   public static final List<Rpc<Rpc.Opener<StreamPostsRequest, StreamPostsResponse>>> CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getStreamPostsMethod(),
-              "POST /v1/users/{author}/posts:stream",
-              ParleyGrpc.getStreamPostsMethod().getResponseMarshaller()));
+                  ParleyGrpc.getStreamPostsMethod(),
+                  "POST /v1/users/{author}/posts:stream",
+                  ParleyGrpc.getStreamPostsMethod().getResponseMarshaller())
+              .needs(TokenScope.WRITE_STATUSES));
 
   private static final String SEQUENCE = "post.sequence";
 

@@ -23,6 +23,7 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.log.TokenScope;
 import parley.proto.v1.DetachQuoteRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListQuotesRequest;
@@ -38,11 +39,13 @@ public record QuoteMethods(Pages pages) {
                   ParleyGrpc.getListQuotesMethod(),
                   "GET /v1/posts/{index}/quotes",
                   QuoteMethods::list)
+              .needs(TokenScope.READ_STATUSES)
               .since(EntryCodec.QUOTE_FORMAT),
           Rpc.of(
                   ParleyGrpc.getDetachQuoteMethod(),
                   "DELETE /v1/users/{user}/quotes/{index}",
                   QuoteMethods::detach)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.QUOTE_FORMAT));
 
   private ListQuotesResponse list(Call call, ListQuotesRequest request) {

@@ -37,6 +37,7 @@ import parley.log.Command.React;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.log.TokenScope;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
@@ -47,6 +48,7 @@ import parley.proto.v1.ListReactorsRequest;
 import parley.proto.v1.ListReactorsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.Reaction;
 import parley.proto.v1.RemoveReactionRequest;
 import parley.proto.v1.RemoveReactionResponse;
 import parley.proto.v1.User;
@@ -62,20 +64,24 @@ public record ReactionMethods(Pages pages) {
                   ParleyGrpc.getAddReactionMethod(),
                   "PUT /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::add)
+              .needs(AddReactionRequest.class, it -> scopesToWrite(it.getReaction()))
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveReactionMethod(),
                   "DELETE /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::remove)
+              .needs(RemoveReactionRequest.class, it -> scopesToWrite(it.getReaction()))
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListReactedPostsMethod(),
-              "GET /v1/users/{user}/reactions/{reaction}",
-              ReactionMethods::listPosts),
+                  ParleyGrpc.getListReactedPostsMethod(),
+                  "GET /v1/users/{user}/reactions/{reaction}",
+                  ReactionMethods::listPosts)
+              .needs(ListReactedPostsRequest.class, it -> scopesToRead(it.getReaction())),
           Rpc.of(
-              ParleyGrpc.getListReactorsMethod(),
-              "GET /v1/posts/{index}/reactions/{reaction}",
-              ReactionMethods::listReactors));
+                  ParleyGrpc.getListReactorsMethod(),
+                  "GET /v1/posts/{index}/reactions/{reaction}",
+                  ReactionMethods::listReactors)
+              .needs(TokenScope.READ_ACCOUNTS));
 
   /** The limit for lasting reactions of a user to one post. There is hardly ever a second one. */
   private static final int LASTING_MAX = 16;
@@ -289,5 +295,23 @@ public record ReactionMethods(Pages pages) {
     return React.Kind.of(reaction)
         .orElseThrow(
             () -> new InvalidInput("reaction", "the reaction must be LIKE, BOOST or BOOKMARK"));
+  }
+
+  private static List<TokenScope> scopesToRead(Reaction reaction) {
+    return List.of(
+        switch (reaction) {
+          case LIKE -> TokenScope.READ_FAVOURITES;
+          case BOOKMARK -> TokenScope.READ_BOOKMARKS;
+          default -> TokenScope.READ_STATUSES;
+        });
+  }
+
+  private static List<TokenScope> scopesToWrite(Reaction reaction) {
+    return List.of(
+        switch (reaction) {
+          case LIKE -> TokenScope.WRITE_FAVOURITES;
+          case BOOKMARK -> TokenScope.WRITE_BOOKMARKS;
+          default -> TokenScope.WRITE_STATUSES;
+        });
   }
 }

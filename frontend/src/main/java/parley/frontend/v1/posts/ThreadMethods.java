@@ -12,6 +12,7 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.TokenScope;
 import parley.proto.v1.BatchGetPostsRequest;
 import parley.proto.v1.BatchGetPostsResponse;
 import parley.proto.v1.GetPostRequest;
@@ -24,15 +25,18 @@ import parley.proto.v1.Post;
 public record ThreadMethods(Pages pages) {
   public static final List<Rpc<ThreadMethods>> CALLS =
       List.of(
-          Rpc.of(ParleyGrpc.getGetPostMethod(), "GET /v1/posts/{index}", ThreadMethods::getPost),
+          Rpc.of(ParleyGrpc.getGetPostMethod(), "GET /v1/posts/{index}", ThreadMethods::getPost)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
-              ParleyGrpc.getBatchGetPostsMethod(),
-              "GET /v1/posts:batchGet",
-              ThreadMethods::batchGet),
+                  ParleyGrpc.getBatchGetPostsMethod(),
+                  "GET /v1/posts:batchGet",
+                  ThreadMethods::batchGet)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
-              ParleyGrpc.getGetThreadMethod(),
-              "GET /v1/posts/{index}/thread",
-              ThreadMethods::getThread));
+                  ParleyGrpc.getGetThreadMethod(),
+                  "GET /v1/posts/{index}/thread",
+                  ThreadMethods::getThread)
+              .needs(TokenScope.READ_STATUSES));
 
   /** This many posts of any length fit into one answer of a replica. */
   private static final int BATCH_MAX = 100;

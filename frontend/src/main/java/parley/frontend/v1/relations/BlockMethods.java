@@ -9,6 +9,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.TokenScope;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.BlockUserResponse;
@@ -26,16 +27,19 @@ public record BlockMethods(Pages pages) {
                   ParleyGrpc.getBlockUserMethod(),
                   "PUT /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::block)
+              .needs(TokenScope.WRITE_BLOCKS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getUnblockUserMethod(),
                   "DELETE /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::unblock)
+              .needs(TokenScope.WRITE_BLOCKS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListBlockedMethod(),
-              "GET /v1/users/{user}/blocked",
-              BlockMethods::listBlocked));
+                  ParleyGrpc.getListBlockedMethod(),
+                  "GET /v1/users/{user}/blocked",
+                  BlockMethods::listBlocked)
+              .needs(TokenScope.READ_BLOCKS));
 
   private BlockUserResponse block(Call call, BlockUserRequest request) {
     NamedUser user = call.user("user", request.getUser());

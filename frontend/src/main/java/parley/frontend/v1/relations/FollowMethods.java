@@ -17,6 +17,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.Profile;
@@ -39,25 +40,30 @@ public record FollowMethods(Pages pages) {
   public static final List<Rpc<FollowMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getFollowUserMethod(),
-              "PUT /v1/users/{follower}/followees/{followee}",
-              FollowMethods::follow),
+                  ParleyGrpc.getFollowUserMethod(),
+                  "PUT /v1/users/{follower}/followees/{followee}",
+                  FollowMethods::follow)
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getUnfollowUserMethod(),
-              "DELETE /v1/users/{follower}/followees/{followee}",
-              FollowMethods::unfollow),
+                  ParleyGrpc.getUnfollowUserMethod(),
+                  "DELETE /v1/users/{follower}/followees/{followee}",
+                  FollowMethods::unfollow)
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getRemoveFollowerMethod(),
-              "DELETE /v1/users/{user}/followers/{follower}",
-              FollowMethods::removeFollower),
+                  ParleyGrpc.getRemoveFollowerMethod(),
+                  "DELETE /v1/users/{user}/followers/{follower}",
+                  FollowMethods::removeFollower)
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getListFolloweesMethod(),
-              "GET /v1/users/{user}/followees",
-              FollowMethods::listFollowees),
+                  ParleyGrpc.getListFolloweesMethod(),
+                  "GET /v1/users/{user}/followees",
+                  FollowMethods::listFollowees)
+              .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(
-              ParleyGrpc.getListFollowersMethod(),
-              "GET /v1/users/{user}/followers",
-              FollowMethods::listFollowers));
+                  ParleyGrpc.getListFollowersMethod(),
+                  "GET /v1/users/{user}/followers",
+                  FollowMethods::listFollowers)
+              .needs(TokenScope.READ_ACCOUNTS));
 
   private FollowUserResponse follow(Call call, FollowUserRequest request) {
     NamedUser user = call.user("follower", request.getFollower());

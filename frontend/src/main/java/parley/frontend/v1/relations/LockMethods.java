@@ -12,6 +12,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.AnswerFollowRequestRequest;
 import parley.proto.v1.AnswerFollowRequestResponse;
@@ -30,20 +31,24 @@ public record LockMethods(Pages pages) {
                   ParleyGrpc.getSetLockedMethod(),
                   "PUT /v1/users/{user}/locked",
                   LockMethods::setLocked)
+              .needs(TokenScope.WRITE_ACCOUNTS)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListFollowRequestsMethod(),
-              "GET /v1/users/{user}/followRequests",
-              LockMethods::list),
+                  ParleyGrpc.getListFollowRequestsMethod(),
+                  "GET /v1/users/{user}/followRequests",
+                  LockMethods::list)
+              .needs(TokenScope.READ_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getApproveFollowRequestMethod(),
                   "PUT /v1/users/{user}/followRequests/{follower}",
                   LockMethods::approve)
+              .needs(TokenScope.WRITE_FOLLOWS)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRejectFollowRequestMethod(),
                   "DELETE /v1/users/{user}/followRequests/{follower}",
                   LockMethods::reject)
+              .needs(TokenScope.WRITE_FOLLOWS)
               .since(EntryCodec.PROTECTED_FORMAT));
 
   private SetLockedResponse setLocked(Call call, SetLockedRequest request) {

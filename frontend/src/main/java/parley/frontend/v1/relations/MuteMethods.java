@@ -15,6 +15,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.store.Profile;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.ListMutedRequest;
@@ -30,18 +31,21 @@ public record MuteMethods(Pages pages) {
   public static final List<Rpc<MuteMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getMuteUserMethod(),
-              "PUT /v1/users/{user}/muted/{muted}",
-              MuteMethods::mute),
+                  ParleyGrpc.getMuteUserMethod(),
+                  "PUT /v1/users/{user}/muted/{muted}",
+                  MuteMethods::mute)
+              .needs(TokenScope.WRITE_MUTES),
           Rpc.of(
                   ParleyGrpc.getUnmuteUserMethod(),
                   "DELETE /v1/users/{user}/muted/{muted}",
                   MuteMethods::unmute)
+              .needs(TokenScope.WRITE_MUTES)
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListMutedMethod(),
-              "GET /v1/users/{user}/muted",
-              MuteMethods::listMuted));
+                  ParleyGrpc.getListMutedMethod(),
+                  "GET /v1/users/{user}/muted",
+                  MuteMethods::listMuted)
+              .needs(TokenScope.READ_MUTES));
 
   private static final OwnRecords.Type<BoolValue> KEPT_NOTIFICATIONS =
       new OwnRecords.Type<>(

@@ -18,6 +18,7 @@ import parley.log.Outcome;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.RetentionPolicy.Rule;
+import parley.log.TokenScope;
 import parley.proto.store.ExpiredReply;
 import parley.proto.store.ExpiredRequest;
 import parley.proto.store.RetentionRequest;
@@ -36,6 +37,7 @@ public record RetentionMethods() {
   public static final List<Rpc<RetentionMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getGetRetentionMethod(), "GET /v1/retention", RetentionMethods::get)
+              .needs(GetRetentionRequest.class, RetentionMethods::scopes)
               .allowIf(
                   Audience.ANYBODY, GetRetentionRequest.class, asked -> asked.getGroup().isEmpty()),
           Rpc.of(
@@ -173,5 +175,9 @@ public record RetentionMethods() {
         .setDays(rule.daysAt(clock))
         .setPendingDays(ticks == 0 ? 0 : rule.set().days())
         .setPendingMinutes((int) RetentionPolicy.TICK.multipliedBy(ticks).toMinutes());
+  }
+
+  private static List<TokenScope> scopes(GetRetentionRequest request) {
+    return List.of(request.getGroup().isEmpty() ? TokenScope.ANY : TokenScope.READ_ACCOUNTS);
   }
 }

@@ -37,6 +37,7 @@ import parley.log.Outcome;
 import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
+import parley.log.TokenScope;
 import parley.proto.records.StoredPost;
 import parley.proto.v1.CancelScheduledPostRequest;
 import parley.proto.v1.CancelScheduledPostResponse;
@@ -61,25 +62,30 @@ public record ScheduleMethods(PersonalRulesCache personal) {
                   ParleyGrpc.getSchedulePostMethod(),
                   "POST /v1/scheduled",
                   ScheduleMethods::schedule)
+              .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
-              ParleyGrpc.getListScheduledPostsMethod(),
-              "GET /v1/users/{user}/scheduled",
-              ScheduleMethods::list),
+                  ParleyGrpc.getListScheduledPostsMethod(),
+                  "GET /v1/users/{user}/scheduled",
+                  ScheduleMethods::list)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getMoveScheduledPostMethod(),
                   "PATCH /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::move)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getEditScheduledPostMethod(),
                   "PUT /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::edit)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getCancelScheduledPostMethod(),
                   "DELETE /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::cancel)
+              .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT));
 
   private static final RecordKind KIND = RecordKind.SCHEDULED_POST;
@@ -234,7 +240,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     do {
       PendingPost found = find(call, user, request.getId());
       List<Command.AddPicture> renewals =
-          request.getKeepPictures() ? UploadedPictures.renewAll(found) : List.of();
+          request.getKeepPictures() && UploadedPictures.mayRedraft(call) ? UploadedPictures.renewAll(found) : List.of();
       call.submitAll(Write.of(renewals));
       drop = found.drop(!renewals.isEmpty());
     } while (!maybeWrite(call, drop));

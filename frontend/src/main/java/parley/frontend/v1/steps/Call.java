@@ -14,6 +14,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.Steps;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.call.Write;
@@ -27,6 +28,7 @@ import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -306,5 +308,12 @@ public final class Call implements PendingCall, Steps {
   @Override
   public void fail(Status status) {
     unary.fail(status);
+  }
+
+  /** Fails unless the token has a scope, for a need that the request alone does not show. */
+  public void requireScope(TokenScope scope) {
+    if (!caller().rights().allows(scope)) {
+      throw ApiError.of(Refusals.missingScope(scope));
+    }
   }
 }

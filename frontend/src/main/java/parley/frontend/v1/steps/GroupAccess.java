@@ -10,6 +10,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
+import parley.log.TokenScope;
 import parley.proto.store.GroupsRequest;
 import parley.proto.v1.ErrorReason;
 
@@ -79,6 +80,7 @@ public final class GroupAccess {
    * a manager. Fails unless the caller is a manager, an administrator or an operator.
    */
   public static Destination manage(Call call, String user, GroupView group) {
+    call.requireScope(TokenScope.ACCOUNT);
     if (call.caller() != Principal.OPERATOR || !user.isEmpty()) {
       requireUser(call, user);
     }

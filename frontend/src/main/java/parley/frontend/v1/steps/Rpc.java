@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import parley.frontend.call.Audience;
+import parley.frontend.call.RouteScope;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
@@ -133,6 +134,11 @@ public final class Rpc<F> {
   public <Q> Rpc<F> needs(Class<Q> type, Function<Q, List<TokenScope>> all) {
     scopes = Optional.of(all.compose(type::cast));
     return this;
+  }
+
+  /** Needs the whole account, except within a {@link RouteScope}, where this scope is enough. */
+  public Rpc<F> onlyForRoutesWith(TokenScope scope) {
+    return needs(TokenScope.ACCOUNT, scope);
   }
 
   /** Returns false if the declaration is incomplete. Such a call refuses all scoped tokens. */

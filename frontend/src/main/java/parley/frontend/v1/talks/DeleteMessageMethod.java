@@ -13,6 +13,7 @@ import parley.frontend.v1.steps.OpenReports;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.log.TokenScope;
 import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.DeleteMessageResponse;
 import parley.proto.v1.ErrorReason;
@@ -26,9 +27,10 @@ public record DeleteMessageMethod(TalkReader talks) {
   public static final List<Rpc<DeleteMessageMethod>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getDeleteMessageMethod(),
-              "DELETE /v1/users/{author}/messages/{index}",
-              DeleteMessageMethod::delete));
+                  ParleyGrpc.getDeleteMessageMethod(),
+                  "DELETE /v1/users/{author}/messages/{index}",
+                  DeleteMessageMethod::delete)
+              .needs(TokenScope.WRITE_STATUSES));
 
   private DeleteMessageResponse delete(Call call, DeleteMessageRequest request) {
     NamedUser author = call.user("author", request.getAuthor());

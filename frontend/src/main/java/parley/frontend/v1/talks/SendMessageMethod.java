@@ -22,6 +22,7 @@ import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.More;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
@@ -46,6 +47,7 @@ public record SendMessageMethod(TalkReader talks) {
                   ParleyGrpc.getSendMessageMethod(),
                   "POST /v1/users/{author}/messages",
                   SendMessageMethod::send)
+              .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.TALK_FORMAT));
 
   private static final ApiError UNHEARD =

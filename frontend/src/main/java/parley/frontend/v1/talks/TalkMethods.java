@@ -33,6 +33,7 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.HideTalkRequest;
 import parley.proto.v1.HideTalkResponse;
@@ -50,20 +51,24 @@ import parley.proto.v1.TalkMessage;
 public record TalkMethods(TalkReader talks, Pages pages) {
   public static final List<Rpc<TalkMethods>> CALLS =
       List.of(
-          Rpc.of(ParleyGrpc.getListTalksMethod(), "GET /v1/users/{user}/talks", TalkMethods::list),
+          Rpc.of(ParleyGrpc.getListTalksMethod(), "GET /v1/users/{user}/talks", TalkMethods::list)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
-              ParleyGrpc.getListMessagesMethod(),
-              "GET /v1/users/{user}/talks/{talk}",
-              TalkMethods::listMessages),
+                  ParleyGrpc.getListMessagesMethod(),
+                  "GET /v1/users/{user}/talks/{talk}",
+                  TalkMethods::listMessages)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getHideTalkMethod(),
                   "POST /v1/users/{user}/talks/{talk}/hide",
                   TalkMethods::hide)
+              .needs(TokenScope.WRITE_CONVERSATIONS)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
-              ParleyGrpc.getLeaveTalkMethod(),
-              "DELETE /v1/users/{user}/talks/{talk}",
-              TalkMethods::leave));
+                  ParleyGrpc.getLeaveTalkMethod(),
+                  "DELETE /v1/users/{user}/talks/{talk}",
+                  TalkMethods::leave)
+              .needs(TokenScope.WRITE_CONVERSATIONS));
 
   /** This many messages or reports of any length fit into one answer of a replica. */
   static final int AT_ONCE = 100;

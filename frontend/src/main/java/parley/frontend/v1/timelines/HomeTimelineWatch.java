@@ -30,6 +30,7 @@ import parley.frontend.v1.talks.TalkReader;
 import parley.log.GroupRef;
 import parley.log.ReadRule;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
@@ -42,9 +43,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   public static final List<Rpc<Rpc.Opener<WatchHomeTimelineRequest, byte[]>>> CALLS =
       List.of(
           Rpc.stream(
-              ParleyGrpc.getWatchHomeTimelineMethod(),
-              "GET /v1/users/{user}/home/events",
-              new EncodedMarshaller()));
+                  ParleyGrpc.getWatchHomeTimelineMethod(),
+                  "GET /v1/users/{user}/home/events",
+                  new EncodedMarshaller())
+              .needs(TokenScope.READ_STATUSES));
 
   private final LiveFilters filters;
   private final OpenWatches openWatches;

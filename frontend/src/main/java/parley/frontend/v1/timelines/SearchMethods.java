@@ -25,6 +25,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.SearchQuery;
+import parley.log.TokenScope;
 import parley.proto.store.HistoryRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListTrendingTagsRequest;
@@ -43,11 +44,13 @@ public record SearchMethods(FrontendServices services, Pages pages) {
   public static final List<Rpc<SearchMethods>> CALLS =
       List.of(
           Rpc.onLoop(
-              ParleyGrpc.getSearchPostsMethod(), "GET /v1/posts:search", SearchMethods::search),
+                  ParleyGrpc.getSearchPostsMethod(), "GET /v1/posts:search", SearchMethods::search)
+              .needs(TokenScope.READ_SEARCH),
           Rpc.onLoop(
-              ParleyGrpc.getListTrendingTagsMethod(),
-              "GET /v1/tags:trending",
-              SearchMethods::listTrendingTags));
+                  ParleyGrpc.getListTrendingTagsMethod(),
+                  "GET /v1/tags:trending",
+                  SearchMethods::listTrendingTags)
+              .needs(TokenScope.READ_STATUSES));
 
   private static final int TRENDING_POSTS = 200;
 

@@ -10,6 +10,7 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.TokenScope;
 import parley.proto.store.TagWeekCounts;
 import parley.proto.v1.GetTagHistoryRequest;
 import parley.proto.v1.GetTagHistoryResponse;
@@ -20,8 +21,8 @@ import parley.proto.v1.TagHistory;
 public record TagHistoryMethod() {
   public static final List<Rpc<TagHistoryMethod>> CALLS =
       List.of(
-          Rpc.of(
-              ParleyGrpc.getGetTagHistoryMethod(), "GET /v1/tags:history", TagHistoryMethod::get));
+          Rpc.of(ParleyGrpc.getGetTagHistoryMethod(), "GET /v1/tags:history", TagHistoryMethod::get)
+              .needs(TokenScope.READ_STATUSES));
 
   private static final int DAYS = 7;
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);

@@ -10,6 +10,7 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.RecordKind;
 import parley.log.TextLinks;
+import parley.log.TokenScope;
 import parley.proto.records.StoredTags;
 import parley.proto.records.StoredTags.FollowedTag;
 import parley.proto.v1.ErrorReason;
@@ -24,18 +25,22 @@ public record TagMethods() {
   public static final List<Rpc<TagMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListFollowedTagsMethod(),
-              "GET /v1/users/{user}/tags",
-              TagMethods::list),
-          Rpc.of(ParleyGrpc.getGetTagMethod(), "GET /v1/users/{user}/tags/{tag}", TagMethods::get),
+                  ParleyGrpc.getListFollowedTagsMethod(),
+                  "GET /v1/users/{user}/tags",
+                  TagMethods::list)
+              .needs(TokenScope.READ_FOLLOWS),
+          Rpc.of(ParleyGrpc.getGetTagMethod(), "GET /v1/users/{user}/tags/{tag}", TagMethods::get)
+              .needs(TokenScope.READ_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getFollowTagMethod(),
-              "PUT /v1/users/{user}/tags/{tag}",
-              TagMethods::follow),
+                  ParleyGrpc.getFollowTagMethod(),
+                  "PUT /v1/users/{user}/tags/{tag}",
+                  TagMethods::follow)
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
-              ParleyGrpc.getUnfollowTagMethod(),
-              "DELETE /v1/users/{user}/tags/{tag}",
-              TagMethods::unfollow));
+                  ParleyGrpc.getUnfollowTagMethod(),
+                  "DELETE /v1/users/{user}/tags/{tag}",
+                  TagMethods::unfollow)
+              .needs(TokenScope.WRITE_FOLLOWS));
 
   private static final OwnRecords.Type<StoredTags> TAGS =
       new OwnRecords.Type<>(RecordKind.FOLLOWED_TAGS, StoredTags.parser(), "followed hashtags");

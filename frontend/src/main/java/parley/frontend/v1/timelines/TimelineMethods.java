@@ -1,5 +1,6 @@
 package parley.frontend.v1.timelines;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -25,6 +26,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
+import parley.log.TokenScope;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
@@ -49,21 +51,25 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
   public static final List<Rpc<TimelineMethods>> CALLS =
       List.of(
           Rpc.onLoop(
-              ParleyGrpc.getListPostsMethod(),
-              "GET /v1/users/{author}/posts",
-              TimelineMethods::listPosts),
+                  ParleyGrpc.getListPostsMethod(),
+                  "GET /v1/users/{author}/posts",
+                  TimelineMethods::listPosts)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.onLoop(
-              ParleyGrpc.getListHomeTimelineMethod(),
-              "GET /v1/users/{user}/home",
-              TimelineMethods::listHomeTimeline),
+                  ParleyGrpc.getListHomeTimelineMethod(),
+                  "GET /v1/users/{user}/home",
+                  TimelineMethods::listHomeTimeline)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.onLoop(
-              ParleyGrpc.getListPublicTimelineMethod(),
-              "GET /v1/posts",
-              TimelineMethods::listPublicTimeline),
+                  ParleyGrpc.getListPublicTimelineMethod(),
+                  "GET /v1/posts",
+                  TimelineMethods::listPublicTimeline)
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
-              ParleyGrpc.getMarkReadMethod(),
-              "PUT /v1/users/{user}/home/read",
-              TimelineMethods::markRead));
+                  ParleyGrpc.getMarkReadMethod(),
+                  "PUT /v1/users/{user}/home/read",
+                  TimelineMethods::markRead)
+              .needs(MarkReadRequest.class, TimelineMethods::scopes));
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {
     NamedUser author =
@@ -298,5 +304,23 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
         hasTalks ? request.getTalk() : 0,
         hasTalks ? request.getTalkIndex() : 0,
         services.knows(EntryCodec.SAFEGUARD_FORMAT) ? request.getAnnouncement() : 0);
+  }
+
+  /** Each mark needs the scope of its route in Mastodon's API. */
+  private static List<TokenScope> scopes(MarkReadRequest request) {
+    List<TokenScope> needed = new ArrayList<>();
+    if (request.getClearedIndex() != 0) {
+      needed.add(TokenScope.WRITE_NOTIFICATIONS);
+    }
+    if (request.getTalk() != 0) {
+      needed.add(TokenScope.WRITE_CONVERSATIONS);
+    }
+    if (request.getAnnouncement() != 0) {
+      needed.add(TokenScope.WRITE_ACCOUNTS);
+    }
+    if (request.getIndex() != 0 || request.getNotificationsIndex() != 0 || needed.isEmpty()) {
+      needed.add(TokenScope.WRITE_STATUSES);
+    }
+    return needed;
   }
 }

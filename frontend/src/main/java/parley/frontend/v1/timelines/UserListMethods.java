@@ -25,6 +25,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.ListRule;
 import parley.log.RecordKind;
 import parley.log.TextFolding;
+import parley.log.TokenScope;
 import parley.proto.records.StoredList;
 import parley.proto.v1.CreateUserListRequest;
 import parley.proto.v1.DeleteUserListResponse;
@@ -41,25 +42,30 @@ public record UserListMethods() {
   public static final List<Rpc<UserListMethods>> CALLS =
       List.of(
           Rpc.of(
-              ParleyGrpc.getListUserListsMethod(),
-              "GET /v1/users/{user}/lists",
-              UserListMethods::list),
+                  ParleyGrpc.getListUserListsMethod(),
+                  "GET /v1/users/{user}/lists",
+                  UserListMethods::list)
+              .needs(TokenScope.READ_LISTS),
           Rpc.of(
-              ParleyGrpc.getGetUserListMethod(),
-              "GET /v1/users/{user}/lists/{id}",
-              UserListMethods::get),
+                  ParleyGrpc.getGetUserListMethod(),
+                  "GET /v1/users/{user}/lists/{id}",
+                  UserListMethods::get)
+              .needs(TokenScope.READ_LISTS),
           Rpc.of(
-              ParleyGrpc.getCreateUserListMethod(),
-              "POST /v1/users/{user}/lists",
-              UserListMethods::create),
+                  ParleyGrpc.getCreateUserListMethod(),
+                  "POST /v1/users/{user}/lists",
+                  UserListMethods::create)
+              .needs(TokenScope.WRITE_LISTS),
           Rpc.of(
-              ParleyGrpc.getUpdateUserListMethod(),
-              "PATCH /v1/users/{user}/lists/{id}",
-              UserListMethods::update),
+                  ParleyGrpc.getUpdateUserListMethod(),
+                  "PATCH /v1/users/{user}/lists/{id}",
+                  UserListMethods::update)
+              .needs(TokenScope.WRITE_LISTS),
           Rpc.of(
-              ParleyGrpc.getDeleteUserListMethod(),
-              "DELETE /v1/users/{user}/lists/{id}",
-              UserListMethods::delete));
+                  ParleyGrpc.getDeleteUserListMethod(),
+                  "DELETE /v1/users/{user}/lists/{id}",
+                  UserListMethods::delete)
+              .needs(TokenScope.WRITE_LISTS));
 
   private static final OwnRecords.Type<StoredList> LISTS =
       new OwnRecords.Type<>(RecordKind.LIST, StoredList.parser(), "lists");
