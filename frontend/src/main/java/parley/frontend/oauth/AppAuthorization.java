@@ -15,6 +15,12 @@ import parley.frontend.web.Response;
  * An app's validated request that a user signs in for it, by password or single sign-on. Immutable.
  */
 public final class AppAuthorization {
+  /** The field with the member's choice. Its values are {@link #ASKED} and {@link #ACCOUNT}. */
+  static final String ACCESS = "access";
+
+  static final String ASKED = "asked";
+  static final String ACCOUNT = "account";
+
   private static final long CODE_MS = TimeUnit.MINUTES.toMillis(10);
   private static final List<String> PARAMETERS =
       List.of(
@@ -30,12 +36,20 @@ public final class AppAuthorization {
   private final Map<String, String> parameters;
   private final App app;
 
+  /** Empty until a form with the member's choice has come. */
+  private final String access;
+
   /**
    * Checks the {@link #parameters}. An app may only send users to addresses that it has registered.
    *
    * @throws io.grpc.StatusRuntimeException if they are invalid
    */
   public AppAuthorization(Map<String, String> sent) {
+    this(sent, "");
+  }
+
+  private AppAuthorization(Map<String, String> sent, String access) {
+    this.access = access;
     parameters = Maps.toMap(PARAMETERS, name -> sent.getOrDefault(name, ""));
     app = App.of(parameters.get("client_id"));
     String redirect = parameters.get("redirect_uri");
@@ -57,6 +71,26 @@ public final class AppAuthorization {
     return new AppAuthorization(
         Maps.toMap(
             PARAMETERS, name -> AppErrors.requireNoNul(name, request.value(name).orElse(""))));
+  }
+
+  /** Adds the choice from a form that the member has sent. A link cannot choose. */
+  public AppAuthorization withChoice(Request form) {
+    return form.method().equals("POST")
+        ? new AppAuthorization(parameters, form.value(ACCESS).orElse(""))
+        : this;
+  }
+
+  /**
+   * Returns the {@code scope} of the token; blank for the whole account. Programs that fill in the
+   * form themselves send no choice, and rely on the whole account.
+   */
+  public String allowedScope() {
+    return access.isEmpty() || access.equals(ACCOUNT) ? "" : parameters.get("scope");
+  }
+
+  /** Returns the choice that the next form preselects. */
+  String selected() {
+    return access.equals(ACCOUNT) ? ACCOUNT : ASKED;
   }
 
   /** Returns the parameters that must accompany the user until the sign-in ends. */
@@ -88,12 +122,13 @@ public final class AppAuthorization {
    * SignInPage#consent}.
    */
   public Response handOver(SignInPage page, String token, long nowMs) {
+    String asked = Scopes.normalize(parameters.get("scope"));
     String code =
         new AuthorizationCode(
                 nowMs + CODE_MS,
                 parameters.get("redirect_uri"),
                 parameters.get("code_challenge"),
-                Scopes.normalize(parameters.get("scope")),
+                allowedScope().isBlank() ? Scopes.granted(asked) : asked,
                 token)
             .sealFor(app);
     String redirect = parameters.get("redirect_uri");

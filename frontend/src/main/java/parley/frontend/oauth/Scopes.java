@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 
 /** The scopes of tokens, which apps send and get as words between spaces. */
 public final class Scopes {
-  /** The scopes of all tokens. */
+  /** The scopes that apps are told for the whole account. */
   public static final List<String> ALL = List.of("read", "write", "follow", "push");
 
   private Scopes() {}
 
-  /** Returns the scope of a token. It is always the whole account, so tell the app. */
+  /** Returns the scope that an app is told if it gets the whole account. */
   public static String granted(String asked) {
     return Stream.concat(Stream.of(asked.split(" ")), ALL.stream())
         .distinct()

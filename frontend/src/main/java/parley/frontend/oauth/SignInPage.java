@@ -9,6 +9,7 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.web.PlainPage;
 import parley.frontend.web.Response;
+import parley.log.TokenRights;
 import parley.proto.v1.Community;
 
 /** Renders the sign-in pages outside the web UI. Their title is the community's name. */
@@ -110,13 +111,13 @@ public record SignInPage(Community community, Language language) {
             + consent(app)
             + signOn
             + FORM.formatted(
-                hidden,
+                hidden + choice(app),
                 html(Text.of("Username")),
                 escape(username),
                 html(Text.of("Password")),
                 escape(problem),
                 html(Text.of("Sign in"))),
-        hidden,
+        hidden + hiddenChoice(app),
         Text.of("Sign in with a passkey"),
         resetLink());
   }
@@ -125,7 +126,7 @@ public record SignInPage(Community community, Language language) {
   public Response form(AppAuthorization app, SecondStep step, String problem) {
     String hidden = hidden(app.parameters());
     String intro = heading() + consent(app);
-    String code = CODE_FORM.formatted(hidden, codeField(step, problem), html(Text.of("Sign in")));
+    String code = CODE_FORM.formatted(hidden + choice(app), codeField(step, problem), html(Text.of("Sign in")));
     if (!step.offers("passkey")) {
       return page("", intro + code + lostAdvice());
     }
@@ -133,7 +134,7 @@ public record SignInPage(Community community, Language language) {
     boolean hasApp = step.offers("authenticator");
     return withPasskey(
         hasApp ? intro + code : intro,
-        hidden + hidden(step.fields()),
+        hidden + hiddenChoice(app) + hidden(step.fields()),
         Text.of("Use a passkey or security key"),
         hasApp ? lostAdvice() : code + lostAdvice());
   }
@@ -205,21 +206,29 @@ public record SignInPage(Community community, Language language) {
 
   /** Returns HTML that tells a user which app gets access, and to what. */
   public String consent(AppAuthorization app) {
-    Text access =
-        Text.of(
-            "<b>{app}</b> wants to access your account: it can read your timeline, post and follow"
-                + " people as you.",
-            app.appName());
     Text destination = destination(app.parameters().get("redirect_uri"));
     // Mastodon's API has no place for this notice, except in the announcement's own text.
     Text receipts = Text.of("If the app marks an announcement as read, its author can see that.");
-    return "<p>"
-        + html(access)
-        + " "
-        + escape(destination.in(language))
-        + "</p>\n<p>"
-        + html(receipts)
-        + "</p>\n";
+    return new Consent(offered(app), language).summary(app.appName())
+        + "<p>%s %s</p>".formatted(escape(destination.in(language)), html(receipts));
+  }
+
+  /** Returns the HTML fields that belong into each form below the {@link #consent}. */
+  public String choice(AppAuthorization app) {
+    TokenRights rights = offered(app);
+    return rights.isWhole() ? "" : new Consent(rights, language).choice(app.selected());
+  }
+
+  /** The passkey's form has no visible fields. Its script copies the choice into this one. */
+  private String hiddenChoice(AppAuthorization app) {
+    return offered(app).isWhole() ? "" : hidden(Map.of(AppAuthorization.ACCESS, app.selected()));
+  }
+
+  /** Until all hosts know scopes, every app gets the whole account. */
+  private TokenRights offered(AppAuthorization app) {
+    return community.getHasScopes()
+        ? TokenRights.parse(app.parameters().get("scope"))
+        : TokenRights.WHOLE;
   }
 
   /**

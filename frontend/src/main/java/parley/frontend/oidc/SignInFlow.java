@@ -289,7 +289,7 @@ final class SignInFlow {
   private Optional<Attempt> resume() {
     Optional<Attempt> attempt = browser.attempt(request);
     app =
-        attempt.map(Attempt::getAppMap).filter(sent -> !sent.isEmpty()).map(AppAuthorization::new);
+        attempt.map(Attempt::getAppMap).filter(sent -> !sent.isEmpty()).map(sent -> new AppAuthorization(sent).withChoice(request));
     return attempt.filter(it -> parts.host.nowMs() < it.getExpiresMs());
   }
 
@@ -317,6 +317,7 @@ final class SignInFlow {
                     .setIdentity(person.identity().sha256())
                     .setUsername(user)
                     .setDevice(app.map(AppAuthorization::appName).orElse(WEB_DEVICE))
+                    .setScope(app.map(AppAuthorization::allowedScope).orElse(""))
                     .setSession(app.isPresent() ? ByteString.EMPTY : person.session())
                     .build())
             .getToken();

@@ -102,7 +102,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
             + app.map(page::consent).orElse("")
             + FORM.formatted(
                 ticket,
-                fields,
+                app.map(page::choice).orElse("") + fields,
                 page.html(app.isPresent() ? Text.of("Allow") : Text.of("Continue")),
                 page.html(Text.of("Cancel")))
             + otherAccount());

@@ -28,6 +28,9 @@ form.addEventListener('submit', async event => {
     const passkey = await getPasskey(await challenge());
     if (passkey) {
       form.passkey.value = passkey;
+      if (form.access) {
+        form.access.value = document.querySelector('[name=access]:checked')?.getAttribute('value') ?? 'asked';
+      }
       form.submit();
     }
   } catch (error) {

@@ -349,6 +349,8 @@ export function explain(reason, metadata) {
       return t('This passkey was already removed.');
     case 'PASSKEYS_UNAVAILABLE':
       return t('Passkeys need an HTTPS name for this community. Ask the person who runs the server.');
+    case 'SCOPE_MISSING':
+      return t('This app isn’t allowed to do this. It lacks “{scope}”.', { scope: metadata.scope });
     case 'FRESH_SIGN_IN_REQUIRED':
       return t('This change needs a recent sign-in. Sign in again.');
     case 'SECOND_FACTOR_SETUP_REQUIRED':

@@ -220,6 +220,21 @@ export async function removeAccount(user) {
   );
 }
 
+/** @param {Member} user */
+function signOutEverywhere(user) {
+  const effect = t(
+    'Use this for a lost phone. All their browsers, apps and scripts lose access. They can sign in again at once.',
+  );
+  return ask(
+    rich('Sign {name} out on all devices?', { name: nameLabel(user.name) }),
+    [h('p', {}, effect)],
+    t('Sign out on all devices'),
+    async () => {
+      await call('DELETE', path`/v1/users/${user.name}/tokens` + query({ everywhere: true }));
+    },
+  );
+}
+
 /** Returns what an administrator can do to this person: a label, a function, and the words for its success. @param {Member} user */
 function actionsFor(user) {
   const { standing = '', hasPassword, membershipEnded } = user;
@@ -242,6 +257,8 @@ function actionsFor(user) {
     promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
     demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],
     'password-link': !isAdministrator && [t('Link for a new password'), passwordLink],
+    'sign-out-member': isActive &&
+      community.hasScopes && [t('Sign out on all devices'), signOutEverywhere, t('Signed out on all devices')],
     'remove-second-factor': user.hasSecondFactor &&
       !isAdministrator && [t('Remove second factor'), removeSecondFactor, t('Second factor removed')],
     'clear-profile': [t('Clear profile'), clearProfile, t('Profile cleared')],

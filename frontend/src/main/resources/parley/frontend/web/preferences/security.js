@@ -13,7 +13,7 @@ import { signOnSettings } from '../sign-on/views.js';
 import { dayOf } from '../text.js';
 
 /** @typedef {import('../profile/details.js').User} User */
-/** @typedef {{id: string, device?: string, current?: boolean, createTime: string}} Token */
+/** @typedef {{id: string, device?: string, current?: boolean, createTime: string, scoped?: boolean, scopes?: string[]}} Token */
 
 /**
  * Replaces the token that a new password has ended. If the reader does not give the second factor, the session ends.
@@ -71,8 +71,22 @@ const missingPassword = name =>
 const passwordSettings = mine =>
   h('section', {}, h('h2', {}, t('Password')), mine.hasPassword ? passwordForm(mine) : missingPassword(mine.name));
 
+/** Sums up a token's scopes, and then names them exactly. @param {string[]} scopes */
+function limitedRights(scopes) {
+  const has = (/** @type {RegExp} */ pattern) => scopes.some(scope => pattern.test(scope));
+  const rights = [
+    t('Limited access'),
+    has(/^(read|profile)/) && t('right|Read'),
+    has(/^write(:statuses)?$/) && t('right|Post'),
+    has(/^(follow|write(?!:statuses|:media))/) && t('right|Make changes'),
+    has(/^push$/) && t('Notifications'),
+  ];
+  const exact = scopes.length > 0 && h('bdi', { translate: 'no' }, `(${scopes.join(' ')})`);
+  return [rights.filter(Boolean).join(' · '), ' ', exact];
+}
+
 /** @param {Token} token */
-function deviceRow({ id, device: stored = '', current, createTime }) {
+function deviceRow({ id, device: stored = '', current, createTime, scoped, scopes = [] }) {
   const device = deviceName(stored);
   async function revoke() {
     await unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${id}`));
@@ -89,6 +103,7 @@ function deviceRow({ id, device: stored = '', current, createTime }) {
       device ? h('bdi', {}, device) : t('Unknown device'),
       ' ',
       current && h('span', { class: 'tag' }, t('this device')),
+      h('small', { 'data-rights': '' }, scoped ? limitedRights(scopes) : t('Whole account')),
       h('small', {}, t('Signed in {date}', { date: dayOf(createTime) })),
     ),
     !current && actionButton('revoke', t('Sign out'), revoke, { 'aria-label': label }),

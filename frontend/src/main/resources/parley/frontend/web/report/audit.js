@@ -58,6 +58,7 @@ const SENTENCES = {
   REVOKE_STAFF: ({ by, user }) => rich('{by} removed {user} from the staff', { by, user }),
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
   RESET_SECOND_FACTORS: ({ by, user }) => rich('{by} removed the second factor of {user}', { by, user }),
+  SIGN_OUT: ({ by, user }) => rich('{by} signed {user} out on all devices', { by, user }),
   WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
   WITHDRAW_LINK: ({ by }) => rich('{by} withdrew one link of an invitation', { by }),
   DELETE_POST: ({ by, user }) => rich('{by} deleted a post by {user}', { by, user }),
