@@ -5,6 +5,7 @@ import io.grpc.Status;
 import java.util.function.UnaryOperator;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
+import parley.log.Entry;
 import parley.log.Standing;
 import parley.log.TokenRights;
 import parley.proto.v1.ErrorReason;
@@ -181,6 +182,11 @@ public sealed interface Principal {
     /** Returns whether a user whom the {@link Gate} has admitted is staff or an administrator. */
     public boolean isOfficial() {
       return secondFactor.isStaff() || moderates();
+    }
+
+    /** Returns whether an entry has its authority from this very token. */
+    public boolean hasSent(Entry entry) {
+      return entry.precondition().token() == lease.index;
     }
 
     SignedIn with(Standing other) {

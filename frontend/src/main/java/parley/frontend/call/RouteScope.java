@@ -14,16 +14,11 @@ import parley.log.TokenScope;
 public final class RouteScope {
   public static final Attributes.Key<RouteScope> KEY = Attributes.Key.create("route-scope");
 
-  private volatile TokenScope needed;
+  private final TokenScope needed;
   private volatile TokenRights rights = TokenRights.WHOLE;
 
   public RouteScope(TokenScope needed) {
     this.needed = needed;
-  }
-
-  /** Replaces the scope, for a route whose parameters decide it. Call it before the first call. */
-  public void require(TokenScope other) {
-    needed = other;
   }
 
   /** Returns the token's rights, which are known after the first call. Any thread may ask. */

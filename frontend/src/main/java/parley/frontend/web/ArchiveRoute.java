@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.archive.Archive;
 import parley.frontend.archive.FormerMemberArchive;
 import parley.frontend.archive.MemberArchive;
-import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Bugs;
 import parley.frontend.i18n.Language;
@@ -104,7 +103,7 @@ final class ArchiveRoute implements Router.Handler {
     request
         .value(Request.TOKEN)
         .ifPresent(token -> headers.put(HttpRequestCalls.AUTHORIZATION, "Bearer " + token));
-    Request asMember = request.withHeaders(headers).withScope(new RouteScope(TokenScope.ACCOUNT));
+    Request asMember = request.withHeaders(headers).withScope(TokenScope.ACCOUNT);
     String name = request.part("user");
     String domain = request.origin().replaceFirst("^https?://", "");
     return asMember

@@ -51,6 +51,8 @@ import parley.frontend.call.Connections;
 import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
+import parley.log.TokenRights;
+import parley.log.TokenScope;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
@@ -77,6 +79,7 @@ public final class Request {
 
   private final BodyStream bodyStream;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final Channel unscoped;
   private Channel parley;
   private Optional<RouteScope> scope = Optional.empty();
   private ByteBuf body;
@@ -91,6 +94,7 @@ public final class Request {
     this.target = new QueryStringDecoder(head.uri());
     this.body = body;
     this.bodyStream = bodyStream;
+    this.unscoped = parley;
     this.parley = parley;
   }
 
@@ -358,19 +362,20 @@ public final class Request {
     return withHeaders(headers);
   }
 
-  /** Lets this request's calls need a scope in place of their own, and returns the request. */
-  public Request withScope(RouteScope ofRoute) {
+  /** Gives this request a {@link RouteScope} in place of any earlier one, and returns it. */
+  public Request withScope(TokenScope needed) {
+    RouteScope ofRoute = new RouteScope(needed);
     Metadata headers = new Metadata();
     headers.put(InProcessServer.SCOPE, ofRoute);
     parley =
-        ClientInterceptors.intercept(parley, MetadataUtils.newAttachHeadersInterceptor(headers));
+        ClientInterceptors.intercept(unscoped, MetadataUtils.newAttachHeadersInterceptor(headers));
     scope = Optional.of(ofRoute);
     return this;
   }
 
-  /** Returns the argument of {@link #withScope}, which the route must have called. */
-  public RouteScope scope() {
-    return scope.orElseThrow();
+  /** Returns the token's rights, which are known after {@link #withScope} and one call. */
+  public TokenRights rights() {
+    return scope.orElseThrow().rights();
   }
 
   /** Returns the same request, whose calls have further headers. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
@@ -85,7 +86,8 @@ public final class UploadedPictures {
     call.sync();
     call.requireFormat(documents ? EntryCodec.POLL_FORMAT : EntryCodec.PICTURE_FORMAT);
     call.actAs(user);
-    Map<Long, Command> firsts = call.commands(Reader.HOST, ids);
+    Lookup.Found uploaded = call.ask(Reader.HOST, Lookup.of(ids));
+    Map<Long, Command> firsts = uploaded.commands();
     Lookup lookup = new Lookup().part(0, call.asOf(), false, USES);
     for (long id : ids) {
       if (!(firsts.get(id) instanceof AddPicture add
@@ -95,6 +97,11 @@ public final class UploadedPictures {
           && !add.picture().preview()
           && !add.removed())) {
         throw missing.apply(id);
+      }
+      if (call.caller() instanceof Principal.SignedIn caller
+          && !caller.hasSent(uploaded.entries().get(id))) {
+        // Ids are easy to guess, so a token that only posts could fetch the files of messages.
+        call.requireScope(TokenScope.READ_STATUSES);
       }
       long key = PostingKind.picture(add.picture().file());
       lookup.list(key).length(key);
@@ -111,12 +118,6 @@ public final class UploadedPictures {
       AddPicture first = (AddPicture) firsts.get(ids.get(i));
       if (isBeingErased(call, first.picture().file(), found.lists().get(i), found)) {
         throw missing.apply(ids.get(i));
-      }
-      if (found.lists().get(i).stream()
-          .limit(1)
-          .anyMatch(newest -> !(found.commands().get(newest) instanceof AddPicture))) {
-        // Ids are easy to guess, so a token that only posts could fetch the files of messages.
-        call.requireScope(TokenScope.READ_STATUSES);
       }
       List<Command> uses =
           found.lists().get(i).stream()
@@ -248,11 +249,6 @@ public final class UploadedPictures {
 
   private static Picture describe(Picture picture, ShownPicture wanted) {
     return wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture;
-  }
-
-  /** Returns whether the caller may keep a deleted post's files, and so read them again. */
-  public static boolean mayRedraft(Call call) {
-    return call.caller().rights().allows(TokenScope.READ_STATUSES);
   }
 
   /**

@@ -101,7 +101,7 @@ public record PostMethods(PostPipeline pipeline) {
             ? call.caller().moderates() && !call.caller().mayActAs(post.author())
             : !call.caller().proves(post.author());
     List<Command> commands = new ArrayList<>();
-    if (request.getKeepPictures() && UploadedPictures.mayRedraft(call) && !moderates) {
+    if (request.getKeepPictures() && !moderates) {
       commands.addAll(UploadedPictures.renewals(post));
     }
     commands.add(

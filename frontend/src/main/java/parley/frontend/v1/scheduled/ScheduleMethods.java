@@ -240,7 +240,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     do {
       PendingPost found = find(call, user, request.getId());
       List<Command.AddPicture> renewals =
-          request.getKeepPictures() && UploadedPictures.mayRedraft(call) ? UploadedPictures.renewAll(found) : List.of();
+          request.getKeepPictures() ? UploadedPictures.renewAll(found) : List.of();
       call.submitAll(Write.of(renewals));
       drop = found.drop(!renewals.isEmpty());
     } while (!maybeWrite(call, drop));
