@@ -57,7 +57,7 @@ public final class AppErrors {
     try {
       return Optional.of(attempt.get());
     } catch (StatusRuntimeException e) {
-      if (!codes.contains(e.getStatus().getCode())) {
+      if (!codes.contains(e.getStatus().getCode()) || reason(e) == ErrorReason.SCOPE_MISSING) {
         throw e;
       }
       return Optional.empty();

@@ -26,8 +26,10 @@ import parley.frontend.oauth.Scopes;
 import parley.frontend.oauth.SecondStep;
 import parley.frontend.oauth.SignInPage;
 import parley.frontend.web.Response;
+import parley.log.TokenScope;
 import parley.proto.v1.Community;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
 import parley.proto.v1.SignOutRequest;
@@ -99,7 +101,7 @@ final class OAuthEndpoints {
             "app_registration_endpoint",
             origin + "/api/v1/apps",
             "scopes_supported",
-            Scopes.ALL,
+            TokenScope.OF_APPS.stream().map(TokenScope::word).toList(),
             "response_types_supported",
             List.of("code"),
             "response_modes_supported",
@@ -132,10 +134,11 @@ final class OAuthEndpoints {
   }
 
   private Response grant(AppRequest request, Community community) {
-    AppAuthorization app = AppAuthorization.of(request.http());
+    AppAuthorization app = AppAuthorization.of(request.http()).withChoice(request.http());
     SignInPage page = new SignInPage(community, request.language());
     SignInRequest credentials =
         credentials(request, app.appName()).toBuilder()
+            .setScope(app.allowedScope())
             .setTicket(request.form().value(SecondStep.TICKET))
             .setCode(request.form().value("code"))
             .setPasskey(request.form().value("passkey"))
@@ -232,12 +235,16 @@ final class OAuthEndpoints {
   Response verify(AppRequest request) {
     return request
         .app()
-        .map(app -> application(request, app.name(), app.redirects()))
+        .map(app -> application(request, app.name(), app.redirects(), Scopes.ALL))
         .orElseGet(
-            () -> application(request, AccountEndpoints.token(request).getDevice(), List.of()));
+            () -> application(request, AccountEndpoints.token(request)));
   }
 
-  private static Response application(AppRequest request, String name, List<String> redirects) {
+  private static Response application(AppRequest request, ListTokensResponse.Token token) {
+    return application(request, token.getDevice(), List.of(), token.getScoped() ? token.getScopesList() : Scopes.ALL);
+  }
+
+  private static Response application(AppRequest request, String name, List<String> redirects, List<String> scopes) {
     return Response.json(
         Json.object(
             "id",
@@ -247,7 +254,7 @@ final class OAuthEndpoints {
             "website",
             null,
             "scopes",
-            Scopes.ALL,
+            scopes,
             "redirect_uri",
             String.join("\n", redirects),
             "redirect_uris",
@@ -272,7 +279,7 @@ final class OAuthEndpoints {
     if (!code.accepts(request.form().value("code_verifier"))) {
       return refuse("invalid_grant", "the code_verifier does not fit this code");
     }
-    return token(code.token(), Scopes.granted(code.scope()));
+    return token(code.token(), code.scope());
   }
 
   private Response token(String token, String scope) {

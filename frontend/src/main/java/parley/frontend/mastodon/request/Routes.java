@@ -14,6 +14,7 @@ import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;
+import parley.log.TokenScope;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.Picture;
 
@@ -67,7 +68,7 @@ public final class Routes {
 
   /** Adds a handler for programs to a route of the page. It may block. */
   public void addForJson(String route, Handler handler) {
-    router.addForJson(route, http -> answer(http, request -> run(pools.reads(), request, handler)));
+    router.addForJson(route, serve(route, request -> run(pools.reads(), request, handler)));
   }
 
   /**
@@ -83,7 +84,7 @@ public final class Routes {
             uploadAsync(request, fields, false)
                 .thenCompose(
                     pictures -> run(pools.writes(), request, own -> handler.apply(own, pictures)));
-    router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
+    router.addStreamed(route, "multipart/form-data", serve(route, upload));
   }
 
   /**
@@ -107,7 +108,7 @@ public final class Routes {
                           return ErrorResponses.of(own, why, clusterMs.getAsLong());
                         })
                 .thenCompose(next -> run(pools.writes(), request, next));
-    router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
+    router.addStreamed(route, "multipart/form-data", serve(route, upload));
   }
 
   /** Adds a handler that makes no call, and so needs no thread. */
@@ -117,7 +118,7 @@ public final class Routes {
 
   /** Adds a handler that runs on the connection's thread: a stream, or a timeline page. */
   public void addAsync(String route, Function<AppRequest, CompletionStage<Response>> handler) {
-    router.add(route, http -> answer(http, handler));
+    router.add(route, serve(route, handler));
   }
 
   private static CompletionStage<Response> run(
@@ -125,12 +126,16 @@ public final class Routes {
     return pool.run(request.http(), waiter -> handler.answer(request.blocking(waiter)));
   }
 
-  private CompletionStage<Response> answer(
-      Request http, Function<AppRequest, CompletionStage<Response>> handler) {
-    AppRequest request = AppRequest.of(http, settings, renderer);
-    return CompletableFuture.completedStage(request)
-        .thenCompose(handler)
-        .exceptionally(why -> ErrorResponses.of(request, why, clusterMs.getAsLong()));
+  private Router.Handler serve(
+      String route, Function<AppRequest, CompletionStage<Response>> handler) {
+    TokenScope needed = RouteScopes.of(route);
+    return http -> {
+      AppRequest request = AppRequest.of(http.withScope(needed), settings, renderer);
+      return CompletableFuture.completedStage(request)
+          .thenCompose(handler)
+          .thenApply(answer -> RouteScopes.redact(route, http.rights(), answer))
+          .exceptionally(why -> ErrorResponses.of(request, why, clusterMs.getAsLong()));
+    };
   }
 
   /** Uploads the pictures in some fields of the form, and returns them by field. */

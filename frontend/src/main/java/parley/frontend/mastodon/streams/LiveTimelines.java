@@ -28,6 +28,7 @@ import parley.frontend.mastodon.request.GroupLookup;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.streams.StreamRoutes.AllNotices;
 import parley.frontend.web.Response;
+import parley.log.TokenScope;
 import parley.proto.v1.BatchGetPostsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
@@ -55,7 +56,8 @@ final class LiveTimelines {
   private static final String HOME = "user";
   private static final String TALKS = "direct";
   private static final String LIST = "list";
-  private static final List<String> NOTIFICATIONS = List.of(HOME, "user:notification");
+  private static final String ONLY_NOTIFICATIONS = "user:notification";
+  private static final List<String> NOTIFICATIONS = List.of(HOME, ONLY_NOTIFICATIONS);
 
   /** These streams stay silent, because Parley lacks them. */
   private static final List<String> SILENT = List.of("public:remote", "public:remote:media");
@@ -114,6 +116,7 @@ final class LiveTimelines {
       AppRequest request, SharedStatuses statuses, AllNotices allNotices, String stream) {
     LiveTimelines live = new LiveTimelines(request, statuses, allNotices);
     request.self();
+    request.http().withScope(scopeOf(stream));
     if (stream.equals(LIST)) {
       return live.subscribeToList(request.form().value(LIST)).thenCompose(list -> live.start());
     } else if (!stream.isEmpty()) {
@@ -122,6 +125,15 @@ final class LiveTimelines {
       live.subscribe(HOME, "");
     }
     return live.start();
+  }
+
+  private static TokenScope scopeOf(String stream) {
+    return stream.equals(ONLY_NOTIFICATIONS) ? TokenScope.READ_NOTIFICATIONS : TokenScope.READ_STATUSES;
+  }
+
+  /** The gate knows only a connection's first stream. Call this after the answer has begun. */
+  private boolean allows(TokenScope scope) {
+    return request.http().rights().allows(scope);
   }
 
   private CompletionStage<Response> start() {
@@ -251,6 +263,10 @@ final class LiveTimelines {
     String tag = text(wish, "tag");
     switch (text(wish, "type")) {
       case "subscribe" -> {
+        if (!allows(scopeOf(stream))) {
+          String problem = "this stream needs the scope " + scopeOf(stream).word();
+          return Json.object("error", problem, "status", 403).toString();
+        }
         if (stream.equals(LIST)) {
           subscribeToList(text(wish, LIST)).whenComplete((list, why) -> tellIfRefused(why));
           return "";
@@ -405,7 +421,7 @@ final class LiveTimelines {
               new NotificationEntities(
                       entities, NotificationEntities.ofMessage(message, self), Map.of())
                   .list()
-                  .forEach(each -> tellEach("notification", each, NOTIFICATIONS));
+                  .forEach(each -> tellEach("notification", each, notified()));
             });
   }
 
@@ -478,9 +494,14 @@ final class LiveTimelines {
     }
   }
 
+  /** Returns the streams that may bring notifications to this token. */
+  private List<String> notified() {
+    return allows(TokenScope.READ_NOTIFICATIONS) ? NOTIFICATIONS : List.of();
+  }
+
   /** Reads and sends new notifications. */
   private void tellNotifications() {
-    if (Collections.disjoint(streams, NOTIFICATIONS)) {
+    if (Collections.disjoint(streams, notified())) {
       knownNotification = newestNotification;
     }
     if (client == null || readingNotifications || newestNotification <= knownNotification) {
