@@ -15,7 +15,11 @@ import parley.log.TokenScope;
  * @param scopes returns all scopes that a token needs for a request; takes null for a stream
  * @param hasSignIn whether the method's clients can sign in
  */
-record Door(Turn turn, Function<Object, Audience> audience, Function<Object, List<TokenScope>> scopes, boolean hasSignIn) {
+record Door(
+    Turn turn,
+    Function<Object, Audience> audience,
+    Function<Object, List<TokenScope>> scopes,
+    boolean hasSignIn) {
 
   /** Returns a refusal as the method's clients know it. */
   Status worded(Status refusal) {

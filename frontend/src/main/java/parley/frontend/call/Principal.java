@@ -176,7 +176,14 @@ public sealed interface Principal {
      * Creates a user for a frontend's own work, which needs no second factor, and never expires.
      */
     public SignedIn(String name, ByteString token, Standing standing) {
-      this(name, token, TokenLease.NONE, TokenRights.WHOLE, standing, false, SecondFactorStatus.EXEMPT);
+      this(
+          name,
+          token,
+          TokenLease.NONE,
+          TokenRights.WHOLE,
+          standing,
+          false,
+          SecondFactorStatus.EXEMPT);
     }
 
     /** Returns whether a user whom the {@link Gate} has admitted is staff or an administrator. */
@@ -194,7 +201,8 @@ public sealed interface Principal {
     }
 
     SignedIn with(UnaryOperator<SecondFactorStatus> change) {
-      return new SignedIn(name, token, lease, rights, standing, readsGroups, change.apply(secondFactor));
+      return new SignedIn(
+          name, token, lease, rights, standing, readsGroups, change.apply(secondFactor));
     }
 
     @Override

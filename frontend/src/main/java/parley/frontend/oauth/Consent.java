@@ -23,9 +23,15 @@ record Consent(TokenRights rights, Language language) {
   /** ACCOUNT stands for "no such scope", because limited rights never include it. */
   private static final List<Topic> TOPICS =
       List.of(
-          new Topic(Text.of("Your profile and preferences"), TokenScope.PROFILE, TokenScope.WRITE_ACCOUNTS),
+          new Topic(
+              Text.of("Your profile and preferences"),
+              TokenScope.PROFILE,
+              TokenScope.WRITE_ACCOUNTS),
           new Topic(Text.of("People and groups"), TokenScope.READ_ACCOUNTS, TokenScope.ACCOUNT),
-          new Topic(Text.of("Follows and memberships"), TokenScope.READ_FOLLOWS, TokenScope.WRITE_FOLLOWS),
+          new Topic(
+              Text.of("Follows and memberships"),
+              TokenScope.READ_FOLLOWS,
+              TokenScope.WRITE_FOLLOWS),
           new Topic(Text.of("Blocks"), TokenScope.READ_BLOCKS, TokenScope.WRITE_BLOCKS),
           new Topic(Text.of("Mutes"), TokenScope.READ_MUTES, TokenScope.WRITE_MUTES),
           new Topic(Text.of("Lists"), TokenScope.READ_LISTS, TokenScope.WRITE_LISTS),
@@ -33,7 +39,10 @@ record Consent(TokenRights rights, Language language) {
           new Topic(Text.of("Likes"), TokenScope.READ_FAVOURITES, TokenScope.WRITE_FAVOURITES),
           new Topic(Text.of("Bookmarks"), TokenScope.READ_BOOKMARKS, TokenScope.WRITE_BOOKMARKS),
           new Topic(Text.of("Notifications"), TokenScope.ACCOUNT, TokenScope.WRITE_NOTIFICATIONS),
-          new Topic(Text.of("List of conversations"), TokenScope.ACCOUNT, TokenScope.WRITE_CONVERSATIONS));
+          new Topic(
+              Text.of("List of conversations"),
+              TokenScope.ACCOUNT,
+              TokenScope.WRITE_CONVERSATIONS));
 
   /** Returns HTML that names the app and what it gets. */
   String summary(String app) {
@@ -53,7 +62,9 @@ record Consent(TokenRights rights, Language language) {
   /** Returns the fields in which a member can allow the whole account instead, as HTML. */
   String choice(String selected) {
     Text limits =
-        Text.of("The app can’t delete your account, change how you sign in, or administer the community.");
+        Text.of(
+            "The app can’t delete your account, change how you sign in, or administer the"
+                + " community.");
     return "<fieldset class=\"stacked\"><legend>%s</legend>%s%s</fieldset>"
         .formatted(
             html(Text.of("What do you allow?")),
@@ -68,18 +79,21 @@ record Consent(TokenRights rights, Language language) {
 
   private static Text everything() {
     return Text.of(
-        "The app can do all that you can: read your messages and groups, post as you, change how you sign in, delete your account, and use any administrator rights that you have.");
+        "The app can do all that you can: read your messages and groups, post as you, change how"
+            + " you sign in, delete your account, and use any administrator rights that you have.");
   }
 
   private List<Text> lines() {
     List<Text> lines = new ArrayList<>();
     if (rights.allows(TokenScope.READ_STATUSES)) {
       lines.add(Text.of("Read your messages and all posts that you can see, also in your groups"));
-    } else if (rights.allows(TokenScope.READ_FAVOURITES) || rights.allows(TokenScope.READ_BOOKMARKS)) {
+    } else if (rights.allows(TokenScope.READ_FAVOURITES)
+        || rights.allows(TokenScope.READ_BOOKMARKS)) {
       lines.add(Text.of("Read posts that you have marked, also in your groups"));
     }
     if (rights.allows(TokenScope.READ_NOTIFICATIONS) || rights.allows(TokenScope.PUSH)) {
-      lines.add(Text.of("Get your notifications, which contain messages and posts from your groups"));
+      lines.add(
+          Text.of("Get your notifications, which contain messages and posts from your groups"));
     }
     if (rights.allows(TokenScope.READ_SEARCH)) {
       lines.add(Text.of("Search for people and posts, also in your groups"));

@@ -126,7 +126,9 @@ public record SignInPage(Community community, Language language) {
   public Response form(AppAuthorization app, SecondStep step, String problem) {
     String hidden = hidden(app.parameters());
     String intro = heading() + consent(app);
-    String code = CODE_FORM.formatted(hidden + choice(app), codeField(step, problem), html(Text.of("Sign in")));
+    String code =
+        CODE_FORM.formatted(
+            hidden + choice(app), codeField(step, problem), html(Text.of("Sign in")));
     if (!step.offers("passkey")) {
       return page("", intro + code + lostAdvice());
     }

@@ -289,7 +289,10 @@ final class SignInFlow {
   private Optional<Attempt> resume() {
     Optional<Attempt> attempt = browser.attempt(request);
     app =
-        attempt.map(Attempt::getAppMap).filter(sent -> !sent.isEmpty()).map(sent -> new AppAuthorization(sent).withChoice(request));
+        attempt
+            .map(Attempt::getAppMap)
+            .filter(sent -> !sent.isEmpty())
+            .map(sent -> new AppAuthorization(sent).withChoice(request));
     return attempt.filter(it -> parts.host.nowMs() < it.getExpiresMs());
   }
 

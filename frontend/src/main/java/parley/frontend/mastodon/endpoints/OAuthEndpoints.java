@@ -236,15 +236,19 @@ final class OAuthEndpoints {
     return request
         .app()
         .map(app -> application(request, app.name(), app.redirects(), Scopes.ALL))
-        .orElseGet(
-            () -> application(request, AccountEndpoints.token(request)));
+        .orElseGet(() -> application(request, AccountEndpoints.token(request)));
   }
 
   private static Response application(AppRequest request, ListTokensResponse.Token token) {
-    return application(request, token.getDevice(), List.of(), token.getScoped() ? token.getScopesList() : Scopes.ALL);
+    return application(
+        request,
+        token.getDevice(),
+        List.of(),
+        token.getScoped() ? token.getScopesList() : Scopes.ALL);
   }
 
-  private static Response application(AppRequest request, String name, List<String> redirects, List<String> scopes) {
+  private static Response application(
+      AppRequest request, String name, List<String> redirects, List<String> scopes) {
     return Response.json(
         Json.object(
             "id",

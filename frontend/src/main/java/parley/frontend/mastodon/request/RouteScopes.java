@@ -49,7 +49,8 @@ final class RouteScopes {
   private record Row(TokenScope read, TokenScope write, Pattern paths) {
     static Row of(String line) {
       String[] cells = line.split(" +", 3);
-      return new Row(TokenScope.valueOf(cells[0]), TokenScope.valueOf(cells[1]), Pattern.compile(cells[2]));
+      return new Row(
+          TokenScope.valueOf(cells[0]), TokenScope.valueOf(cells[1]), Pattern.compile(cells[2]));
     }
   }
 
@@ -96,7 +97,9 @@ final class RouteScopes {
       object.asMap().replaceAll(RouteScopes::empty);
     } else if (value.isJsonArray()) {
       return new JsonArray();
-    } else if (value instanceof JsonPrimitive plain && !plain.isBoolean() && !KEPT.matcher(name).matches()) {
+    } else if (value instanceof JsonPrimitive plain
+        && !plain.isBoolean()
+        && !KEPT.matcher(name).matches()) {
       return plain.isNumber() ? new JsonPrimitive(0) : new JsonPrimitive("");
     }
     return value;

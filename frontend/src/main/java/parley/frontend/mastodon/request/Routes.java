@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import parley.frontend.mastodon.entities.StatusRenderer;
 import parley.frontend.web.BlockingHandlers;
-import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;

@@ -128,7 +128,9 @@ final class LiveTimelines {
   }
 
   private static TokenScope scopeOf(String stream) {
-    return stream.equals(ONLY_NOTIFICATIONS) ? TokenScope.READ_NOTIFICATIONS : TokenScope.READ_STATUSES;
+    return stream.equals(ONLY_NOTIFICATIONS)
+        ? TokenScope.READ_NOTIFICATIONS
+        : TokenScope.READ_STATUSES;
   }
 
   /** The gate knows only a connection's first stream. Call this after the answer has begun. */

@@ -47,7 +47,11 @@ public final class CodeMethods {
                   ParleyGrpc.getRenewRecoveryCodesMethod(),
                   "POST /v1/users/{user}/recovery-codes",
                   CodeMethods::renewRecoveryCodes))
-          .map(rpc -> rpc.needs(TokenScope.ACCOUNT).allow(Audience.SIGNED_IN).since(EntryCodec.SECOND_FACTOR_FORMAT))
+          .map(
+              rpc ->
+                  rpc.needs(TokenScope.ACCOUNT)
+                      .allow(Audience.SIGNED_IN)
+                      .since(EntryCodec.SECOND_FACTOR_FORMAT))
           .toList();
 
   private static final int SECRET_BYTES_MIN = 16;
