@@ -52,6 +52,7 @@ import parley.log.Outcome;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.log.TokenRights;
 import parley.proto.store.Applied;
 import parley.proto.store.BatchRequest;
 import parley.proto.store.Claim;
@@ -595,9 +596,23 @@ public final class FakeStore implements AutoCloseable {
 
   /** Gives a user a further token, and returns it. */
   public synchronized String signIn(String name) {
+    return signIn(name, "");
+  }
+
+  /** Does the same for a token with these scopes. */
+  public synchronized String signIn(String name, String scope) {
     AccessToken token = AccessToken.draw(name);
     commit(
-        new Command.AddToken(name, new Command.Token(token.digest(), "", timeMs, TOKENS_END_MS)));
+        new Command.AddToken(
+            name,
+            new Command.Token(
+                token.digest(),
+                "",
+                timeMs,
+                TOKENS_END_MS,
+                ByteString.EMPTY,
+                false,
+                TokenRights.parse(scope))));
     return token.text();
   }
 

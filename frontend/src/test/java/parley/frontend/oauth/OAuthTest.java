@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.i18n.Language;
+import parley.log.TokenRights;
+import parley.log.TokenScope;
 
 /** How an app gets a user's token without ever seeing the password. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -154,6 +158,55 @@ class OAuthTest {
     HttpResponse<String> answer = send(http, "/oauth/token", exchange);
     assertThat(answer.statusCode()).isEqualTo(400);
     assertThat(fields(answer, "error_description")).contains(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "read, asked, read, 200 403 403",
+    "read+write, asked, read+write, 200 200 403",
+    "write:statuses, asked, write:statuses, 403 200 403",
+    "admin:read account, asked, admin:read account, 403 403 403",
+    "read, account, read write follow push, 200 200 200",
+    "read, '', read write follow push, 200 200 200",
+    "'', asked, read write follow push, 200 200 200"
+  })
+  void theTokenHasWhatTheFormAllows(String scope, String access, String told, String statuses)
+      throws Exception {
+    Map<String, String> form = question(BACK);
+    form.putAll(
+        Map.of("scope", scope, "access", access, "username", "alice", "password", PASSWORD));
+    String back =
+        send(http, "/oauth/authorize", form).headers().firstValue("location").orElseThrow();
+    var token = send(http, "/oauth/token", exchange(back.replaceAll(".*code=|&state.*", "")));
+    assertThat(fields(token, "scope")).isEqualTo(told);
+    String bearer = "Bearer " + fields(token, "access_token");
+    StringJoiner found = new StringJoiner(" ");
+    for (String what :
+        List.of(
+            "GET /api/v1/conversations",
+            "POST /api/v1/statuses?status=x&visibility=unlisted",
+            "GET /v1/users/alice/email")) {
+      found.add("" + cluster.browser(2).send(what, "", "authorization", bearer).statusCode());
+    }
+    assertThat(found).hasToString(statuses);
+  }
+
+  @Test
+  void thePageSaysWhatTheAppGetsAndNoLinkPreselectsMore() throws Exception {
+    Map<String, String> question = question(BACK);
+    question.putAll(Map.of("scope", "read", "access", "account"));
+    assertThat(page(question).body())
+        .contains("Read your messages", "your groups", "value=\"asked\" checked")
+        .doesNotContain("Write and delete", "Change:");
+    question.remove("scope");
+    assertThat(page(question).body()).contains("your whole account").doesNotContain("radio");
+  }
+
+  @Test
+  void thePageHasWordsForEachScope() {
+    assertThat(TokenScope.OF_APPS)
+        .map(scope -> new Consent(TokenRights.parse(scope.word()), Language.ENGLISH).summary(""))
+        .noneMatch(words -> words.contains("Username"));
   }
 
   /** Some libraries send it so, as RFC 6749 wants it. */

@@ -49,6 +49,7 @@ import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Standing;
+import parley.log.TokenRights;
 import parley.proto.signon.FindRequest;
 import parley.proto.signon.LinkedAccountsGrpc;
 
@@ -239,6 +240,16 @@ class SignInFlowTest {
                     .formatted(BACK, fields(app, "client_secret"), URI.create(back).getRawQuery()),
                 "");
     assertThat(fields(account(fields(issued, "access_token")), "acct")).isEqualTo("ann");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"asked, read", "account, ''", "'', ''"})
+  void anAppGetsTheRightsThatTheMemberChooses(String access, String scope) throws Exception {
+    ann.open(ann.leave(linkFor(registerApp()).replace("scope=", "scope=read")));
+    assertThat(ann.page.body()).contains("Read your messages", "value=\"asked\" checked");
+    ann.at(2).allow("ann", access);
+    assertThat(((Command.AddToken) store.command(store.index())).token().rights())
+        .isEqualTo(TokenRights.parse(scope));
   }
 
   @Test

@@ -56,6 +56,12 @@ final class Visitor {
     return show(Simulation.finished(send(ticket(), username, password)).join());
   }
 
+  /** Sends the form with a choice of an app's rights. */
+  Visitor allow(String username, String access) throws Exception {
+    var fields = Map.of("ticket", ticket(), "username", username, "access", access);
+    return show(Simulation.finished(send(fields)).join());
+  }
+
   /** Sends the form that asks for a second factor. */
   Visitor submitCode(String code) throws Exception {
     Map<String, String> fields = new HashMap<>(Map.of("code", code));

@@ -101,6 +101,7 @@ class CallErrorTest {
       SetPassword        | name                 | old_password: '12345678' new_password: '12345678'
       SetPassword        | old_password         | name: 'ann' new_password: '12345678'
       SetPassword        | new_password         | name: 'ann' old_password: '12345678' new_password: 'x{73}'
+      SignIn             | scope                | name: 'ann' password: 'x' scope: 'x{2001}'
       SignIn             | code                 | name: 'ann' password: 'x' code: '1{201}'
       SignIn             | ticket               | name: 'ann' ticket: 'x{201}'
       SignIn             | passkey              | passkey: 'x{16385}'

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 
+import com.google.common.io.Resources;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -18,10 +19,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +41,7 @@ import parley.frontend.fake.Photos;
 import parley.frontend.fake.StreamedBody;
 import parley.frontend.fake.TestClient;
 import parley.frontend.mastodon.MastodonApi;
+import parley.frontend.v1.ParleyService;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Standing;
@@ -528,6 +532,8 @@ class GateTest {
           ListReports CloseReport RenewPushKey ListDeeds GetRetentionPreview SetRetention ResumeRetention\
           """);
 
+  private static final Pattern MISSING = Pattern.compile("\"scope\":\"([\\w:]+)\"");
+
   /** These answers differ from one call to the next. Tests of their own look at them. */
   private static final Set<String> DIFFER_BY_CHANCE =
       Set.of("GET /metrics", "GET /v1/cluster", "POST /api/v1/apps");
@@ -687,6 +693,79 @@ class GateTest {
       }
       assertThat(telling).isEmpty();
     }
+  }
+
+  @Test
+  void eachMethodDeclaresItsScopes() {
+    assertThat(ParleyService.calls().filter(call -> !call.declaresScopes()))
+        .map(call -> call.method().getBareMethodName())
+        .as("calls without Rpc.needs")
+        .isEmpty();
+  }
+
+  /** A route that {@code scopes.txt} does not list must need the whole account. */
+  @Test
+  @Tag("exhaustive")
+  void eachRouteNeedsExactlyItsScopes() throws Exception {
+    long annsPost = populate(store);
+    store.setCommunity(true, Joiners.APPROVED);
+    awaitServing(cluster);
+    Set<String> found = new TreeSet<>();
+    List<String> wrong = new ArrayList<>();
+    for (Door door : Door.all()) {
+      Visitor admin = visitor(Caller.ADMINISTRATOR, annsPost);
+      List<String> needed = new ArrayList<>();
+      Answer answer;
+      Optional<String> missing;
+      do {
+        String token = store.signIn(admin.name(), "none " + String.join(" ", needed));
+        answer = knock(cluster, door, new Visitor(admin.name(), token, admin.post()));
+        missing = MISSING.matcher(answer.body()).results().map(it -> it.group(1)).findFirst();
+      } while (missing.isPresent() && !needed.contains(missing.get()) && needed.add(missing.get()));
+      if (answer.status()
+          != (missing.isPresent() ? 403 : door.statuses().get(Caller.MEMBER.column))) {
+        wrong.add(door.route() + ": " + answer);
+      }
+      boolean isPublic =
+          needed.isEmpty() && answer.status() == door.statuses().get(Caller.STRANGER.column);
+      // Mastodon's routes get no default, because apps are rarely given the whole account.
+      if (!isPublic && (!needed.contains("account") || door.route().contains(" /api/"))) {
+        found.add((needed.isEmpty() ? "any" : String.join("+", needed)) + " " + door.route());
+      }
+    }
+    assertThat(wrong).isEmpty();
+    assertThat(found)
+        .containsExactlyInAnyOrderElementsOf(
+            Resources.readLines(
+                Resources.getResource(getClass(), "scopes.txt"), StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void overGrpcATokenWithoutScopesGetsLittleMoreThanAStranger() {
+    store.signUp("ann");
+    store.setStanding("ann", Standing.ADMINISTRATOR);
+    ParleyClient client = cluster.parleyClient(1, "Bearer " + store.signIn("ann", "none"));
+    assertThat(
+            Stream.of(MessengerServerGrpc.getServiceDescriptor(), ParleyGrpc.getServiceDescriptor())
+                .flatMap(service -> service.getMethods().stream())
+                .filter(
+                    method ->
+                        !callEmpty(client, method)
+                            .toString()
+                            .matches("(?s).*PERMISSION_DENIED.* scope.*"))
+                .map(method -> method.getBareMethodName()))
+        .containsExactlyInAnyOrder(
+            "CreateUser",
+            "SignIn",
+            "RequestPasswordReset",
+            "CreatePasskeyChallenge",
+            "GetCluster",
+            "GetCommunity",
+            "GetRetention",
+            "GetNotices",
+            "GetLogo",
+            "ListTokens",
+            "SignOut");
   }
 
   @Test

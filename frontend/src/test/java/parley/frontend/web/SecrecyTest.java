@@ -10,6 +10,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -619,6 +620,35 @@ class SecrecyTest {
         .filter(it -> it.who() == Who.OPERATOR || it.one().has("OK null"))
         .forEach(it -> unknown.remove(it.probe().door()));
     assertThat(unknown).as("methods for which Probes makes no valid request").isEmpty();
+  }
+
+  /** A write shows whether an index exists, so this test looks for the content instead. */
+  @ParameterizedTest
+  @EnumSource(names = {"MESSAGES", "GROUP_POSTS"})
+  @Tag("exhaustive")
+  void noAnswerToATokenThatOnlyWritesHasItsOwnersSecrets(Secret secret) throws Exception {
+    with = new Side(FakeCluster.with("shareCalls", 100_000), secret, true);
+    long first = with.store.index() + 1;
+    with.commitSecrets();
+    List<Who> owners = List.of(Who.READER, Who.AUTHOR);
+    owners.forEach(who -> with.tokens.put(who.user, with.store.signIn(who.user, "write")));
+    List<Probe> probes =
+        new Probes(List.of("alice", "bob"), first, "other", "0".repeat(64), with.group, with.list)
+            .of(".*").stream().sorted(Comparator.comparingInt(SecrecyTest::turn)).toList();
+    List<String> succeeded = new ArrayList<>();
+    for (Who who : owners) {
+      for (Probe probe : Iterables.filter(probes, it -> turn(it) < FIRST_OF_LAST)) {
+        Probe.Answer answer = with.send(who, probe);
+        Simulation.finished(answer.end()).get();
+        assertThat(String.join("", answer.lines()))
+            .as("%s asks %s", who, probe)
+            .doesNotContain(WORD, with.picture.name());
+        if (answer.has("\"content\"")) {
+          succeeded.add(probe.door());
+        }
+      }
+    }
+    assertThat(succeeded).contains("POST /api/v1/statuses/{id}/unmute");
   }
 
   /** What hides a quoted post from Fred. */

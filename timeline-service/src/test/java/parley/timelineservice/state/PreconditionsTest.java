@@ -107,6 +107,16 @@ class PreconditionsTest extends TimelineTest {
   }
 
   @Test
+  void othersSignAUserOutOnlyFromFormat28On() {
+    Command everywhere = new Command.RemoveToken("ann", ByteString.EMPTY);
+    send(NOT_PROVEN, HOST, Precondition.NONE, everywhere);
+    raiseFormat();
+    send(NOT_PROVEN, new Deed("bob", 0), Precondition.NONE, everywhere);
+    send(DONE, HOST, Precondition.NONE, everywhere);
+    assertThat(tokens()).isEmpty();
+  }
+
+  @Test
   void streamGoesOnOnceAnybodyMayPostInItsName() {
     send(DONE, new Command.SetPassword("ann", ""));
     send(DONE, Deed.NONE, new Precondition(token, Precondition.ANY_DEFAULTS), post("ann", "after"));

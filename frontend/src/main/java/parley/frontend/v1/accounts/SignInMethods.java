@@ -8,6 +8,7 @@ import parley.common.InvitationCode;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
 import parley.frontend.call.CommandResult;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
@@ -75,6 +76,9 @@ public record SignInMethods(Passwords passwords) {
               .needs(TokenScope.ACCOUNT)
               .allow(Audience.ANYBODY));
 
+  /** About twice the length of all of Mastodon's scopes together. */
+  private static final int SCOPE_CHARS_MAX = 2_000;
+
   /** The same text for every refusal, so that it does not reveal which users exist. */
   static final ApiError WRONG =
       new ApiError(ErrorReason.WRONG_NAME_OR_PASSWORD, "wrong name or password");
@@ -105,6 +109,7 @@ public record SignInMethods(Passwords passwords) {
 
   /** Fails for limited rights while an older host would take them for the whole account. */
   static TokenRights rights(Call call, String scope) {
+    InputRules.checkChars("scope", scope, SCOPE_CHARS_MAX);
     TokenRights rights = TokenRights.parse(scope);
     if (!rights.isWhole()) {
       call.sync();

@@ -72,7 +72,9 @@ class CommunityMethodsTest {
             .setOnlyStaffStartPosts(false)
             .setStaffNeedSecondFactor(false)
             .setMessages(Community.Messages.ALLOWED),
-        "clip_limits { video_seconds: 180 sound_seconds: 600 size_bytes: 314572800 } " + text);
+        "clip_limits { video_seconds: 180 sound_seconds: 600 size_bytes: 314572800 } "
+            + "has_scopes: true "
+            + text);
   }
 
   @Test
