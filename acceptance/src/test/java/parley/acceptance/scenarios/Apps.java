@@ -39,15 +39,17 @@ interface Apps extends Scenario {
   /** The beginning of all programs in Python. */
   String SIGN_IN =
       """
-      import queue, sys
+      import queue, re, requests, sys
       from mastodon import Mastodon, StreamListener
 
       here, elsewhere, password = sys.argv[1:]
 
-      def sign_in(name, url):
+      def sign_in(name, url, scopes=['read', 'write', 'follow', 'push']):
           app = Mastodon.create_app('A test', api_base_url=url)
           user = Mastodon(client_id=app[0], client_secret=app[1], api_base_url=url)
-          user.log_in(name, password)
+          consent = {'username': name, 'password': password, 'access': 'asked'}
+          page = requests.post(user.auth_request_url(scopes=scopes), data=consent).text
+          user.log_in(code=re.search('<code[^>]*>([^<]+)', page)[1], scopes=scopes)
           return user
 
       """;
@@ -175,8 +177,14 @@ interface Apps extends Scenario {
       async function signIn(username, url) {
         const app = await createRestAPIClient({ url }).v1.apps.create({ clientName: 'A test', redirectUris: redirectUri });
         const { clientId, clientSecret } = app;
+        const body = new URLSearchParams({
+          client_id: clientId, redirect_uri: redirectUri, response_type: 'code',
+          scope: 'read write follow push', access: 'asked', username, password,
+        });
+        const page = await fetch(`${url}/oauth/authorize`, { method: 'POST', body });
+        const [, code] = (await page.text()).match(/<code[^>]*>([^<]+)/);
         const { accessToken } = await createOAuthAPIClient({ url }).token.create({
-          grantType: 'password', clientId, clientSecret, redirectUri, username, password,
+          grantType: 'authorization_code', clientId, clientSecret, redirectUri, code,
         });
         const { v1, v2 } = createRestAPIClient({ url, accessToken });
         return { accessToken, v1, v2 };
@@ -281,6 +289,28 @@ interface Apps extends Scenario {
   /** Posts something, and returns its id, with which the address of a post ends. */
   static String posted(String command, Path folder) throws Exception {
     return run(command, folder).strip().replaceFirst("(?s).*/", "");
+  }
+
+  @Test
+  default void aBotPostsAndAFeedReadsButNeitherDoesMore(@TempDir Path folder) throws Exception {
+    assumeMastodonPy(folder);
+    newUser("py-bot");
+    String program =
+        """
+        from mastodon import MastodonAPIError
+        bot, feed = sign_in('py-bot', here, ['write:statuses']), sign_in('py-bot', elsewhere, ['read'])
+        status = bot.status_post('Beep')
+        assert feed.status(status).content == '<p>Beep</p>'
+        for attempt in (bot.timeline_home, lambda: feed.status_delete(status)):
+            try:
+                attempt()
+            except MastodonAPIError as error:
+                print(error.args[1], re.search('[a-z]+:statuses', error.args[3])[0])
+        assert bot.status_delete(status).id == status.id
+        """;
+    assertThat(start(List.of(PYTHON, "-c", SIGN_IN + program), folder).await(APP_TIMEOUT).orThrow())
+        .extracting(CommandRun.Result::output)
+        .isEqualTo("403 read:statuses\n403 write:statuses\n");
   }
 
   @Test

@@ -63,8 +63,11 @@ interface AppsOfMembers extends Apps {
 
       [asked] = head.notifications(types=['admin.sign_up'])
       assert (asked.account.acct, asked.account.note) == ('py-new', '<p>I am new in 3b</p>'), asked
-      requests.put(here + '/v1/users/py-new/standing', json={'standing': 'MEMBER'},
-                   headers={'authorization': 'Bearer ' + head.access_token}).raise_for_status()
+      approve = lambda token: requests.put(here + '/v1/users/py-new/standing', json={'standing': 'MEMBER'},
+                                           headers={'authorization': 'Bearer ' + token}).status_code
+      assert approve(head.access_token) == 403
+      whole = Mastodon(client_id=app[0], client_secret=app[1], api_base_url=here).log_in('py-head', password)
+      assert approve(whole) == 200
       assert new.account_verify_credentials().acct == 'py-new'
       assert new.timeline_public(limit=1)[0].id == welcome.id
 

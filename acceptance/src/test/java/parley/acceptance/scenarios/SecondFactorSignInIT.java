@@ -91,6 +91,28 @@ class SecondFactorSignInIT extends SingleHost {
   }
 
   @Test
+  void appsGetTheChosenRightsUntilAnAdministratorSignsTheMemberOut() throws Exception {
+    Phone lea = withPasskey("lea", true).load("/login").act("passkey").has("body.signed-in");
+    String asking = authorization(lea) + "&scope=read+write+follow+push";
+    lea.load(asking).has("[value=asked]:checked").checkBothWidths("consent");
+    lea.act("passkey").says("h1", "Almost done");
+    lea.load(asking).tap("[value=account]").act("passkey").says("h1", "Almost done");
+    lea.load(asking).tap("[value=account]").fill("[name=username]", "lea");
+    lea.fill("[name=password]", PASSWORD).submit().has(CODE).has("[value=account]:checked");
+    lea.tap("[type=radio][value=asked]").act("passkey").says("h1", "Almost done");
+
+    lea.load("/settings?show=security").has("[data-rights]", 4).has("[data-rights] bdi", 2);
+    lea.shows("[data-rights] bdi", "read write follow push").checkDocument("rights-of-devices");
+
+    Phone office = member("office");
+    operate("PUT", "/v1/users/office/standing", "{'standing': 'ADMINISTRATOR'}");
+    office.load("/community?show=members").tap("[data-manage=lea]").act("sign-out-member");
+    office.confirm().says("#said", "Signed out on all devices");
+    office.open("/community?show=log").has("[data-deed=SIGN_OUT]");
+    lea.lacks("body.signed-in");
+  }
+
+  @Test
   void confirmingReplacesTheTokenAndKeepsTheViewAndItsStream() throws Exception {
     Phone kim = withPasskey("kim", true).load("/login").act("passkey").has("body.signed-in");
     kim.says("h1", "Home");

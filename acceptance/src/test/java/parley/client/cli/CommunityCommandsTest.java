@@ -101,8 +101,11 @@ class CommunityCommandsTest extends ClusterCommandTest {
         .singleElement()
         .asString()
         .endsWith("has removed your second factor");
+    assertThat(lines("member anna --sign-out" + onHost))
+        .containsExactly("anna is signed out everywhere");
     assertThat(lines("community --log" + onHost))
-        .contains("(host 1) removed the second factors of anna");
+        .contains(
+            "(host 1) removed the second factors of anna", "(host 1) signed anna out everywhere");
   }
 
   @Test
