@@ -21,18 +21,21 @@ public record SignInPage(Community community, Language language) {
       <a class="button primary" href="%s">%s</a>
       <p class="muted">%s</p></div>
       """;
+
+  /** No field has the focus, because a phone would scroll past the app's name and rights. */
   private static final String FORM =
       """
       <form method="post" action="/oauth/authorize" class="narrow">
         %s
         <label class="field"><span>%s</span>
-          <input name="username" value="%s" autocomplete="username" autocapitalize="none" required autofocus></label>
+          <input name="username" value="%s" autocomplete="username" autocapitalize="none" required></label>
         <label class="field"><span>%s</span>
           <input name="password" type="password" autocomplete="current-password" required></label>
         <p class="problem" role="alert">%s</p>
         <button class="primary">%s</button>
       </form>
       """;
+
   private static final String CODE_FORM =
       """
       <form method="post" action="/oauth/authorize" class="narrow">

@@ -26,7 +26,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
       """
       <p>%s</p>
       <label class="field"><span>%s</span>
-      <input name="username" value="%s" autocomplete="off" autocapitalize="none" required autofocus></label>
+      <input name="username" value="%s" autocomplete="off" autocapitalize="none" required%s></label>
       <label class="field"><span>%s</span>
       <input name="password" type="password" autocomplete="off">
       <small>%s</small></label>
@@ -69,6 +69,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
                         + " and password to keep it.")),
             page.html(Text.of("Username")),
             escape(name),
+            app.isEmpty() ? " autofocus" : "", // A phone would scroll past the app's rights.
             page.html(Text.of("Password (only for an existing account)")),
             page.html(
                 Text.of(
