@@ -81,7 +81,10 @@ final class CommandCodec {
                   message.getAddToken().getExpiresMs(),
                   message.getAddToken().getSession(),
                   message.getAddToken().getSecondFactor(),
-                  new TokenRights(message.getAddToken().getScopes())));
+                  new TokenRights(
+                      message.getAddToken().getScopes(),
+                      message.getAddToken().getScript(),
+                      message.getAddToken().getGroup())));
       case REACT -> EntryCodec.react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -305,6 +308,8 @@ final class CommandCodec {
             .setSession(add.token().session())
             .setSecondFactor(add.token().secondFactor())
             .setScopes(add.token().rights().scopes())
+            .setScript(add.token().rights().isScript())
+            .setGroup(add.token().rights().group())
             .setTimeMs(add.token().createdMs())
             .setExpiresMs(add.token().expiresMs()));
   }

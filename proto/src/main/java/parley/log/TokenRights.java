@@ -9,10 +9,30 @@ import java.util.stream.Stream;
  * EntryCodec#SCOPE_FORMAT}.
  *
  * @param scopes one bit for each {@link TokenScope}; 0 for the whole account
+ * @param isScript whether the user has created the token for a script, so that it is no sign-in
+ * @param group the group's id if {@link #isForOneGroup}; otherwise 0
  */
-public record TokenRights(long scopes) {
+public record TokenRights(long scopes, boolean isScript, int group) {
+  /** The most tokens for scripts that a user can have. Outcomes in the log depend on it. */
+  public static final int SCRIPTS_MAX = 20;
+
   /** All that the user may do. */
   public static final TokenRights WHOLE = new TokenRights(0);
+
+  /** Creates the rights of a sign-in. */
+  public TokenRights(long scopes) {
+    this(scopes, false, 0);
+  }
+
+  /** Returns the rights of a script with these scopes. */
+  public static TokenRights ofScript(TokenScope... granted) {
+    return new TokenRights(of(List.of(granted)).scopes, true, 0);
+  }
+
+  /** Returns the rights of a script that posts only to this group. */
+  public static TokenRights ofWebhook(GroupRef group) {
+    return new TokenRights(ofScript(TokenScope.POST_GROUP).scopes, true, group.id());
+  }
 
   /** Returns limited rights. Even without any scope, they differ from {@link #WHOLE}. */
   public static TokenRights of(Collection<TokenScope> granted) {
@@ -33,6 +53,10 @@ public record TokenRights(long scopes) {
 
   public boolean isWhole() {
     return scopes == 0;
+  }
+
+  public boolean isForOneGroup() {
+    return (scopes & TokenScope.POST_GROUP.bit()) != 0;
   }
 
   /** Returns whether the token has this scope, or one that includes it. */

@@ -43,7 +43,9 @@ public enum TokenScope {
   WRITE_NOTIFICATIONS(WRITE),
   WRITE_REPORTS(WRITE),
   WRITE_STATUSES(WRITE),
-  PROFILE(READ_ACCOUNTS);
+  PROFILE(READ_ACCOUNTS),
+  /** Posting plain text to {@link TokenRights#group}. Apps cannot ask for it. */
+  POST_GROUP(WRITE_STATUSES);
 
   /** The scopes for which apps can ask. */
   public static final Set<TokenScope> OF_APPS =

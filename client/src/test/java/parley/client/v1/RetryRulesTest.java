@@ -32,6 +32,7 @@ class RetryRulesTest {
     "CancelClip, UNLESS_FULL",
     "AddClip, NEVER",
     "SignIn, NEVER",
+    "CreateScriptToken, NEVER",
     "SetAuthenticator, NEVER",
     "RenewRecoveryCodes, NEVER",
     "AddPasskey, NEVER",

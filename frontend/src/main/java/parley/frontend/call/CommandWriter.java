@@ -71,7 +71,10 @@ public record CommandWriter(
   private static PostReferences.Origin origin(Write write) {
     Principal by = principal(write);
     return new PostReferences.Origin(
-        write.clientHost(), write.to().group(), user -> by.readsGroups() && by.proves(user));
+        write.clientHost(),
+        write.to().group(),
+        user -> by.readsGroups() && by.proves(user),
+        !by.rights().isForOneGroup());
   }
 
   private static Principal principal(Write write) {

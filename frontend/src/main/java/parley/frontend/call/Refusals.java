@@ -57,8 +57,9 @@ public final class Refusals {
         : new ApiError(ErrorReason.ADMINISTRATORS_ONLY, "only administrators can do this").status();
   }
 
-  /** Returns the error for a token that lacks a scope. */
-  public static Status missingScope(TokenScope scope) {
+  /** Returns the error for a token that lacks a scope. It names one that an app can ask for. */
+  public static Status missingScope(TokenScope needed) {
+    TokenScope scope = needed == TokenScope.POST_GROUP ? TokenScope.WRITE_STATUSES : needed;
     String text =
         scope == TokenScope.ACCOUNT
             ? "this needs a token for the whole account, and this one has only some scopes"

@@ -79,8 +79,10 @@ public record PostReferences(
    *
    * @param host the host by which the client reaches this one. A name in a text may end with it
    * @param readsGroupsOf whether the client has proved to be this user, and has asked for groups
+   * @param findsNames false if names are only text, because a webhook relays what strangers wrote
    */
-  public record Origin(String host, GroupRef group, Predicate<String> readsGroupsOf) {}
+  public record Origin(
+      String host, GroupRef group, Predicate<String> readsGroupsOf, boolean findsNames) {}
 
   /** Returns the references for one lane. */
   public CommandLane.References of(Origin origin) {
@@ -137,6 +139,7 @@ public record PostReferences(
     void start() {
       List<String> names =
           commands.stream()
+              .filter(command -> origin.findsNames())
               .flatMap(command -> names(command).stream())
               .flatMap(name -> TextLinks.local(name, origin.host()).stream())
               .distinct()

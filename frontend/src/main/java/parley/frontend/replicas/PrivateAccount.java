@@ -94,7 +94,7 @@ public record PrivateAccount(AccountReply reply) {
         token.getExpiresMs(),
         token.getSession(),
         token.getSecondFactor(),
-        new TokenRights(token.getScopes()));
+        new TokenRights(token.getScopes(), token.getScript(), token.getGroup()));
   }
 
   /** Returns the index up to which notifications are read or cleared. */

@@ -19,6 +19,7 @@ import parley.frontend.replicas.Query;
 import parley.frontend.v1.accounts.FormerMemberMethods;
 import parley.frontend.v1.accounts.LinkedAccountMethods;
 import parley.frontend.v1.accounts.Passwords;
+import parley.frontend.v1.accounts.ScriptTokenMethod;
 import parley.frontend.v1.accounts.SignInMethods;
 import parley.frontend.v1.accounts.SignUpMethod;
 import parley.frontend.v1.accounts.UserMethods;
@@ -103,6 +104,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(SignUpMethod.CALLS, s -> new SignUpMethod(s.services, s.passwords)),
           new Feature<>(UserMethods.CALLS, s -> new UserMethods(s.pages)),
           new Feature<>(SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
+          new Feature<>(ScriptTokenMethod.CALLS, s -> new ScriptTokenMethod()),
           new Feature<>(CodeMethods.CALLS, s -> new CodeMethods()),
           new Feature<>(PasskeyMethods.CALLS, s -> new PasskeyMethods(s.passwords)),
           new Feature<>(

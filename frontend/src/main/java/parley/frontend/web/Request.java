@@ -318,7 +318,10 @@ public final class Request {
 
   /** Returns the JSON object in the body; an empty object if there is no body. */
   public JsonObject json() {
-    String text = body();
+    return parseJson(body());
+  }
+
+  static JsonObject parseJson(String text) {
     try {
       return text.isBlank() ? new JsonObject() : JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {

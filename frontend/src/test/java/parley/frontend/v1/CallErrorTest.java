@@ -117,6 +117,11 @@ class CallErrorTest {
       SetAuthenticator   | code                 | user: 'eve' secret: 'B{32}' code: 'x'
       DeleteAuthenticator | user                 | user: ''
       RenewRecoveryCodes | user                 | user: ''
+      CreateScriptToken  | user                 | label: 'x' access: READ
+      CreateScriptToken  | label                | user: 'ann' label: ' ' access: READ
+      CreateScriptToken  | access               | user: 'ann' label: 'x'
+      CreateScriptToken  | group                | user: 'ann' label: 'x' access: POST_TO_GROUP
+      CreateScriptToken  | group                | user: 'ann' label: 'x' access: POST group: 'club'
       CreatePasskeyOptions | user                 | user: ''
       AddPasskey         | user                 | label: 'x'
       AddPasskey         | label                | user: 'eve' label: ' '

@@ -94,6 +94,8 @@ class GateTest {
       401 401 403 400 400 PUT /v1/users/{user}/authenticator {"secret":"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"}
       401 401 403 200 200 DELETE /v1/users/{user}/authenticator
       401 401 403 412 412 POST /v1/users/{user}/recovery-codes
+      401 401 403 200 200 POST /v1/users/{user}/script-tokens {"label":"x","access":"READ"}
+      401 401 401 401 401 POST /hooks/{token} {"text":"x"}
       401 401 403 412 412 POST /v1/users/{user}/passkey-options
       401 401 403 412 412 POST /v1/users/{user}/passkeys {"label":"x"}
       401 401 403 404 404 PATCH /v1/users/{user}/passkeys/{id} {"label":"x"}
@@ -504,7 +506,7 @@ class GateTest {
           Caller.MEMBER,
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
-          SetPush GetPush DeletePush
+          SetPush GetPush DeletePush CreateScriptToken
           GetEmail SendEmailCode CancelEmailCode VerifyEmail UpdateEmail DeleteEmail
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
           PinPost UnpinPost ListPinnedPosts ListQuotes DetachQuote UpdatePostPolicy GetReplyRule CloseThread
@@ -991,6 +993,7 @@ class GateTest {
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code|date)}", "x")
             .replace("{tokenId}", "ab")
+            .replace("{token}", "x")
             .split(" ");
     boolean isForm = door.needs().equals("FORM");
     String needs =

@@ -344,7 +344,7 @@ record Probes(
       case "number" -> "1";
       case "group", "owner" -> group.name();
       case "member" -> names.get(0);
-      case "tag", "action", "code", "tokenId", "date" -> word;
+      case "tag", "action", "code", "token", "tokenId", "date" -> word;
       default -> "{" + placeholder + "}";
     };
   }

@@ -145,6 +145,8 @@ final class ReplyCodec {
               .setSession(token.session())
               .setSecondFactor(token.secondFactor())
               .setScopes(token.rights().scopes())
+              .setScript(token.rights().isScript())
+              .setGroup(token.rights().group())
               .setCreatedMs(token.createdMs())
               .setExpiresMs(token.expiresMs()));
     }

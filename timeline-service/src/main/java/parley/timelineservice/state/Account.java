@@ -13,6 +13,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.TokenDigest;
+import parley.log.TokenRights;
 
 /**
  * The part of a user that only some users have: a profile, a password, tokens, and how far it has
@@ -38,7 +39,7 @@ public record Account(
   public static final Account NONE =
       new Account(Command.Profile.EMPTY, 0, "", 0, Identity.NONE, List.of(), ReadMarks.NONE);
 
-  /** The most tokens of a user. One more ends another. */
+  /** The most sign-ins of a user. One more ends another. Tokens for scripts do not count. */
   static final int TOKENS_MAX = 20;
 
   public Account {
@@ -104,20 +105,26 @@ public record Account(
   }
 
   /**
-   * Adds a token. Ends the expired ones. If there are too many, it ends the one that was not used
-   * for the longest time, or in older log formats the oldest.
+   * Adds a token. Ends the expired ones. If there are too many sign-ins, it ends the one that was
+   * not used for the longest time, or in older log formats the oldest.
    */
   Account withToken(Command.Token given, long index, int format) {
     List<GivenToken> left = new ArrayList<>(tokens);
     left.removeIf(token -> token.token().expiresMs() <= given.createdMs());
-    if (left.size() >= TOKENS_MAX) {
+    List<GivenToken> signIns = left.stream().filter(it -> !it.token().rights().isScript()).toList();
+    if (!given.rights().isScript() && signIns.size() >= TOKENS_MAX) {
       left.remove(
           format >= EntryCodec.PRECONDITION_FORMAT
-              ? Collections.min(left, Comparator.comparingLong(it -> it.token().expiresMs()))
-              : left.get(0));
+              ? Collections.min(signIns, Comparator.comparingLong(it -> it.token().expiresMs()))
+              : signIns.get(0));
     }
     left.add(new GivenToken(given, index, 0));
     return withTokens(left);
+  }
+
+  boolean hasRoomForScript() {
+    return tokens.stream().filter(it -> it.token().rights().isScript()).count()
+        < TokenRights.SCRIPTS_MAX;
   }
 
   Optional<Command.Token> tokenAt(long index) {

@@ -447,6 +447,11 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.AddToken add) {
+    if (add.token().rights().isScript()
+        && isUser(add.name())
+        && !graph.account(graph.id(add.name())).hasRoomForScript()) {
+      return Outcome.TOO_MANY;
+    }
     boolean isProven =
         add.token().secondFactor() || community.secondFactors().indexOf(add.name()) == 0;
     return ofUser(add.name(), isProven, Outcome.NEEDS_SECOND_FACTOR);

@@ -7,6 +7,7 @@ import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.Precondition;
+import parley.log.TokenRights;
 
 /**
  * Hashes an entry that took effect. Replicas store this hash and compare it (R17). So the hash of a
@@ -107,7 +108,9 @@ final class EntryHash implements Command.Cases<Long> {
   public Long of(Command.AddToken add) {
     long whole =
         withIfSet(of(15, add.name(), add.token().expiresMs()), add.token().secondFactor() ? 1 : 0);
-    return withIfSet(whole, add.token().rights().scopes());
+    TokenRights rights = add.token().rights();
+    return withIfSet(
+        withIfSet(whole, rights.scopes()), rights.isScript() ? rights.group() + 1L : 0);
   }
 
   @Override

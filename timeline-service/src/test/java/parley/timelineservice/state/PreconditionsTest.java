@@ -26,6 +26,7 @@ import parley.log.Picture;
 import parley.log.Precondition;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.log.TokenRights;
 
 /**
  * The log refuses a write whose token, defaults or profile is outdated, and renews Ann's tokens.
@@ -204,6 +205,25 @@ class PreconditionsTest extends TimelineTest {
     assertThat(tokens()).map(Command.Token::digest).containsExactly(digest(2));
     renew(OUT_OF_SEQUENCE, 290, 366);
     renew(DONE, 290, 365);
+  }
+
+  @Test
+  void tokensForScriptsHaveTheirOwnLimitAndEndNoSignIn() {
+    raiseFormat();
+    TokenRights rights = TokenRights.ofWebhook(new GroupRef(7, "ops"));
+    for (int number = 1; number <= TokenRights.SCRIPTS_MAX + 1; number++) {
+      // It would expire first, so only its kind protects it.
+      var script =
+          new Command.Token(digest(100 + number), "script", 1, days(1), digest(0), true, rights);
+      send(DONE, token(1 + number, days(95)));
+      send(
+          number <= TokenRights.SCRIPTS_MAX ? DONE : Outcome.TOO_MANY,
+          new Command.AddToken("ann", script));
+    }
+    assertThat(tokens())
+        .hasSize(Account.TOKENS_MAX + TokenRights.SCRIPTS_MAX)
+        .filteredOn(it -> it.rights().equals(rights))
+        .hasSize(TokenRights.SCRIPTS_MAX);
   }
 
   @ParameterizedTest

@@ -3,7 +3,9 @@ package parley.frontend.v1.accounts;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import parley.common.InvitationCode;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.Audience;
@@ -15,7 +17,9 @@ import parley.frontend.call.Refusals;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.factors.SecondFactorCheck;
@@ -233,15 +237,32 @@ public record SignInMethods(Passwords passwords) {
   private ListTokensResponse listTokens(Call call, ListTokensRequest request) {
     NamedUser user = call.user("name", request.getName());
     call.sync();
+    List<Command.Token> tokens =
+        call.actAs(user).tokens().stream()
+            .filter(token -> call.caller().rights().isWhole() || token.digest().equals(own(call)))
+            .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
+            .toList();
+    Map<Integer, String> groups = groupNames(call, tokens);
     ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
-    call.actAs(user).tokens().stream()
-        .filter(token -> call.caller().rights().isWhole() || token.digest().equals(own(call)))
-        .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
-        .forEach(token -> response.addTokens(encode(token, own(call))));
+    tokens.forEach(token -> response.addTokens(encode(token, own(call), groups)));
     return response.build();
   }
 
-  private static ListTokensResponse.Token encode(Command.Token token, ByteString own) {
+  private static Map<Integer, String> groupNames(Call call, List<Command.Token> tokens) {
+    List<Integer> ids =
+        tokens.stream()
+            .map(Command.Token::rights)
+            .filter(TokenRights::isForOneGroup)
+            .map(TokenRights::group)
+            .distinct()
+            .toList();
+    return call.ask(Queries.groups(List.of(), ids)).stream()
+        .map(GroupView::ref)
+        .collect(Collectors.toMap(GroupRef::id, GroupRef::name));
+  }
+
+  private static ListTokensResponse.Token encode(
+      Command.Token token, ByteString own, Map<Integer, String> groups) {
     return ListTokensResponse.Token.newBuilder()
         .setId(AccessToken.id(token.digest()))
         .setDevice(token.device())
@@ -250,6 +271,9 @@ public record SignInMethods(Passwords passwords) {
         .setCurrent(token.digest().equals(own))
         .setScoped(!token.rights().isWhole())
         .addAllScopes(token.rights().words())
+        .setScript(token.rights().isScript())
+        .setGroup(
+            token.rights().isForOneGroup() ? groups.getOrDefault(token.rights().group(), "") : "")
         .build();
   }
 

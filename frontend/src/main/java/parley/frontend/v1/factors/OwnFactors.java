@@ -23,7 +23,7 @@ import parley.proto.v1.SecondFactors;
 /**
  * Reads and changes the second factors of the user whose token a call has, in a blocking handler.
  */
-record OwnFactors(Call call, NamedUser user) {
+public record OwnFactors(Call call, NamedUser user) {
   private static final long FRESH_MS = TimeUnit.MINUTES.toMillis(10);
 
   /** Waits until this frontend is up to date. Fails unless the user can have second factors. */
@@ -56,6 +56,11 @@ record OwnFactors(Call call, NamedUser user) {
           "changing second factors needs a sign-in from the last ten minutes: sign in again");
     }
     return factors;
+  }
+
+  /** Returns whether the call's token is from a fresh sign-in to this user's account. */
+  public boolean isFresh(PrivateAccount account) {
+    return isFresh(Factors.of(user.name(), account));
   }
 
   /** A token that only the password has earned must not remove the factor that was added since. */

@@ -50,7 +50,7 @@ public record PostMethods(PostPipeline pipeline) {
                   ParleyGrpc.getCreateGroupPostMethod(),
                   "POST /v1/groups/{group}/posts",
                   PostMethods::createInGroup)
-              .needs(TokenScope.WRITE_STATUSES)
+              .needs(CreateGroupPostRequest.class, PostMethods::scopes)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.onLoop(
                   ParleyGrpc.getCreateFollowersPostMethod(),
@@ -66,6 +66,14 @@ public record PostMethods(PostPipeline pipeline) {
 
   private void create(UnaryCall<?, Post> call, CreatePostRequest request) {
     pipeline.publish(call, Draft.of(request, "", false));
+  }
+
+  /** Other fields could publish the author's private uploads, or reveal which posts exist. */
+  private static List<TokenScope> scopes(CreateGroupPostRequest request) {
+    CreatePostRequest rest =
+        request.getPost().toBuilder().clearAuthor().clearText().clearRequestId().build();
+    return List.of(
+        rest.getSerializedSize() == 0 ? TokenScope.POST_GROUP : TokenScope.WRITE_STATUSES);
   }
 
   private void createInGroup(UnaryCall<?, Post> call, CreateGroupPostRequest request) {

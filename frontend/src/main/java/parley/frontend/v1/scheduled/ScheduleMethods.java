@@ -168,7 +168,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
   private static Optional<Verdict> findRefusal(Call call, PendingPost pending, Command.Post post) {
     var origin =
         new PostReferences.Origin(
-            pending.value().getHost(), pending.destination().group(), call.caller()::proves);
+            pending.value().getHost(), pending.destination().group(), call.caller()::proves, true);
     CommandLane.References references = call.services().writer().references().of(origin);
     CommandLane.Found found = call.await(then -> references.find(List.of(post), call, then));
     Verdict missing = new Verdict.Decided(Outcome.NO_SUCH_POST);

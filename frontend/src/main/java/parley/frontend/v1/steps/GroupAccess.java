@@ -1,15 +1,18 @@
 package parley.frontend.v1.steps;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.Destination;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
+import parley.log.TokenRights;
 import parley.log.TokenScope;
 import parley.proto.store.GroupsRequest;
 import parley.proto.v1.ErrorReason;
@@ -27,9 +30,13 @@ public final class GroupAccess {
   public static GroupView find(Call call, String name) {
     call.rules().checkAsked("group", name);
     call.sync();
-    return call.ask(Queries.groups(List.of(name), List.of())).stream()
-        .findFirst()
-        .orElseThrow(() -> AudienceErrors.noGroup("group", name));
+    Optional<GroupView> found =
+        call.ask(Queries.groups(List.of(name), List.of())).stream().findFirst();
+    TokenRights rights = call.caller().rights();
+    if (rights.isForOneGroup() && found.filter(it -> it.ref().id() == rights.group()).isEmpty()) {
+      throw ApiError.of(Refusals.missingScope(TokenScope.WRITE_STATUSES));
+    }
+    return found.orElseThrow(() -> AudienceErrors.noGroup("group", name));
   }
 
   /** Does the same for a request that also has a field {@code user}, which may be empty. */
