@@ -467,8 +467,7 @@ interface Apps extends Scenario {
     assumeInstalled("python3-mastodon", PYTHON + " -c 'import mastodon'", folder);
   }
 
-  private static void assumeInstalled(String debianPackage, String check, Path folder)
-      throws Exception {
+  static void assumeInstalled(String debianPackage, String check, Path folder) throws Exception {
     assumeThat(CommandRun.start(List.of("sh", "-c", check), folder).await(APP_TIMEOUT).status())
         .as("whether Debian's package %s is installed, see scripts/install_tools.sh", debianPackage)
         .isZero();

@@ -15,7 +15,9 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.json.Json;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticator;
 
-/** Members manage their second factors in Settings, and staff add the one that they need. */
+/**
+ * Members manage second factors and tokens in Settings, and staff add the factor that they need.
+ */
 @Tag("system")
 @SingleHost.Localhost
 class SecondFactorSettingsIT extends SingleHost {
@@ -96,6 +98,64 @@ class SecondFactorSettingsIT extends SingleHost {
         .confirm()
         .lacks("[data-factor=recovery-codes]");
     signIn("ann", "'password': '%s'".formatted(NEW_PASSWORD));
+  }
+
+  @Test
+  void tokensForScriptsAreShownOnceWithCurlLinesThatWork() throws Exception {
+    Phone sam = member("sam");
+    sam.call("POST", "/v1/groups", "{'user': 'sam', 'group': 'builds', 'closed': true}");
+    // This ends the freshness of the page's sign-in, as ten minutes would.
+    List<?> codes = (List<?>) addAuthenticator("sam").get("recoveryCodes");
+
+    sam.load(SECURITY)
+        .act("create-token")
+        .act("confirm")
+        .says("dialog .problem", "Give the token a name.")
+        .fill("dialog [name=label]", "Jenkins")
+        .tap("dialog [value=POST_TO_GROUP]")
+        .checkBothWidths("token-form")
+        .act("confirm")
+        .fill(".confirm-identity [name=password]", PASSWORD)
+        .tap(".confirm-identity form .primary");
+    useRecoveryCode(sam, (String) codes.get(0));
+    sam.has("[data-secret=webhook]").checkBothWidths("token-secret");
+    String webhook = takeCurlLine(sam, 1);
+    String markup = "<img src=x> @sam";
+    assertThat(Apps.run(webhook.replace("Hello", markup), folder)).isEqualTo("ok");
+    assertThat(Apps.run(createToken(sam, "POST", 2), folder)).contains("Hello");
+    assertThat(Apps.run(createToken(sam, "READ", 3), folder)).contains("Hello", "img src=x");
+
+    sam.has("[data-token]", 2)
+        .shows("[data-script-token]:last-child", "builds")
+        .checkBothWidths("token-list")
+        .tap("[data-script-token]:last-child [data-action=delete-token]")
+        .confirm()
+        .has("[data-script-token]", 2);
+    assertThat(Apps.run(webhook, folder)).contains("UNAUTHENTICATED");
+    sam.open("/groups/builds").shows("main .text", markup).lacks("main .text :is(a, img)");
+  }
+
+  private String createToken(Phone phone, String access, int number) {
+    phone
+        .act("create-token")
+        .fill("dialog [name=label]", "Script " + number)
+        .tap("dialog [value=%s]".formatted(access))
+        .act("confirm");
+    return takeCurlLine(phone, number);
+  }
+
+  /** Closes the dialog of the member's new token, after which the page no longer has the token. */
+  private String takeCurlLine(Phone phone, int number) {
+    List<String> shown =
+        phone
+            .has("[data-secret]")
+            .strings("[...document.querySelectorAll('[data-secret]')].map(it => it.textContent)");
+    phone
+        .act("token-saved")
+        .has("[data-script-token]", number)
+        .until("!document.body.innerHTML.includes(arguments[0])", shown.get(0));
+    // Only the browser knows at which loopback address this host's "localhost" is.
+    return shown.get(shown.size() - 1) + " --noproxy '*' --connect-to ::" + hosts().web(1);
   }
 
   @Test

@@ -268,6 +268,34 @@ class SignOnIT implements Operated {
 
   @Test
   @Tag("operations")
+  void tokenForAScriptFollowsAFreshSignOnAndEndsWithItsLeaver() throws Exception {
+    join("tom", "pupils");
+    try (Reader tom = Reader.open(hosts.web(1), PATIENCE)) {
+      tom.goTo("/settings?show=security");
+      logIn(tom, BUTTON, "tom");
+      tom.click("[data-action=create-token]");
+      // Until the next page loads, this stands in for waiting ten minutes.
+      tom.run(
+          """
+          const real = fetch;
+          window.fetch = async (url, options) => url.endsWith('/script-tokens')
+              ? Response.json({ reason: 'FRESH_SIGN_IN_REQUIRED' }, { status: 403 })
+              : real(url, options);
+          """);
+      tom.type("dialog [name=label]", "Backup" + Keys.ENTER);
+      logIn(tom, "dialog + dialog [data-action=confirm]", "tom");
+      tom.click("[data-action=create-token]");
+      tom.type("dialog [name=label]", "Backup" + Keys.ENTER);
+      String token = tom.await("[data-secret=token]").getText();
+      assertThat(owner(2, token)).isEqualTo("tom");
+
+      provider.disable("tom");
+      awaitSignedOut(2, token);
+    }
+  }
+
+  @Test
+  @Tag("operations")
   void logoutAtTheProviderEndsThePageButNotTheApp() throws Exception {
     join("lou", "pupils");
     try (Reader lou = Reader.open(hosts.web(1), PATIENCE)) {

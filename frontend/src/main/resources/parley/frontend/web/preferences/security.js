@@ -11,6 +11,7 @@ import { checkNewPassword } from '../password/strength.js';
 import { me, renewing, setSession, tell, token } from '../session.js';
 import { signOnSettings } from '../sign-on/views.js';
 import { dayOf } from '../text.js';
+import { scriptSettings } from './script-tokens.js';
 
 /** @typedef {import('../profile/details.js').User} User */
 /** @typedef {{id: string, device?: string, current?: boolean, createTime: string, scoped?: boolean, scopes?: string[]}} Token */
@@ -111,22 +112,26 @@ function deviceRow({ id, device: stored = '', current, createTime, scoped, scope
   return row;
 }
 
-async function deviceSettings() {
+/** @param {() => Promise<void>} redraw */
+async function deviceSettings(redraw) {
+  /** @type {{tokens?: (Token & {script?: boolean})[]}} */
   const { tokens = [] } = await call('GET', path`/v1/users/${me()}/tokens`);
-  return h(
+  const scripts = tokens.filter(it => it.script);
+  const devices = h(
     'section',
     {},
     h('h2', { tabindex: '-1' }, t('Devices')),
-    h('ul', { class: 'devices' }, tokens.map(deviceRow)),
+    h('ul', { class: 'devices' }, tokens.filter(it => !it.script).map(deviceRow)),
     actionButton('sign-out-everywhere', t('Sign out on all devices'), () => signOut(true)),
   );
+  return h('div', {}, devices, scriptSettings(scripts, redraw));
 }
 
 /** Returns the sections of the page, or promises of them. @param {Promise<User>} reader */
 export function securitySettings(reader) {
-  let devices = token() && deviceSettings();
+  let devices = token() && deviceSettings(redrawDevices);
   async function redrawDevices() {
-    const [before, after] = await Promise.all([devices, deviceSettings()]);
+    const [before, after] = await Promise.all([devices, deviceSettings(redrawDevices)]);
     before.replaceWith(after);
     devices = after;
   }

@@ -1,6 +1,6 @@
 /** The parts of other views that are about single sign-on. */
 import { community, communityKnown } from '../community.js';
-import { h } from '../dom.js';
+import { ask, h } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { hear, me } from '../session.js';
 import { recall, remember } from '../storage.js';
@@ -42,6 +42,16 @@ export function signOnButton(destination) {
     }
   });
   return element;
+}
+
+/** Offers a linked account a fresh sign-in. The browser leaves the page for it, and returns to this view. */
+export function signOnAgain() {
+  async function leave() {
+    setDestination(location.pathname + location.search);
+    location.assign('/oidc/start?prompt=login');
+  }
+  const why = h('p', {}, t('This change needs a recent sign-in.'));
+  return ask(t('Confirm it’s you'), [why], t('Continue'), leave, 'primary');
 }
 
 const passwordAdvice = () =>
