@@ -36,6 +36,14 @@ need_on_debian() {
   fi
 }
 
+# Debian starts these servers when it installs them, but tests run their own copies.
+stop_servers=
+need_server() {
+  command -v "$1" >/dev/null && return
+  missing+=("$2")
+  stop_servers+=" && invoke-rc.d $2 stop && update-rc.d $2 disable"
+}
+
 if [[ $target == test || $target == system || $target == operations ]]; then
   need node nodejs
   need npm npm
@@ -64,6 +72,10 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     need restic restic
     need nsupdate bind9-dnsutils
     need sudo sudo
+    need /usr/bin/curl curl
+    need_server /usr/bin/prometheus-alertmanager prometheus-alertmanager
+    need_server /usr/sbin/haproxy haproxy
+    need_server /usr/sbin/nginx nginx
     ! $ci || need named bind9 # It starts a server too.
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
@@ -100,7 +112,7 @@ fi
 ! $ci || indispensable=${#missing[@]}
 ((${#missing[@]} > 0)) || exit 0
 
-install="apt-get update && apt-get install -y --no-install-recommends ${missing[*]}"
+install="apt-get update && apt-get install -y --no-install-recommends ${missing[*]}$stop_servers"
 if ! command -v apt-get >/dev/null; then
   say "missing here, by their Debian names: ${missing[*]}"
 elif [[ $(id -u) == 0 ]]; then
