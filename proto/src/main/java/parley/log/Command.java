@@ -129,6 +129,8 @@ public sealed interface Command {
 
     R of(MarkExpired mark);
 
+    R of(SetDeletion set);
+
     R of(CloseThread close);
 
     R of(SetAsset set);
@@ -1569,6 +1571,33 @@ public sealed interface Command {
   record MarkExpired(long rule, long throughIndex) implements Command {
     /** Stands for the ends of pins, whose posts a rule may have passed over. */
     public static final long UNPINNED = 0;
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Takes one step in the {@link PendingDeletion} of a user, or of the entry's group.
+   *
+   * @param name empty for a group
+   * @param tick the retention clock's tick at which the wait begins
+   * @param byAdministrator whether an administrator or a host begins it
+   */
+  record SetDeletion(String name, Step step, long tick, boolean byAdministrator)
+      implements Command {
+    /** In the order of the numbers in {@code log.proto}. */
+    public enum Step {
+      WAIT,
+      UNDO,
+      ERASE
+    }
+
+    /** Creates a step that ends the wait. */
+    public SetDeletion(String name, Step step) {
+      this(name, step, 0, false);
+    }
 
     @Override
     public <R> R passTo(Cases<R> cases) {

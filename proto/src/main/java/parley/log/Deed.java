@@ -20,6 +20,9 @@ public record Deed(String by, int rule, long timeMs) {
   /** The sender of password links that members request by email. The log stores this name. */
   public static final String MAIL_RESET = "(host, email reset)";
 
+  /** The sender that erases a {@link PendingDeletion}. The log stores this name. */
+  public static final String DELETION = "(host, pending deletion)";
+
   /** Creates a deed that the primary has not received yet. */
   public Deed(String by, int rule) {
     this(by, rule, 0);

@@ -75,6 +75,7 @@ public enum Lifetime {
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,
+          SET_DELETION,
           COMMAND_NOT_SET ->
           UNTIL_REMOVED;
     };

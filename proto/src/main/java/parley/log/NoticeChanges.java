@@ -65,6 +65,7 @@ public final class NoticeChanges {
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,
+          SET_DELETION,
           COMMAND_NOT_SET ->
           List.of();
     };

@@ -109,6 +109,7 @@ public final class PostingKeys {
           SET_ASSET,
           SET_RETENTION,
           MARK_EXPIRED,
+          SET_DELETION,
           COMMAND_NOT_SET ->
           NONE;
     };

@@ -10,8 +10,9 @@ import java.util.Optional;
  * design/contributors/background.md}. Immutable.
  *
  * @param rules those that a question has selected
+ * @param hasDeletions whether a {@link PendingDeletion} needs the clock
  */
-public record RetentionPolicy(List<Rule> rules, Clock clock) {
+public record RetentionPolicy(List<Rule> rules, Clock clock, boolean hasDeletions) {
 
   /** The least monotonic time between two ticks. The log's ticks depend on it. */
   public static final Duration TICK = Duration.ofMinutes(10);
@@ -20,7 +21,7 @@ public record RetentionPolicy(List<Rule> rules, Clock clock) {
   public static final int DAYS_MAX = 36_500;
   public static final int RULES_MAX = 10_000;
 
-  public static final RetentionPolicy OFF = new RetentionPolicy(List.of(), Clock.NONE);
+  public static final RetentionPolicy OFF = new RetentionPolicy(List.of(), Clock.NONE, false);
 
   public RetentionPolicy {
     rules = List.copyOf(rules);

@@ -27,6 +27,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Creates, changes and deletes accounts, and signs in and out. */
@@ -89,6 +90,13 @@ final class AccountCommand implements Callable<Integer> {
 
   @ArgGroup private ShownPicture picture = new ShownPicture();
   @ArgGroup private Deed deed = new Deed();
+
+  @Option(
+      names = "--wait",
+      description =
+          "With --remove: suspend another person's account now, and erase it after seven days."
+              + " Until then, 'parley deletions' can undo this.")
+  private boolean waits;
 
   @Option(names = "--json", description = "Print an object, or one for each token.")
   private boolean json;
@@ -184,10 +192,14 @@ final class AccountCommand implements Callable<Integer> {
 
   private record RemovedFields(String name, boolean removed) {}
 
+  private record PendingFields(String name, boolean deletionPending) {}
+
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     name = UserHandle.name(typedName);
-    if (deed.listTokens) {
+    if (waits) {
+      removeLater();
+    } else if (deed.listTokens) {
       listTokens();
     } else if (deed.signOut != null) {
       signOut();
@@ -340,6 +352,18 @@ final class AccountCommand implements Callable<Integer> {
     }
     TokenFile.ofThisUser().forget(name, callers.cluster().frontends());
     print("deleted the account " + name, new RemovedFields(name, true));
+  }
+
+  private void removeLater() throws IOException, InterruptedException, ParleyException, UserError {
+    if (!deed.remove) {
+      throw new ParameterException(spec.commandLine(), "--wait needs --remove");
+    }
+    try (ParleyClient client = callers.administrator()) {
+      ParleyClient.await(client.community().retention().deleteUserLater(name));
+    }
+    print(
+        "the deletion of %1$s is pending; to undo it: parley deletions --undo %1$s".formatted(name),
+        new PendingFields(name, true));
   }
 
   private void print(String words, Record fields) {

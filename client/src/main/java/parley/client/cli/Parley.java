@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jline.utils.Signals;
 import parley.client.Channels;
 import parley.client.cli.community.CommunityCommand;
+import parley.client.cli.community.DeletionsCommand;
 import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
 import parley.client.cli.community.PushKeyCommand;
@@ -98,6 +99,7 @@ final class Parley implements Runnable {
     COMMANDS.put("member", MemberCommand.class);
     COMMANDS.put("invite", InviteCommand.class);
     COMMANDS.put("retention", RetentionCommand.class);
+    COMMANDS.put("deletions", DeletionsCommand.class);
     COMMANDS.put("call", CallCommand.class);
     COMMANDS.put("status", StatusCommand.class);
     COMMANDS.put("check", CheckCommand.class);

@@ -3,11 +3,16 @@ package parley.client.v1;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.GetRetentionPreviewRequest;
 import parley.proto.v1.GetRetentionRequest;
+import parley.proto.v1.ListPendingDeletionsRequest;
+import parley.proto.v1.ListPendingDeletionsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.ResumeRetentionRequest;
 import parley.proto.v1.SetRetentionRequest;
+import parley.proto.v1.UndoDeletionRequest;
+import parley.proto.v1.UndoDeletionResponse;
 
 /** Makes the calls about retention. */
 record GrpcRetention(GrpcParleyClient client) implements Retention {
@@ -49,6 +54,49 @@ record GrpcRetention(GrpcParleyClient client) implements Retention {
         ParleyGrpc.getResumeRetentionMethod(),
         ResumeRetentionRequest.getDefaultInstance(),
         GrpcRetention::decode);
+  }
+
+  @Override
+  public CompletableFuture<Void> deleteUserLater(String name) {
+    DeleteUserRequest request = DeleteUserRequest.newBuilder().setName(name).setWait(true).build();
+    // A frontend of an earlier release would erase at once. While there is one, the list fails.
+    return pendingDeletions(new PageRequest(1, ""))
+        .thenCompose(any -> client.call(ParleyGrpc.getDeleteUserMethod(), request, done -> null));
+  }
+
+  @Override
+  public CompletableFuture<Page<PendingDeletion>> pendingDeletions(PageRequest page) {
+    return client.call(
+        ParleyGrpc.getListPendingDeletionsMethod(),
+        ListPendingDeletionsRequest.newBuilder()
+            .setPageSize(page.size())
+            .setPageToken(page.token())
+            .build(),
+        GrpcRetention::decodePage);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> undoDeletion(String name) {
+    return client.call(
+        ParleyGrpc.getUndoDeletionMethod(),
+        UndoDeletionRequest.newBuilder().setName(name).build(),
+        UndoDeletionResponse::getChanged);
+  }
+
+  private static Page<PendingDeletion> decodePage(ListPendingDeletionsResponse page) {
+    return new Page<>(
+        page.getDeletionsList().stream()
+            .map(
+                one ->
+                    new PendingDeletion(
+                        one.getName(),
+                        one.getGroup(),
+                        one.getBy(),
+                        one.getPendingMinutes(),
+                        one.getErasing(),
+                        page.getSuspensionValue() != 0))
+            .toList(),
+        Optional.of(page.getNextPageToken()).filter(token -> !token.isEmpty()));
   }
 
   private static Rules decode(parley.proto.v1.Retention message) {

@@ -47,6 +47,15 @@ public interface Retention {
   record Preview(
       long posts, long messages, long files, long pinnedPosts, boolean incomplete, Instant now) {}
 
+  /**
+   * The deletion of a user or a group that waits seven days.
+   *
+   * @param erasing whether it can no longer be undone
+   * @param paused whether it also waits for {@link Retention#resume}
+   */
+  record PendingDeletion(
+      String name, boolean group, String by, int pendingMinutes, boolean erasing, boolean paused) {}
+
   /** Reads the rules. Anybody may ask for those of the community. */
   CompletableFuture<Rules> rules(String group);
 
@@ -63,4 +72,22 @@ public interface Retention {
 
   /** Ends a suspension, if there is one. */
   CompletableFuture<Rules> resume();
+
+  /**
+   * Suspends another user's account, and erases it after seven days. Unlike {@link
+   * ParleyClient#deleteUser}, it fails for an unknown user.
+   */
+  default CompletableFuture<Void> deleteUserLater(String name) {
+    throw new UnsupportedOperationException("this community has no pending deletions");
+  }
+
+  /** Lists the pending deletions, oldest first. */
+  default CompletableFuture<Page<PendingDeletion>> pendingDeletions(PageRequest page) {
+    throw new UnsupportedOperationException("this community has no pending deletions");
+  }
+
+  /** Keeps a user or a group. Completes with false if its deletion was not pending. */
+  default CompletableFuture<Boolean> undoDeletion(String name) {
+    throw new UnsupportedOperationException("this community has no pending deletions");
+  }
 }

@@ -348,6 +348,8 @@ public final class Fanout {
       offer(byGroup.get(event.subject()), event);
     } else if (event instanceof TimelineEvent.GroupChanged changed) {
       offer(byGroup.get(changed.group()), event);
+    } else if (event instanceof TimelineEvent.GroupHidden changed) {
+      offer(byGroup.get(changed.group()), event);
     } else if (event instanceof TimelineEvent.RoleChanged changed) {
       Optional.ofNullable(readersByUser.get(changed.user()))
           .ifPresent(user -> offer(user.subscriptions, event));

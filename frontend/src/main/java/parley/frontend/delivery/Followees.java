@@ -36,8 +36,9 @@ public record Followees(
    * A group that the user may read.
    *
    * @param since the index at which the user joined
+   * @param hidden whether the role does not count, because the group's deletion is pending
    */
-  public record Membership(int group, GroupRole role, long since) {}
+  public record Membership(int group, GroupRole role, long since, boolean hidden) {}
 
   /** Returns the users who were followed at this index already. */
   RoaringBitmap asOf(long upTo) {

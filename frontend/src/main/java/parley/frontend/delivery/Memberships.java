@@ -34,15 +34,28 @@ final class Memberships {
     this.routes = routes;
   }
 
+  void add(Followees.Membership own) {
+    set(own.group(), own.role(), own.since());
+    setHidden(own.group(), own.hidden());
+  }
+
+  private void setHidden(int group, boolean hidden) {
+    Followees.Membership own = byGroup.get(group);
+    if (own != null) {
+      byGroup.put(group, new Followees.Membership(group, own.role(), own.since(), hidden));
+    }
+  }
+
   /** Sets the role from an index on. A subscription that has not asked for groups gets none. */
-  void set(int group, GroupRole role, long index) {
+  private void set(int group, GroupRole role, long index) {
     if (!role.isMember() || !subscription.selection.withGroups()) {
       end(group);
       return;
     }
     Followees.Membership before = byGroup.get(group);
     byGroup.put(
-        group, new Followees.Membership(group, role, before == null ? index : before.since()));
+        group,
+        new Followees.Membership(group, role, before == null ? index : before.since(), false));
     if (before == null) {
       routes.put(group, subscription);
       subscription.follows.add(group);
@@ -56,6 +69,8 @@ final class Memberships {
       set(changed.group(), changed.role(), index);
     } else if (event instanceof TimelineEvent.GroupChanged changed && changed.deleted()) {
       end(changed.group());
+    } else if (event instanceof TimelineEvent.GroupHidden changed) {
+      setHidden(changed.group(), changed.hidden());
     }
   }
 
@@ -73,12 +88,16 @@ final class Memberships {
 
   GroupRole role(int group) {
     Followees.Membership membership = byGroup.get(group);
-    return membership == null ? GroupRole.NONE : membership.role();
+    return membership == null || membership.hidden() ? GroupRole.NONE : membership.role();
   }
 
   boolean joinedBefore(int group, long index) {
     Followees.Membership membership = byGroup.get(group);
     return membership != null && membership.since() < index;
+  }
+
+  boolean hasEvenHidden(int group) {
+    return byGroup.containsKey(group);
   }
 
   boolean isEmpty() {

@@ -22,6 +22,7 @@ public final class News {
   private final Set<String> talkReaders = new HashSet<>();
   private final Set<String> withPush = new HashSet<>();
   private final Set<String> withNewRoles = new HashSet<>();
+  private final Set<GroupRef> hiddenOrShown = new HashSet<>();
   private final Map<Long, GroupRef> announcements = new LinkedHashMap<>();
   private final Map<Long, Long> pollEndsMs = new LinkedHashMap<>();
   private final Map<Long, Link> links = new LinkedHashMap<>();
@@ -49,6 +50,8 @@ public final class News {
       announcements.put(index, entry.group());
     } else if (entry.command() instanceof Command.SetMembership set) {
       withNewRoles.add(set.member());
+    } else if (entry.command() instanceof Command.SetDeletion && !entry.group().isNone()) {
+      hiddenOrShown.add(entry.group());
     }
   }
 
@@ -59,6 +62,7 @@ public final class News {
     inTalks.forEach(listener::onTalkChanged);
     withPush.forEach(listener::onPushChanged);
     withNewRoles.forEach(listener::onRoleChanged);
+    hiddenOrShown.forEach(listener::onGroupHidden);
     announcements.forEach(listener::onAnnounced);
     pollEndsMs.forEach(listener::onPollStarted);
     links.forEach((post, link) -> listener.onLinkPosted(post, link.author(), link.url()));

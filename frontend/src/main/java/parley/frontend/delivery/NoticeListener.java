@@ -52,6 +52,9 @@ public interface NoticeListener {
    */
   default void onRoleChanged(String user) {}
 
+  /** The deletion of this group is now pending, or undone. Its notifications end or return. */
+  default void onGroupHidden(GroupRef group) {}
+
   /**
    * A token of this user has a new push subscription, or has lost its one. A subscription also ends
    * with its token, see {@link AccessListener}.

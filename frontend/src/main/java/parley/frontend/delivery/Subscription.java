@@ -120,7 +120,7 @@ public final class Subscription {
             + BLOCK_BYTES * (blocked.getLongCardinality() + blockers.getLongCardinality()));
     this.audiences = new Audiences(this, followees);
     this.memberships = new Memberships(this, byGroup);
-    followees.groups().forEach(one -> memberships.set(one.group(), one.role(), one.since()));
+    followees.groups().forEach(memberships::add);
   }
 
   /** Returns the index behind which live delivery begins. The history for the client ends there. */
@@ -134,6 +134,11 @@ public final class Subscription {
    */
   public boolean isIn(int group) {
     return memberships.role(group).isMember();
+  }
+
+  /** Does the same, even if the group's deletion is pending. */
+  public boolean isInEvenHidden(int group) {
+    return memberships.hasEvenHidden(group);
   }
 
   /** Adds to the memory that is held until the subscription is closed. */
@@ -206,6 +211,8 @@ public final class Subscription {
       return false;
     } else if (event instanceof TimelineEvent.GroupChanged changed) {
       return isIn(changed.group()) || changed.deleted() && !live;
+    } else if (event instanceof TimelineEvent.GroupHidden changed) {
+      return memberships.hasEvenHidden(changed.group());
     } else if (event instanceof TimelineEvent.RecordChanged changed) {
       return changed.owner() == user && changed.kind() == RecordKind.HIDDEN_GROUP;
     }

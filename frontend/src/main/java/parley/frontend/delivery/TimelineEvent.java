@@ -161,6 +161,15 @@ public sealed interface TimelineEvent {
     }
   }
 
+  /** A group's deletion is pending, so that nobody reads it, or that deletion is undone. */
+  record GroupHidden(int group, boolean hidden) implements TimelineEvent {
+    /** A new subscription must find it among the events that its {@link Followees} lack. */
+    @Override
+    public int subject() {
+      return EVERYBODY;
+    }
+  }
+
   /** Tells clients that posts which they may show have changed. */
   sealed interface Notice extends Content {
 

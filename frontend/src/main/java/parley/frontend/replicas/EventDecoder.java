@@ -127,6 +127,7 @@ public final class EventDecoder {
       case CREATE_GROUP -> new TimelineEvent.RoleChanged(user, other, GroupRole.MANAGER);
       case SET_GROUP ->
           new TimelineEvent.GroupChanged(group.id(), ((Command.SetGroup) command).deleted());
+      case SET_DELETION -> deletion((Command.SetDeletion) command, group);
       case SET_MEMBERSHIP ->
           new TimelineEvent.RoleChanged(
               ids[ids.length - 1], group.id(), ((Command.SetMembership) command).role());
@@ -159,6 +160,18 @@ public final class EventDecoder {
           COMMAND_NOT_SET ->
           new TimelineEvent.Other();
     };
+  }
+
+  /** A user has no token at an undo, so no open call needs the exact standing. */
+  private static TimelineEvent deletion(Command.SetDeletion set, GroupRef group) {
+    if (set.step() == Command.SetDeletion.Step.ERASE) {
+      return new TimelineEvent.Other();
+    }
+    boolean waits = set.step() == Command.SetDeletion.Step.WAIT;
+    return group.isNone()
+        ? new TimelineEvent.StandingChanged(
+            set.name(), waits ? Standing.SUSPENDED : Standing.MEMBER)
+        : new TimelineEvent.GroupHidden(group.id(), waits);
   }
 
   private TimelineEvent removed(Scope scope, int author, String name, long post) {

@@ -77,6 +77,6 @@ public final class FolloweesQuery {
 
   private static Followees.Membership membership(FolloweesReply.Membership own) {
     return new Followees.Membership(
-        own.getGroup().getId(), GroupRole.of(own.getRoleValue()), own.getSince());
+        own.getGroup().getId(), GroupRole.of(own.getRoleValue()), own.getSince(), own.getHidden());
   }
 }

@@ -360,7 +360,20 @@ public final class Queries {
         .map(Queries::policy);
   }
 
-  private static RetentionPolicy policy(RetentionReply reply) {
+  /** Reads a page of the pending deletions that the reader may see, with the community's rule. */
+  public static Query<RetentionReply> deletions(RetentionRequest.Deletions.Builder which) {
+    return call(
+        StoreGrpc.getRetentionMethod(),
+        Math.min(which.getLimit(), NAMES_WEIGHT),
+        asker ->
+            RetentionRequest.newBuilder()
+                .setAppliedIndex(asker.asOf())
+                .setDeletions(which.setCaller(asker.reader().caller()))
+                .build());
+  }
+
+  /** Decodes the rules and the clock in a reply. */
+  public static RetentionPolicy policy(RetentionReply reply) {
     List<RetentionPolicy.Rule> rules = new ArrayList<>();
     RetentionPolicy.Clock clock = RetentionPolicy.Clock.NONE;
     for (IndexedEntry found : reply.getEntriesList()) {
@@ -371,7 +384,7 @@ public final class Queries {
         clock = new RetentionPolicy.Clock(found.getIndex(), set);
       }
     }
-    return new RetentionPolicy(rules, clock);
+    return new RetentionPolicy(rules, clock, reply.getHasDeletions());
   }
 
   /** Finds or counts expired posts. It applies no read rule, so show clients only the totals. */

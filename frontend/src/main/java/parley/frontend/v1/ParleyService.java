@@ -71,6 +71,7 @@ import parley.frontend.v1.relations.BlockMethods;
 import parley.frontend.v1.relations.FollowMethods;
 import parley.frontend.v1.relations.LockMethods;
 import parley.frontend.v1.relations.MuteMethods;
+import parley.frontend.v1.retention.DeletionMethods;
 import parley.frontend.v1.retention.RetentionMethods;
 import parley.frontend.v1.scheduled.ScheduleMethods;
 import parley.frontend.v1.steps.Handlers;
@@ -192,6 +193,7 @@ public final class ParleyService implements AutoCloseable {
               AssetMethods.CALLS, s -> new AssetMethods(s.loop, s.files, s.uploads.transcoder())),
           new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
+          new Feature<>(DeletionMethods.CALLS, s -> new DeletionMethods(s.pages)),
           new Feature<>(RetentionMethods.CALLS, s -> new RetentionMethods()),
           new Feature<>(DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
           new Feature<>(ClusterMethods.CALLS, s -> s.cluster));

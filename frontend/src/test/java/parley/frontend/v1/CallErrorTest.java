@@ -493,6 +493,9 @@ class CallErrorTest {
       UpdateGroup        | about                | group: 'g' about: 'x{1001}'
       DeleteGroup        | user                 | group: 'g' user: 'x{65}'
       DeleteGroup        | group                | group: ''
+      UndoDeletion       | name                 | name: ''
+      ListPendingDeletions | page_size          | page_size: -1
+      ListPendingDeletions | page_token         | page_token: 'x'
       JoinGroup          | user                 | group: 'g' user: 'x{65}'
       JoinGroup          | group                | group: ''
       JoinGroup          | invitation           | group: 'g' invitation: '!{201}'

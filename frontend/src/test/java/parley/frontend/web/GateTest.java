@@ -232,6 +232,8 @@ class GateTest {
       401 401 403 403 403 PATCH /v1/groups/{group}/choices
       401 401 403 412 412 POST /v1/groups/{group}/posts {"post":{"author":"NAME","requestId":"1"}}
       401 401 403 403 403 GET /v1/groups/{group}/posts ?features=groups
+      200 401 403 200 200 GET /v1/pending-deletions
+      401 401 403 403 200 DELETE /v1/pending-deletions/{name}
       401 401 403 403 200 DELETE /v1/groups/{group}
       200 200 200 200 200 GET /v1/cluster
       200 200 200 200 200 GET /v1/community ?invitation=x
@@ -524,6 +526,7 @@ class GateTest {
           SetLocked ListFollowRequests ApproveFollowRequest RejectFollowRequest
           CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
           RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts
+          ListPendingDeletions UndoDeletion
           CreateFollowersPost ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,

@@ -709,15 +709,56 @@ class SecrecyTest {
                     Preferences.newBuilder().setLimitNewTalks(true).build().toByteString(),
                     Command.RecordWrite.NEW)));
     for (Who who : List.of(Who.NOBODY, Who.FOLLOWER, Who.ADMINISTRATOR)) {
-      awaitEqual(
-          probes(who, with.store.index(), "GET .*").stream()
-              .filter(probe -> !isLive(probe))
-              .map(probe -> ask(who, probe))
-              .filter(Asked::differs)
-              .toList());
+      awaitEqual(differingReads(who, with.store.index()));
     }
     assertThat(probes(Who.AUTHOR, 1, "GET /v1/.*/preferences"))
         .anyMatch(probe -> ask(Who.AUTHOR, probe).differs());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aGroupWhoseDeletionIsPendingTellsItsMembersNothing() {
+    start(Secret.GROUP_POSTS);
+    both(side -> side.setRole("alice", "fred", GroupRole.MANAGER));
+    long secrets = commitSecrets();
+    assertThat(differingReads(Who.FOLLOWER, secrets)).isNotEmpty();
+
+    both(side -> side.store.commitIn(side.group, new Deed("ann", 0), waitingDeletion("")));
+
+    for (Who who : List.of(Who.FOLLOWER, Who.ADMINISTRATOR, Who.OPERATOR)) {
+      awaitEqual(differingReads(who, secrets));
+    }
+    Command undo = new Command.SetDeletion("", Command.SetDeletion.Step.UNDO);
+    both(side -> side.store.commitIn(side.group, new Deed("ann", 0), undo));
+    assertThat(doorsThatTellTheReader(secrets)).containsAll(Secret.GROUP_POSTS.doors);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void onlyAdministratorsCanTellAPendingDeletionFromASuspension() {
+    start(Secret.MESSAGES);
+    // With a rule, both clusters have the entries of the retention clock.
+    both(side -> side.store.commitDeed(new Command.SetRetention(30, 0, 0, 0), 0));
+    long index = with.store.commitDeed(waitingDeletion("alice"), 0);
+    without.store.setStanding("alice", Standing.SUSPENDED);
+
+    awaitEqual(differingReads(Who.NOBODY, index));
+    awaitEqual(differingReads(Who.FOLLOWER, index));
+    assertThat(differingReads(Who.ADMINISTRATOR, index))
+        .map(it -> it.probe().door())
+        .contains("GetUser", "ListPendingDeletions", "ListDeeds");
+  }
+
+  private static Command waitingDeletion(String user) {
+    return new Command.SetDeletion(user, Command.SetDeletion.Step.WAIT, 0, true);
+  }
+
+  private List<Asked> differingReads(Who who, long index) {
+    return probes(who, index, "GET .*").stream()
+        .filter(probe -> !isLive(probe))
+        .map(probe -> ask(who, probe))
+        .filter(Asked::differs)
+        .toList();
   }
 
   @Test

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.NameQuery;
 import parley.log.PostingKind;
@@ -74,15 +76,26 @@ final class GroupsQuery {
         .limit(limit)
         .forEach(group -> reply.addGroups(describe(group, request.getWithUnread())));
     if (request.getWithDeleted()) {
+      // Asking the state again would miss a group whose deletion was undone meanwhile.
+      Set<GroupRef> present = found.stream().map(Groups.Group::ref).collect(Collectors.toSet());
       request.getNamesList().stream()
-          .filter(name -> groups.find(name).isEmpty())
           .flatMap(name -> groups.findEver(name).stream())
-          .forEach(deleted -> reply.addGroupsBuilder().setId(deleted.id()).setName(deleted.name()));
+          .filter(group -> !present.contains(group))
+          .forEach(deleted -> reply.addGroups(describeDeleted(deleted)));
     }
     if (found.size() > limit) {
       reply.setMore(true).setNext(found.get(limit).ref().id());
     }
     return reply.build();
+  }
+
+  private Group.Builder describeDeleted(GroupRef group) {
+    Group.Builder reply = Group.newBuilder().setId(group.id()).setName(group.name());
+    groups
+        .findEvenHidden(group.id())
+        .ifPresent(
+            hidden -> reply.setDeletionPending(true).setSettingsIndex(hidden.settingsIndex()));
+    return reply;
   }
 
   private static int limit(int named, int from, int limit) {

@@ -91,10 +91,13 @@ final class HistoryQuery {
     return posts(Optional.of(authors())).setHasPassword(graph.packedAccount(user).isProtected());
   }
 
-  /** Only a host has a role under a user's id, which names that user's followers-only threads. */
+  /**
+   * Only a host has a role in a hidden group, or under a user's id, which names that user's
+   * followers-only threads.
+   */
   private boolean readsGroup(int id) {
     return visibility.role(id).isMember()
-        && (graph.groups().find(id).isPresent() || graph.isThere(id));
+        && (graph.groups().findEvenHidden(id).isPresent() || graph.isThere(id));
   }
 
   private String me() {

@@ -65,6 +65,7 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
         .setRequestsViewer(visibility.isRequesting(id))
         .setFollowRequests(visibility.followRequests(id))
         .setMembershipEnded(visibility.membershipEnded(id))
+        .setDeletionPending(visibility.isDeletionPending(id))
         .setMutedByViewer(visibility.isMuted(id))
         .setMutedUntilMs(visibility.mutedUntilMs(id))
         .setNotificationsKept(visibility.keepsNotifications(id))

@@ -1,6 +1,7 @@
 package parley.timelineservice.query;
 
 import com.google.common.collect.Lists;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -11,6 +12,8 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.log.PendingDeletion;
 import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.PostingKind;
@@ -21,13 +24,15 @@ import parley.proto.store.ExpiredRequest;
 import parley.proto.store.RetentionReply;
 import parley.proto.store.RetentionRequest;
 import parley.timelineservice.state.Retention;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.Visibility;
 
 /**
- * Answers one request for retention rules, or for a page of what has expired. It applies no read
- * rule, because clients see only rules and totals. Throws a {@link QueryException} if the request's
- * index is not applied.
+ * Answers one request for retention rules and pending deletions, or for a page of what has expired.
+ * It applies no read rule to posts, because clients see only rules and totals. Throws a {@link
+ * QueryException} if the request's index is not applied.
  */
 public final class RetentionQuery {
 
@@ -82,12 +87,53 @@ public final class RetentionQuery {
     for (Rule rule : policy.rules()) {
       reply.addEntriesBuilder().setIndex(rule.index()).setEntry(message(rule.group(), rule.set()));
     }
+    if (request.hasDeletions()) {
+      RetentionRequest.Deletions which = request.getDeletions();
+      deletionsFor(which.getCaller(), which.getAfterIndex())
+          .filter(
+              one ->
+                  !which.getOnlyDue()
+                      || one.isDue(policy.clock())
+                      || retention.isErasing(one.name()))
+          .limit(which.getLimit())
+          .forEach(one -> reply.addDeletions(describe(one)));
+    }
     return reply
+        .setHasDeletions(policy.hasDeletions())
         .addEntries(
             parley.proto.store.IndexedEntry.newBuilder()
                 .setIndex(policy.clock().index())
                 .setEntry(message(GroupRef.NONE, policy.clock().last())))
         .build();
+  }
+
+  private Stream<PendingDeletion> deletionsFor(String caller, long afterIndex) {
+    SocialGraph graph = reads.graph();
+    Visibility visibility = Visibility.of(graph, caller, "", 0, true);
+    if (visibility.administers()) {
+      return retention.deletionsAfter(afterIndex);
+    }
+    return visibility.groupsWithHidden(visibility.callerId()).stream()
+        .filter(own -> own.role() == GroupRole.MANAGER)
+        .flatMap(own -> retention.deletionOf(own.group().name()).stream())
+        .filter(one -> one.index() > afterIndex)
+        .sorted(Comparator.comparingLong(PendingDeletion::index));
+  }
+
+  private RetentionReply.Deletion.Builder describe(PendingDeletion deletion) {
+    SocialGraph graph = reads.graph();
+    String displayName =
+        graph
+            .groups()
+            .findEvenHidden(deletion.entry().group().id())
+            .map(group -> group.settings().displayName())
+            .orElseGet(
+                () -> graph.packedAccount(graph.id(deletion.name())).profile().displayName());
+    return RetentionReply.Deletion.newBuilder()
+        .setIndex(deletion.index())
+        .setEntry(EntryCodec.message(deletion.entry()))
+        .setErasing(retention.isErasing(deletion.name()))
+        .setDisplayName(EntryCodec.unlessErased(displayName));
   }
 
   private void count(ExpiredRequest.Preview preview) {

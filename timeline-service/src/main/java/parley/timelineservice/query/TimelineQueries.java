@@ -287,12 +287,13 @@ public final class TimelineQueries {
       Mutes mutes = graph.mutes(user);
       Arrays.stream(mutes.ids()).forEach(reply::addMuted);
       Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);
-      for (Groups.Membership own : visibility.groupsOf(user)) {
+      for (Groups.Membership own : visibility.groupsWithHidden(user)) {
         reply
             .addGroupsBuilder()
             .setGroup(own.group().message())
             .setRole(own.role().message())
-            .setSince(own.since());
+            .setSince(own.since())
+            .setHidden(graph.groups().isHidden(own.group().id()));
       }
       if (visibility.isOwn(request.getUser())) {
         reply.addAllBlocked(ids(graph.community().blockedBy(request.getUser())));

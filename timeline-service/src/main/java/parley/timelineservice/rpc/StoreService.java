@@ -231,7 +231,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     }
     if (now.serving()) {
       replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
-      reads.graph().community().retention().clock().problem().ifPresent(status::addWarnings);
+      reads.graph().community().retention().problem().ifPresent(status::addWarnings);
     }
     if (replica.peerCheck().holdsFormat()) {
       status.addWarnings(

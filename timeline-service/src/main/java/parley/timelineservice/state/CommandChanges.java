@@ -12,6 +12,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
+import parley.log.PendingDeletion;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.log.SignUpPart;
@@ -120,7 +121,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   /** Returns the end of a user's present standing. The reason of a user who waited goes with it. */
   private List<Change> withoutStanding(String user) {
-    return join(ended(community.status(user).index()), withoutJoinReason(user));
+    return join(ended(community.ownStatus(user).index()), withoutJoinReason(user));
   }
 
   private List<Change> withoutJoinReason(String user) {
@@ -137,6 +138,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.addAll(ended(community.suspendedAdministratorSince(name)));
     changes.addAll(withoutStanding(name));
     changes.addAll(ended(community.staffSince(name)));
+    changes.addAll(ended(community.retention().endingWithDeletion(name)));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
     changes.addAll(follows.endRequestsBy(name));
     changes.addAll(follows.endRequestsTo(name));
@@ -587,10 +589,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .flatMapToInt(role -> graph.groups().users(group, role, 0))
           .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
       changes.addAll(withoutRecords(entry.group().name()));
-      changes.addAll(ended(community.retention().endingWith(entry.group(), false)));
       changes.addAll(withoutStaffInvitations(entry.group().name(), this::namesGroup));
     }
     changes.add(inForce());
+    if (set.deleted()) {
+      // Any earlier, a reader could find a hidden group again.
+      changes.addAll(ended(community.retention().endingWith(entry.group())));
+    }
     return join(changes, ended(set.replaces()));
   }
 
@@ -628,6 +633,30 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return join(
         mark.rule() == Command.MarkExpired.UNPINNED ? List.of() : List.of(inForce()),
         ended(community.retention().endingWith(mark)));
+  }
+
+  @Override
+  public List<Change> of(Command.SetDeletion set) {
+    String name = PendingDeletion.nameIn(entry);
+    return switch (set.step()) {
+      case WAIT ->
+          join(List.of(inForce()), entry.group().isNone() ? lockedOut(name) : hidden(name));
+      case UNDO -> ended(community.retention().endingWithDeletion(name));
+      case ERASE -> List.of(inForce());
+    };
+  }
+
+  private List<Change> lockedOut(String name) {
+    int user = graph.id(name);
+    return join(
+        account(user, graph.account(user).withoutTokens()),
+        withoutInvitations(name, one -> one.isFor(name) || one.deed().by().equals(name)));
+  }
+
+  private List<Change> hidden(String group) {
+    return join(
+        ended(community.retention().deletionOf(group).map(PendingDeletion::index).orElse(0L)),
+        withoutStaffInvitations(group, this::namesGroup));
   }
 
   @Override

@@ -422,6 +422,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (set.hasLink() && community.invitations().of(set).isEmpty()) {
       return Outcome.NOT_INVITED;
     }
+    // Otherwise an undo could bring back an account that has another owner, or no groups.
+    if (community.isDeletionPending(set.name())) {
+      return set.hasLink() ? Outcome.NOT_INVITED : Outcome.NOT_PROVEN;
+    }
     if (isTaken(set.identity())) {
       return Outcome.IDENTITY_TAKEN;
     }
@@ -566,6 +570,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     boolean isSomebody = set.standing() == Standing.MEMBER || isProtected(set.name());
     if (!isUser(set.name())
         || !isSomebody
+        || community.isDeletionPending(set.name())
         || set.name().equals(entry.deed().by())
         || set.standing() == Standing.WAITING) {
       return Outcome.INVALID_USER;
@@ -762,7 +767,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
         && !community.isOfficial(create.name())) {
       return Outcome.NOT_STAFF;
     }
-    return graph.groups().of(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX
+    return graph.groups().withHidden(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX
         ? naming(create.group())
         : Outcome.TOO_MANY;
   }
@@ -792,7 +797,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   @Override
   public Outcome of(Command.SetRetentionClock set) {
     Retention retention = community.retention();
-    return retention.rules() > 0 && set.replaces() == retention.clock().index()
+    return (retention.rules() > 0 || retention.hasDeletions())
+            && set.replaces() == retention.clock().index()
         ? Outcome.DONE
         : Outcome.OUT_OF_SEQUENCE;
   }
@@ -803,6 +809,11 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
             || community.retention().ruleAt(mark.rule()).index() != 0
         ? Outcome.DONE
         : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  @Override
+  public Outcome of(Command.SetDeletion set) {
+    return new DeletionOutcomes(graph, entry).judge(set);
   }
 
   @Override

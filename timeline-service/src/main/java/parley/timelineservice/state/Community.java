@@ -19,6 +19,7 @@ import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.GroupRef;
+import parley.log.PendingDeletion;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
@@ -77,6 +78,10 @@ public final class Community {
   private final Groups groups;
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
   private final Map<String, Status> standings = new LinkedHashMap<>();
+
+  /** The suspensions that cover {@link #standings} while a deletion is pending. */
+  private final Map<String, Status> untilDeleted = new LinkedHashMap<>();
+
   private final Map<Standing, Set<String>> byStanding = new EnumMap<>(Standing.class);
   private final Map<String, JoinReason> joinReasons = new TreeMap<>();
 
@@ -158,7 +163,16 @@ public final class Community {
 
   /** Returns the status of a user. A name that no user has counts as a plain member. */
   public synchronized Status status(String user) {
+    return untilDeleted.getOrDefault(user, standings.getOrDefault(user, Status.MEMBER));
+  }
+
+  /** Returns the status that a user has without a pending deletion. */
+  synchronized Status ownStatus(String user) {
     return standings.getOrDefault(user, Status.MEMBER);
+  }
+
+  public synchronized boolean isDeletionPending(String user) {
+    return untilDeleted.containsKey(user);
   }
 
   /** Returns the standing in {@link #status}. */
@@ -184,7 +198,9 @@ public final class Community {
 
   /** Returns the index at which a suspended user had become an administrator; 0 for others. */
   synchronized long suspendedAdministratorSince(String user) {
-    return standing(user) == Standing.SUSPENDED ? administrators.getOrDefault(user, 0L) : 0;
+    return ownStatus(user).standing() == Standing.SUSPENDED
+        ? administrators.getOrDefault(user, 0L)
+        : 0;
   }
 
   /** Finds what has closed the thread that begins at an index. */
@@ -477,6 +493,10 @@ public final class Community {
       return retention.begin(new RetentionPolicy.Clock(index, set));
     } else if (command instanceof Command.MarkExpired mark) {
       return retention.begin(index, mark);
+    } else if (command instanceof Command.SetDeletion set) {
+      return set.step() == Command.SetDeletion.Step.ERASE
+          ? retention.beginErasure(index, PendingDeletion.nameIn(entry))
+          : beginDeletion(new PendingDeletion(index, entry));
     } else if (command instanceof Command.Drop unpin) {
       return retention.begin(new Retention.Unpinned(index, unpin.key()));
     }
@@ -497,20 +517,45 @@ public final class Community {
     };
   }
 
-  private Runnable stand(String user, Status status) {
-    Status before = standings.put(user, status);
-    if (before != null) {
-      byStanding.get(before.standing()).remove(user);
+  private Runnable beginDeletion(PendingDeletion deletion) {
+    Runnable end = retention.begin(deletion);
+    String name = deletion.name();
+    GroupRef group = deletion.entry().group();
+    if (!group.isNone()) {
+      groups.setHidden(group.id(), true);
+      return () -> {
+        end.run();
+        groups.setHidden(group.id(), retention.deletionOf(name).isPresent());
+      };
     }
-    byStanding.computeIfAbsent(status.standing(), first -> new TreeSet<>()).add(user);
+    untilDeleted.put(
+        name,
+        new Status(Standing.SUSPENDED, deletion.entry().deed().rule(), false, deletion.index()));
+    indexStanding(name);
+    return () -> {
+      end.run();
+      untilDeleted.remove(name);
+      indexStanding(name);
+    };
+  }
+
+  private void indexStanding(String user) {
+    byStanding.values().forEach(users -> users.remove(user));
+    if (standing(user) != Standing.MEMBER) {
+      byStanding.computeIfAbsent(standing(user), first -> new TreeSet<>()).add(user);
+    }
+  }
+
+  private Runnable stand(String user, Status status) {
+    standings.put(user, status);
+    indexStanding(user);
     if (status.standing() == Standing.ADMINISTRATOR) {
       administrators.put(user, status.index());
     }
     return () -> {
       administrators.remove(user, status.index());
-      if (standings.remove(user, status)) {
-        byStanding.get(status.standing()).remove(user);
-      }
+      standings.remove(user, status);
+      indexStanding(user);
     };
   }
 

@@ -339,6 +339,12 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.SetDeletion set) {
+    return hash(
+        of(1110, set.name(), set.tick()), set.step().ordinal(), set.byAdministrator() ? 1 : 0, 0);
+  }
+
+  @Override
   public Long of(Command.CloseThread close) {
     return of(close.closed() ? 900 : 901, close.author(), close.index());
   }

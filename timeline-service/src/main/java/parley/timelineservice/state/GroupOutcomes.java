@@ -35,6 +35,7 @@ final class GroupOutcomes {
   static Outcome of(SocialGraph graph, Entry entry, int format) {
     if (entry.group().isNone()
         || entry.command() instanceof Command.EndPoll
+        || entry.command() instanceof Command.SetDeletion
         || entry.command() instanceof Command.EditPost edit && edit.isAmendment()) {
       return Outcome.DONE;
     }
@@ -48,9 +49,11 @@ final class GroupOutcomes {
         && graph.groups().findEver(entry.group().name()).equals(Optional.of(entry.group()))) {
       return Outcome.DONE;
     }
-    return graph
-        .groups()
-        .find(entry.group().id())
+    int id = entry.group().id();
+    boolean erases =
+        entry.deed().by().equals(Deed.DELETION)
+            && graph.community().retention().isErasing(entry.group().name());
+    return (erases ? graph.groups().findEvenHidden(id) : graph.groups().find(id))
         .filter(group -> group.ref().equals(entry.group()))
         .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command(), format))
         .orElse(Outcome.NO_SUCH_GROUP);

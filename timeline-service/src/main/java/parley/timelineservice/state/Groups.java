@@ -17,6 +17,9 @@ import parley.log.GroupRole;
 /**
  * The groups, their settings, and each user's role in them. The replica's loop changes them, and
  * any thread may read them meanwhile. Each read is atomic.
+ *
+ * <p>While its deletion is pending, a group is <em>hidden</em>: it is not found, and nobody has a
+ * role in it, except in the methods that say so.
  */
 public final class Groups {
   static final int MEMBERS_MAX = 50_000;
@@ -91,6 +94,7 @@ public final class Groups {
   private final StateChecksum checksum;
   private final NameIndex names;
   private final RoaringBitmap present = new RoaringBitmap();
+  private final RoaringBitmap hidden = new RoaringBitmap();
   private long memberships;
 
   Groups(StateChecksum checksum, NameIndex names) {
@@ -105,12 +109,20 @@ public final class Groups {
 
   /** Finds the group with an id. */
   public synchronized Optional<Group> find(int id) {
-    return snapshot(byId.get(id));
+    return isHidden(id) ? Optional.empty() : findEvenHidden(id);
   }
 
   /** Finds the group with a name in any case. */
   public synchronized Optional<Group> find(String name) {
-    return snapshot(byName.get(NameTable.lowerCase(name)));
+    return findEver(name).flatMap(group -> find(group.id()));
+  }
+
+  public synchronized Optional<Group> findEvenHidden(int id) {
+    return snapshot(byId.get(id));
+  }
+
+  public synchronized boolean isHidden(int id) {
+    return hidden.contains(id);
   }
 
   /** Finds the group that has or had a name in any case. */
@@ -154,12 +166,24 @@ public final class Groups {
 
   /** Returns a user's memberships and requests, ordered by the group's id. */
   public synchronized List<Membership> of(int user) {
-    return byUser.getOrDefault(user, List.of());
+    List<Membership> own = withHidden(user);
+    return hidden.isEmpty()
+        ? own
+        : own.stream().filter(one -> !isHidden(one.group().id())).toList();
   }
 
   /** Returns a user's membership, which has no role if the user is not in the group. */
-  public Membership of(int user, int group) {
-    List<Membership> own = of(user);
+  public synchronized Membership of(int user, int group) {
+    return hidden.contains(group) ? Membership.NONE : withHidden(user, group);
+  }
+
+  /** Returns a user's memberships and requests, also in hidden groups. */
+  public synchronized List<Membership> withHidden(int user) {
+    return byUser.getOrDefault(user, List.of());
+  }
+
+  Membership withHidden(int user, int group) {
+    List<Membership> own = withHidden(user);
     int position = position(own, group);
     return position < 0 ? Membership.NONE : own.get(position);
   }
@@ -174,13 +198,13 @@ public final class Groups {
   /** Returns whether the limits allow a user who is not a member to take a role. */
   boolean hasRoom(Group group, int user, GroupRole role) {
     return (role.isMember() ? group.members() < MEMBERS_MAX : group.requests() < REQUESTS_MAX)
-        && (of(user).size() < GROUPS_EACH_MAX
+        && (withHidden(user).size() < GROUPS_EACH_MAX
             || of(user, group.ref().id()).role() != GroupRole.NONE);
   }
 
   /** Returns the changes that end all memberships and requests of a user. */
   List<Change> leaveAll(int user) {
-    return of(user).stream()
+    return withHidden(user).stream()
         .map(own -> Change.MembershipSet.ended(user, own.group().id()))
         .toList();
   }
@@ -198,6 +222,14 @@ public final class Groups {
     checksum.add(created);
   }
 
+  synchronized void setHidden(int group, boolean isHidden) {
+    if (isHidden) {
+      hidden.add(group);
+    } else {
+      hidden.remove(group);
+    }
+  }
+
   synchronized void set(String group, long index, Command.SetGroup settings) {
     Roster roster = byName.get(NameTable.lowerCase(group));
     roster.settings = settings;
@@ -213,7 +245,7 @@ public final class Groups {
 
   synchronized void make(Change.MembershipSet set) {
     Roster roster = byId.get(set.group());
-    List<Membership> own = new ArrayList<>(of(set.user()));
+    List<Membership> own = new ArrayList<>(withHidden(set.user()));
     int position = position(own, set.group());
     if (position >= 0) {
       Membership before = own.remove(position);

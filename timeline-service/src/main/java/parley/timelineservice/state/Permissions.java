@@ -101,11 +101,16 @@ final class Permissions {
         || command instanceof Command.RemoveToken && format < EntryCodec.SCOPE_FORMAT) {
       return false;
     }
+    boolean deletesGroup =
+        format >= EntryCodec.PENDING_DELETION_FORMAT
+            && command instanceof Command.SetGroup set
+            && set.deleted();
     // GroupOutcomes checks that the sender is a manager.
     boolean isForManagers =
-        !entry.group().isNone() && (entry.isAnnouncement() || SentBy.MANAGER.maySend(command));
+        !entry.group().isNone()
+            && (entry.isAnnouncement() || SentBy.MANAGER.maySend(command) || deletesGroup);
     return Deed.isHost(by)
-        || isAdministrator(by) && !needsHost(command)
+        || community.administers(by) && !needsHost(command)
         || isForManagers && community.standing(by).isMember()
         || command instanceof Command.AddLinks add && mayInviteAsStaff(by, add);
   }
@@ -143,7 +148,8 @@ final class Permissions {
                 || community.secondFactors().isOperatorOnly(remove.name()));
   }
 
+  /** Ignores a pending deletion, which another administrator could undo after a takeover. */
   private boolean isAdministrator(String user) {
-    return community.standing(user) == Standing.ADMINISTRATOR;
+    return community.ownStatus(user).standing() == Standing.ADMINISTRATOR;
   }
 }

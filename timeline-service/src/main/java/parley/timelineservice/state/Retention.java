@@ -4,18 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.GroupRef;
+import parley.log.PendingDeletion;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.RetentionPolicy.Rule;
 
 /**
- * The retention rules, their clock, and how far each has examined the log. All follow from entries
- * in force, as the {@link Community} does. The replica's loop changes them, and any thread may read
- * them meanwhile. Each read is atomic.
+ * The retention rules, the pending deletions, their clock, and how far each rule has examined the
+ * log. All follow from entries in force, as the {@link Community} does. The replica's loop changes
+ * them, and any thread may read them meanwhile. Each read is atomic.
  */
 public final class Retention {
 
@@ -30,6 +33,12 @@ public final class Retention {
   private final Map<Long, Rule> byIndex = new TreeMap<>();
   private final Map<Long, Mark> marksByRule = new TreeMap<>();
   private final NavigableMap<Long, Unpinned> unpinned = new TreeMap<>();
+  private final NavigableMap<Long, PendingDeletion> deletions = new TreeMap<>();
+  private final Map<String, PendingDeletion> deletionsByName = new TreeMap<>();
+
+  /** The index at which a deletion became final, by its name. */
+  private final Map<String, Long> erasures = new TreeMap<>();
+
   private Clock start = Clock.NONE;
   private Clock clock = Clock.NONE;
 
@@ -37,7 +46,7 @@ public final class Retention {
 
   /** Returns all rules. */
   public synchronized RetentionPolicy policy() {
-    return new RetentionPolicy(List.copyOf(byGroup.values()), clock);
+    return new RetentionPolicy(List.copyOf(byGroup.values()), clock, hasDeletions());
   }
 
   /** Returns the rules that apply in a group, or outside groups. */
@@ -48,7 +57,8 @@ public final class Retention {
             .map(this::ruleOf)
             .filter(rule -> rule.index() != 0)
             .toList(),
-        clock);
+        clock,
+        hasDeletions());
   }
 
   /** Returns a group's own rule, or for {@link GroupRef#NONE} that of the community. */
@@ -63,6 +73,13 @@ public final class Retention {
 
   public synchronized Clock clock() {
     return clock;
+  }
+
+  /** Returns why nothing is deleted, and what to do; empty unless the clock is suspended. */
+  public synchronized Optional<String> problem() {
+    String paused =
+        hasDeletions() ? "pending deletions are paused (see parley deletions), and " : "";
+    return clock.problem().map(paused::concat);
   }
 
   /** Returns the clock as of its first command. */
@@ -87,6 +104,31 @@ public final class Retention {
     return unpinned.values().stream().limit(limit).toList();
   }
 
+  public synchronized boolean hasDeletions() {
+    return !deletions.isEmpty();
+  }
+
+  /** Finds the pending deletion of the user or the group with exactly this name. */
+  public synchronized Optional<PendingDeletion> deletionOf(String name) {
+    return Optional.ofNullable(deletionsByName.get(name));
+  }
+
+  /** Returns the deletions that began after an index, oldest first. It reads them one by one. */
+  public Stream<PendingDeletion> deletionsAfter(long index) {
+    return Stream.iterate(
+            nextDeletion(index), Objects::nonNull, last -> nextDeletion(last.getKey()))
+        .map(Map.Entry::getValue);
+  }
+
+  private synchronized Map.Entry<Long, PendingDeletion> nextDeletion(long index) {
+    return deletions.higherEntry(index);
+  }
+
+  /** Returns whether a pending deletion can no longer be undone. */
+  public synchronized boolean isErasing(String name) {
+    return erasures.containsKey(name);
+  }
+
   synchronized int rules() {
     return byGroup.size();
   }
@@ -98,11 +140,29 @@ public final class Retention {
 
   /** Returns the entries in force that end with a group's rule, unless another replaces it. */
   synchronized List<Long> endingWith(GroupRef group, boolean isReplaced) {
-    long rule = ruleOf(group).index();
+    return ending(ruleOf(group).index(), isReplaced, "");
+  }
+
+  /** Returns the entries in force that end with a group. */
+  synchronized List<Long> endingWith(GroupRef group) {
+    return ending(ruleOf(group).index(), false, group.name());
+  }
+
+  /** Returns the entries in force that end with a name's pending deletion, if it has one. */
+  synchronized List<Long> endingWithDeletion(String name) {
+    return ending(0, false, name);
+  }
+
+  /** The clock ends when neither a rule nor a pending deletion is left. */
+  private List<Long> ending(long rule, boolean isReplaced, String deleted) {
+    long deletion = deletionOf(deleted).map(PendingDeletion::index).orElse(0L);
     List<Long> ending = new ArrayList<>(List.of(rule));
     ending.add(marksByRule.getOrDefault(rule, Mark.NONE).index());
-    if (rule != 0 && !isReplaced && byGroup.size() == 1) {
-      ending.addAll(List.of(start.index(), clock.index()));
+    ending.addAll(List.of(deletion, erasures.getOrDefault(deleted, 0L)));
+    if (!isReplaced && byGroup.size() == (rule == 0 ? 0 : 1)) {
+      if (deletions.size() == (deletion == 0 ? 0 : 1)) {
+        ending.addAll(List.of(start.index(), clock.index()));
+      }
       ending.addAll(unpinned.keySet());
     }
     return ending.stream().filter(index -> index != 0).distinct().toList();
@@ -145,6 +205,21 @@ public final class Retention {
   synchronized Runnable begin(Unpinned end) {
     unpinned.put(end.index(), end);
     return locked(() -> unpinned.remove(end.index()));
+  }
+
+  synchronized Runnable begin(PendingDeletion deletion) {
+    deletions.put(deletion.index(), deletion);
+    deletionsByName.put(deletion.name(), deletion);
+    return locked(
+        () -> {
+          deletions.remove(deletion.index());
+          deletionsByName.remove(deletion.name(), deletion);
+        });
+  }
+
+  synchronized Runnable beginErasure(long index, String name) {
+    erasures.put(name, index);
+    return locked(() -> erasures.remove(name));
   }
 
   private Runnable locked(Runnable change) {

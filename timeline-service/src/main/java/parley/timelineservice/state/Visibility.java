@@ -121,8 +121,17 @@ public final class Visibility {
 
   /** Returns the groups that a user is a member of, by id; none unless {@link #readsGroupsOf}. */
   public List<Groups.Membership> groupsOf(int user) {
+    return memberships(user, graph.groups().of(user));
+  }
+
+  /** Also returns hidden groups, so that a stream continues after their deletion is undone. */
+  public List<Groups.Membership> groupsWithHidden(int user) {
+    return memberships(user, graph.groups().withHidden(user));
+  }
+
+  private List<Groups.Membership> memberships(int user, List<Groups.Membership> roles) {
     return readsGroupsOf(user)
-        ? graph.groups().of(user).stream().filter(own -> own.role().isMember()).toList()
+        ? roles.stream().filter(own -> own.role().isMember()).toList()
         : List.of();
   }
 
@@ -192,6 +201,11 @@ public final class Visibility {
             .map(EntryCodec::unlessErased)
             .orElse("")
         : "";
+  }
+
+  /** Returns whether a user is to be deleted; false unless the caller {@link #administers}. */
+  public boolean isDeletionPending(int user) {
+    return administers() && community.isDeletionPending(graph.name(user));
   }
 
   /** Returns whether a user has a second factor; false unless the caller {@link #administers}. */

@@ -244,6 +244,8 @@ public final class TimelineFunctions {
     } else if (command instanceof Command.SetCommunity set) {
       String readers = set.settings().closed() ? "closed" : "open";
       return readers + ", " + lowerCase(set.settings().joiners().name());
+    } else if (command instanceof Command.SetDeletion set) {
+      return lowerCase(set.step().name());
     } else if (command instanceof Command.SetLocked set) {
       return set.locked() ? "locked" : "unlocked";
     } else if (command instanceof Command.SetStaff set) {

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
+import parley.log.Command.SetDeletion;
+import parley.log.Command.SetDeletion.Step;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.Standing;
@@ -224,6 +227,42 @@ class StoredCommunityTest {
       replica.awaitNoFileHas("555 0100");
       assertThat(graph.account(graph.id("wes")).isProtected())
           .isEqualTo(!decision.equals("declined"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void pendingDeletionsAndWhatTheyCoverSurviveARestart(boolean isOrderly) {
+    List<String> users = List.of("ann", "bob", "sue");
+    List<Object> before;
+    GroupRef club;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      replica.commitProven(new Command.CreateGroup("cy", "club", "", "", true, 1));
+      club = replica.reads.graph().groups().findEver("club").orElseThrow();
+      replica.commit(ANN, club, new SetDeletion("", Step.WAIT, 0, true));
+      users.forEach(
+          name -> replica.commit(ClosedCommunity.HOST, new SetDeletion(name, Step.WAIT, 0, true)));
+      replica.commit(ClosedCommunity.HOST, new SetDeletion("bob", Step.ERASE));
+      before = contents(replica);
+      if (isOrderly) {
+        replica.store();
+      }
+    }
+    try (TestReplica replica = open()) {
+      var graph = replica.reads.graph();
+      assertThat(contents(replica)).isEqualTo(before);
+      assertThat(graph.community().users(Standing.SUSPENDED)).isEqualTo(users);
+      assertThat(graph.groups().of(graph.id("cy"))).isEmpty();
+
+      users.forEach(name -> replica.commit(ClosedCommunity.HOST, new SetDeletion(name, Step.UNDO)));
+      replica.commit(ANN, club, new SetDeletion("", Step.UNDO));
+
+      assertThat(users).filteredOn(graph.community()::isDeletionPending).containsExactly("bob");
+      assertThat(graph.community().users(Standing.ADMINISTRATOR)).containsExactly("ann");
+      assertThat(graph.community().status("sue").rule()).isEqualTo(ANN.rule());
+      assertThat(graph.groups().of(graph.id("cy"))).hasSize(1);
     }
   }
 }

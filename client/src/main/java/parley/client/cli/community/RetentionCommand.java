@@ -57,7 +57,8 @@ public final class RetentionCommand implements Callable<Integer> {
 
   @Option(
       names = "--resume",
-      description = "Resume all rules after a jump of the clock or a restore has suspended them.")
+      description =
+          "Resume all rules and pending deletions after a jump of the clock or a restore.")
   private boolean resume;
 
   @Option(names = "--yes", description = "Do not ask.")
@@ -110,7 +111,8 @@ public final class RetentionCommand implements Callable<Integer> {
       confirm(
           retention,
           present.community().days(),
-          "The rules of the community and of all groups delete again at once. Resume?");
+          "Pending deletions whose time is over are erased; see parley deletions. The rules of"
+              + " the community and of all groups delete again at once. Resume?");
     }
     return ParleyClient.await(retention.resume());
   }

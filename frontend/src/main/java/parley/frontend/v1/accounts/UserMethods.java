@@ -12,6 +12,7 @@ import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.retention.DeletionMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
@@ -72,7 +73,11 @@ public record UserMethods(Pages pages) {
   private DeleteUserResponse delete(Call call, DeleteUserRequest request) {
     NamedUser user = call.user("name", request.getName());
     call.requireRule(request.getRule());
-    submit(call, user, new Command.RemoveUser(user.name()), request.getRule());
+    if (request.getWait()) {
+      DeletionMethods.schedule(call, user, request.getRule());
+    } else {
+      submit(call, user, new Command.RemoveUser(user.name()), request.getRule());
+    }
     return DeleteUserResponse.getDefaultInstance();
   }
 

@@ -258,7 +258,12 @@ public record CommunityMethods(
                 .underRule(request.getRule()));
     if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
-      throw needsPassword(user);
+      throw Profiles.current(call, user, "").getDeletionPending()
+          ? new ApiError(
+              ErrorReason.USER_INACTIVE,
+              "the deletion of '{name}' is pending: undo it first",
+              user.name())
+          : needsPassword(user);
     }
     sent.asAdministrator().check();
     return Profiles.current(call, user, "");

@@ -156,6 +156,13 @@ public record DeedsMethod(Pages pages) {
               ? "turned retention off"
               : "set retention to %d %s".formatted(set.days(), set.days() == 1 ? "day" : "days");
       return deed(Action.SET_RETENTION, text).setRetentionDays(set.days());
+    } else if (command instanceof Command.SetDeletion set) {
+      String what = user.isEmpty() ? "the group" : "the account of " + user;
+      return switch (set.step()) {
+        case WAIT -> deed(Action.SCHEDULE_DELETION, "scheduled the deletion of " + what);
+        case UNDO -> deed(Action.UNDO_DELETION, "undid the deletion of " + what);
+        case ERASE -> deed(Action.ERASE_NOW, "erased %s without waiting".formatted(what));
+      };
     } else if (command instanceof Command.SetRetentionClock set) {
       return set.isSuspended()
           ? deed(Action.SUSPEND_RETENTION, "suspended retention")

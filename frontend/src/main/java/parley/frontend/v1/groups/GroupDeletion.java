@@ -3,11 +3,12 @@ package parley.frontend.v1.groups;
 import java.util.List;
 import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.CommandResult;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.replicas.GroupView;
-import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Queries;
-import parley.frontend.replicas.Reader;
+import parley.frontend.v1.retention.DeletionMethods;
+import parley.frontend.v1.retention.Erasure;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Rpc;
@@ -16,15 +17,15 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.TokenScope;
-import parley.proto.store.HistoryReply;
 import parley.proto.v1.DeleteGroupRequest;
 import parley.proto.v1.DeleteGroupResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateGroupRequest;
 
 /**
- * Answers DeleteGroup. Each call stops all posting, and deletes some posts. The call that finds no
- * further post deletes the group with its memberships. So any host can continue after a failure.
+ * Answers DeleteGroup. Unless it waits, each call stops all posting, and deletes some posts. The
+ * call that finds no further post deletes the group with its memberships. So any host can continue
+ * after a failure.
  */
 public record GroupDeletion() {
   public static final List<Rpc<GroupDeletion>> CALLS =
@@ -36,9 +37,32 @@ public record GroupDeletion() {
               .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT));
 
-  static final int POSTS_PER_CALL = 500;
-
   private DeleteGroupResponse delete(Call call, DeleteGroupRequest request) {
+    call.rules().checkAskedIfAny("user", request.getUser());
+    call.rules().checkAsked("group", request.getGroup());
+    call.sync();
+    GroupView group =
+        call.ask(Queries.groupsEver(List.of(request.getGroup()))).stream()
+            .findFirst()
+            .orElseThrow(() -> AudienceErrors.noGroup("group", request.getGroup()));
+    boolean isPending = group.reply().getDeletionPending();
+    if ((request.getWait() || isPending)
+        && (call.caller() != Principal.OPERATOR || !request.getUser().isEmpty())) {
+      GroupAccess.requireUser(call, request.getUser());
+    }
+    boolean isDone = true;
+    if (request.getWait()) {
+      DeletionMethods.schedule(call, group.ref());
+    } else if (isPending && DeletionMethods.endWait(call, group.ref())) {
+      isDone = Erasure.ofGroup(call, group.ref());
+    } else {
+      isDone = deleteSome(call, request);
+    }
+    return DeleteGroupResponse.newBuilder().setDone(isDone).build();
+  }
+
+  /** Returns whether the group is gone. */
+  private static boolean deleteSome(Call call, DeleteGroupRequest request) {
     UpdateGroupRequest frozen =
         UpdateGroupRequest.newBuilder()
             .setUser(request.getUser())
@@ -46,11 +70,7 @@ public record GroupDeletion() {
             .setManagersOnly(true)
             .build();
     GroupRef group = GroupMethods.change(call, frozen, true);
-    int format = call.services().logFormat().getAsInt();
-    List<Command> removals =
-        newestPosts(call, group).stream()
-            .<Command>map(it -> Command.RemovePost.of(it.post(), it.index(), false, format))
-            .toList();
+    List<Command> removals = Erasure.nextRemovals(call, group);
     for (CommandResult removal : call.submitAll(Write.of(removals).moderating(group))) {
       removal
           .failWith(AudienceErrors.notManager(group), Outcome.NOT_PROVEN)
@@ -58,27 +78,8 @@ public record GroupDeletion() {
     }
     // A change of the settings allows posts again, so they must stay the same from here on.
     GroupView current = GroupAccess.find(call, request.getGroup());
-    boolean isDone =
-        (current.reply().getDeleting() || format < EntryCodec.STRICT_FORMAT)
-            && newestPosts(call, group).isEmpty()
-            && GroupMethods.delete(call, request.getUser(), current);
-    return DeleteGroupResponse.newBuilder().setDone(isDone).build();
-  }
-
-  /** Reads as the host, because no block may keep a post from being erased. */
-  private static List<LoggedPost> newestPosts(Call call, GroupRef group) {
-    call.sync();
-    for (long upTo = call.asOf(); upTo > 0; ) {
-      HistoryReply found =
-          call.ask(Reader.HOST.withGroups(), Queries.newestPosts("", group, upTo, POSTS_PER_CALL));
-      if (found.getUnknownUser()) {
-        throw AudienceErrors.noGroup("group", group.name());
-      }
-      if (found.getPostsCount() > 0) {
-        return LoggedPost.all(found);
-      }
-      upTo = found.getGoOnAt();
-    }
-    return List.of();
+    return (current.reply().getDeleting() || !call.knows(EntryCodec.STRICT_FORMAT))
+        && Erasure.nextRemovals(call, group).isEmpty()
+        && GroupMethods.delete(call, request.getUser(), current);
   }
 }

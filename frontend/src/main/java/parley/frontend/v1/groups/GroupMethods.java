@@ -210,7 +210,10 @@ public record GroupMethods(Pages pages) {
 
   /** Deletes an empty group. Returns false if its settings have changed since they were read. */
   static boolean delete(Call call, String user, GroupView group) {
-    Destination to = GroupAccess.manage(call, user, group);
+    boolean isAudited =
+        GroupAccess.manage(call, user, group).isDeed()
+            || call.knows(EntryCodec.PENDING_DELETION_FORMAT);
+    Destination to = new Destination(group.ref(), isAudited);
     return submit(call, to, settings(call, to, group, UNCHANGED, false, true));
   }
 

@@ -86,6 +86,7 @@ public final class Profiles {
             .setFollowRequestCount(profile.getFollowRequests())
             .addAllGroups(profile.getGroupsList())
             .setMembershipEnded(profile.getMembershipEnded())
+            .setDeletionPending(profile.getDeletionPending())
             .setMutedByViewer(profile.getMutedByViewer())
             .setMuteKeepsNotifications(profile.getMutedByViewer() && profile.getNotificationsKept())
             .setBlockedByViewer(profile.getBlockedByViewer())

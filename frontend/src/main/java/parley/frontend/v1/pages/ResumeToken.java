@@ -59,6 +59,8 @@ public enum ResumeToken {
   REPORTS("o1", 1, true),
   /** For ListDeeds: see {@link #INVITATIONS}. */
   DEEDS("g1", 1, true),
+  /** For ListPendingDeletions: the index of the last deletion on the page. */
+  PENDING_DELETIONS("pd1", 1),
   /** For ListTalks: the next page has talks whose last messages are before this index. */
   TALKS("v1", 1, true),
   /** For ListMessages: see {@link #POSTS}. */

@@ -116,7 +116,7 @@ public record RetentionMethods() {
   }
 
   /** The worker would start it a little later, and miss a jump until then. Either start will do. */
-  private static void startClock(Call call) {
+  static void startClock(Call call) {
     call.submit(Write.of(ClockKeeper.start(call.cluster())).byFrontend());
   }
 
@@ -147,7 +147,7 @@ public record RetentionMethods() {
     return name.isEmpty() ? GroupRef.NONE : GroupAccess.find(call, name).ref();
   }
 
-  private static RetentionPolicy policy(Call call, GroupRef group) {
+  static RetentionPolicy policy(Call call, GroupRef group) {
     call.sync();
     return call.knows(EntryCodec.RETENTION_FORMAT)
         ? call.ask(Queries.retention(RetentionRequest.newBuilder().setGroup(group.message())))
@@ -162,11 +162,16 @@ public record RetentionMethods() {
     if (!group.isNone()) {
       retention.setGroup(encode(policy.ruleOf(group), clock));
     }
-    if (clock.last().isSuspended()) {
-      retention.setSuspension(
-          clock.last().restored() ? Retention.Suspension.RESTORE : Retention.Suspension.CLOCK_JUMP);
+    return retention.setSuspension(suspension(clock)).build();
+  }
+
+  static Retention.Suspension suspension(Clock clock) {
+    if (clock.last().restored()) {
+      return Retention.Suspension.RESTORE;
     }
-    return retention.build();
+    return clock.last().jumped()
+        ? Retention.Suspension.CLOCK_JUMP
+        : Retention.Suspension.SUSPENSION_UNSPECIFIED;
   }
 
   private static Retention.Rule.Builder encode(Rule rule, Clock clock) {

@@ -24,18 +24,23 @@ import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.proto.store.ExpiredReply;
 import parley.proto.store.ExpiredRequest;
+import parley.proto.store.RetentionReply;
 import parley.proto.store.RetentionRequest;
 
 /**
  * Keeps the retention clock and deletes what has expired, on the primary's frontend. After each
- * tick the rules take turns, with one page a second. The log has the rules' progress, and the state
- * machine checks each deletion, so terms may overlap. Owned by the loop.
+ * tick the rules and the pending deletions take turns, with one page a second. The log has the
+ * rules' progress, and the state machine checks each deletion, so terms may overlap. Owned by the
+ * loop.
  */
 public final class RetentionWorker implements PrimaryRole.Work {
 
   private static final Logger LOG = LoggerFactory.getLogger(RetentionWorker.class);
   private static final long POLL_MS = 30_000;
   private static final long PAGE_MS = 1_000;
+
+  /** The turn of the pending deletions. No rule has this index. */
+  private static final long DELETIONS = -1;
 
   private final HostSteps host;
   private final Executor thread;
@@ -76,7 +81,7 @@ public final class RetentionWorker implements PrimaryRole.Work {
 
   /** The loop and the blocking thread use it in turns. */
   private final class Term {
-    private final ClockKeeper keeper = new ClockKeeper();
+    private ClockKeeper keeper = new ClockKeeper();
 
     /** The rules that may have more to delete, as in {@link Command.MarkExpired}. */
     private final Set<Long> turns = new LinkedHashSet<>();
@@ -85,6 +90,9 @@ public final class RetentionWorker implements PrimaryRole.Work {
     private long pollDueMs = Long.MIN_VALUE;
     private long pageDueMs = Long.MIN_VALUE;
     private long plannedAtIndex;
+
+    /** The present round has handled the pending deletions up to this index. */
+    private long deletionsIndex;
 
     boolean isDue() {
       return monotonicMs() >= (turns.isEmpty() ? pollDueMs : Math.min(pollDueMs, pageDueMs));
@@ -97,7 +105,7 @@ public final class RetentionWorker implements PrimaryRole.Work {
           poll();
         } else {
           pageDueMs = monotonicMs() + PAGE_MS;
-          deletePage();
+          takeTurn();
         }
       } catch (StatusRuntimeException e) {
         LOG.warn("Retention can't use the log, and will retry: {}", e.getMessage());
@@ -110,7 +118,9 @@ public final class RetentionWorker implements PrimaryRole.Work {
       RetentionPolicy policy =
           host.ask(Queries.retention(RetentionRequest.newBuilder().setAllGroups(true)));
       Clock clock = policy.clock();
-      if (policy.rules().isEmpty()) {
+      if (policy.rules().isEmpty() && !policy.hasDeletions()) {
+        // The drift of the months until the clock's next start is no jump.
+        keeper = new ClockKeeper();
         return;
       }
       Optional<Command.SetRetentionClock> next =
@@ -131,7 +141,12 @@ public final class RetentionWorker implements PrimaryRole.Work {
         policy.rules().stream()
             .filter(rule -> rule.daysAt(clock) != 0)
             .forEach(rule -> turns.add(rule.index()));
-        turns.add(Command.MarkExpired.UNPINNED);
+        if (!policy.rules().isEmpty()) {
+          turns.add(Command.MarkExpired.UNPINNED);
+        }
+        if (policy.hasDeletions()) {
+          turns.add(DELETIONS);
+        }
       }
     }
 
@@ -146,11 +161,39 @@ public final class RetentionWorker implements PrimaryRole.Work {
       }
     }
 
-    /** A rule whose page fails gets its next turn after the next tick. */
-    private void deletePage() {
-      long rule = turns.iterator().next();
-      turns.remove(rule);
+    private void takeTurn() {
+      long turn = turns.iterator().next();
+      turns.remove(turn);
       host.sync();
+      if (turn == DELETIONS) {
+        eraseNext();
+      } else {
+        deletePage(turn);
+      }
+    }
+
+    /** A deletion that fails waits for the next round, so that it holds back no other. */
+    private void eraseNext() {
+      RetentionReply due =
+          host.ask(
+              Queries.deletions(
+                  RetentionRequest.Deletions.newBuilder()
+                      .setAfterIndex(deletionsIndex)
+                      .setOnlyDue(true)
+                      .setLimit(1)));
+      if (due.getDeletionsCount() == 0) {
+        deletionsIndex = 0;
+        return;
+      }
+      turns.add(DELETIONS);
+      deletionsIndex = due.getDeletions(0).getIndex();
+      if (!Erasure.ofDue(host, EntryCodec.entry(due.getDeletions(0).getEntry()))) {
+        deletionsIndex--;
+      }
+    }
+
+    /** A rule whose page fails gets its next turn after the next tick. */
+    private void deletePage(long rule) {
       ExpiredReply page =
           host.ask(
               Queries.expired(

@@ -290,6 +290,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     return group.isNone() || subscription.isIn(group.id());
   }
 
+  boolean isInEvenHidden(GroupRef group) {
+    return subscription.isInEvenHidden(group.id());
+  }
+
   void maybeSendInbox() {
     if (isReady()) {
       filters.reportChange(client()::send);

@@ -145,6 +145,13 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   @Override
+  public void onGroupHidden(GroupRef group) {
+    List.copyOf(byOwner.values()).stream()
+        .filter(inbox -> inbox.watches.stream().anyMatch(watch -> watch.isInEvenHidden(group)))
+        .forEach(UserInbox::onSharedChange);
+  }
+
+  @Override
   public void onAnnounced(long index, GroupRef group) {
     for (UserInbox inbox : List.copyOf(byOwner.values())) {
       boolean isReported = false;

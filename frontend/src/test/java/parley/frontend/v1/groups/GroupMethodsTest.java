@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.v1.retention.Erasure;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
@@ -326,7 +327,7 @@ class GroupMethodsTest {
 
   @Test
   void deletingAGroupDeletesEachPostInSteps() {
-    int posts = GroupDeletion.POSTS_PER_CALL + 1;
+    int posts = Erasure.POSTS_PER_STEP + 1;
     for (int i = 0; i < posts; i++) {
       store.commitIn(class5b, Deed.NONE, new Command.Post("mia", "x", 0, 0, false));
     }

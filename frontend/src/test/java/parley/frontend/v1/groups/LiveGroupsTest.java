@@ -15,6 +15,7 @@ import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListHomeTimelineMethod;
 import static parley.proto.v1.ParleyGrpc.getSetGroupMemberMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
+import static parley.proto.v1.ParleyGrpc.getUndoDeletionMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupChoicesMethod;
 
 import io.grpc.Status;
@@ -83,6 +84,44 @@ class LiveGroupsTest {
       return "removed";
     }
     return event.getGroupsChanged() ? "groups" : event.getPost().getText();
+  }
+
+  @Test
+  void streamsHaveNoPostWhileADeletionIsPendingAndContinueAfterAnUndo() {
+    ann.post("before");
+    WatchStream open = bea.watch("");
+    WatchStream outsider = cy.watch("");
+    ann.inClass(getDeleteGroupMethod(), "wait: true");
+    WatchStream resumed = bea.at(2).resume(start);
+
+    ann.client().call(getUndoDeletionMethod(), "name: 'class5b'");
+    ann.post("after");
+
+    assertThat(events(open)).containsExactly("groups", "groups", "after");
+    assertThat(events(resumed)).containsExactly("groups", "groups", "after");
+    assertThat(events(outsider)).isEmpty();
+    assertThat(events(cy.resume(start))).isEmpty();
+  }
+
+  @Test
+  void theUnreadCountFollowsAPendingDeletion() {
+    bea.clearNotifications();
+    ann.post("hello @bea");
+    WatchStream stream = bea.watch("with_inbox: true");
+    awaitUnread(stream, 1);
+    ann.inClass(getDeleteGroupMethod(), "wait: true");
+    awaitUnread(stream, 1, 0);
+    ann.client().call(getUndoDeletionMethod(), "name: 'class5b'");
+    awaitUnread(stream, 1, 0, 1);
+  }
+
+  private static void awaitUnread(WatchStream stream, Integer... counts) {
+    Simulation.runUntilAsserted(
+        () ->
+            assertThat(stream.received())
+                .filteredOn(WatchHomeTimelineResponse::hasInbox)
+                .map(it -> it.getInbox().getUnread())
+                .containsExactly(counts));
   }
 
   @Test
