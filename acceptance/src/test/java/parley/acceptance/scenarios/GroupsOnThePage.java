@@ -28,8 +28,9 @@ interface GroupsOnThePage extends Operated {
           .doesNotContain("cake", "boots", "Too late");
       openTab(tutor, "settings");
       tutor.choose("[data-action=delete-group]");
+      tutor.fill("dialog [name=now]", " ");
       tutor.fill("dialog [name=name]", "class5\n");
-      tutor.awaitShown("That is not the short name");
+      tutor.awaitShown("That doesn’t match.");
       tutor.press("b\n");
       tutor.await("main .groups");
       tutor.await("#navigation [data-my-groups]:empty");

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.CommandRun;
 
-/** An administrator sets retention on a phone, and an operator on the command line. */
+/**
+ * An administrator sets retention and undoes deletions on a phone, and an operator on the command
+ * line.
+ */
 interface RetentionRules extends School {
   Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -21,6 +24,50 @@ interface RetentionRules extends School {
     signUp(office);
     setOnThePage(office);
     setForAGroup(office);
+  }
+
+  @Test
+  @Tag("system")
+  default void deletionsWaitAndCanBeUndone() throws Exception {
+    operate("PATCH", "/v1/community", "{'joiners': 'EVERYBODY'}");
+    Phone dean = phone("dean", "de");
+    Phone coach = phone("coach", "ar");
+    for (Phone each : List.of(dean, coach)) {
+      each.load("/login").reader().runAsync(Messages.ENTER, each.username(), true);
+    }
+    operate("PUT", "/v1/users/dean/standing", "{'standing': 'ADMINISTRATOR'}");
+    coach.call("POST", "/v1/groups", "{'group': 'rowing', 'displayName': 'Rudern'}");
+    deleteGroupAndUndo(dean, coach);
+    deleteAccountAndUndo(dean, coach);
+
+    parley("account", "coach", "--remove", "--wait");
+    assertThat(parley("deletions").output()).contains("account coach, deleted by (host 1): 168 h");
+    assertThat(parley("deletions", "--undo", "coach").output()).contains("undid the deletion");
+    dean.load("/community?show=log").has("[data-deed=SCHEDULE_DELETION]", 4);
+    dean.has("[data-deed=UNDO_DELETION]", 3).has("[data-deed=ERASE_NOW]").check("deletion-log");
+  }
+
+  private static void deleteGroupAndUndo(Phone dean, Phone coach) throws Exception {
+    String settings = "/groups/rowing?show=settings";
+    coach.load(settings).act("delete-group").has("[data-erased]").check("group-deletion").confirm();
+    coach.has("[data-deletion=rowing]").lacks("main [data-group=rowing]").check("pending-group");
+    coach.act("undo-deletion").has("main [data-group=rowing]").lacks("[data-deletion]");
+
+    dean.load(settings).act("delete-group").confirm().has("[data-deletion=rowing]");
+    coach.load("/groups").says("[data-deletion]", "Only administrators can undo this deletion.");
+    dean.act("erase-now").act("confirm").says("dialog .problem", "That doesn’t match.");
+    dean.fill("dialog [name=name]", "rowing").confirm().lacks("[data-deletion]");
+  }
+
+  private static void deleteAccountAndUndo(Phone dean, Phone coach) throws Exception {
+    dean.load("/community?show=members&q=coach").tap("[data-manage=coach]").act("remove-account");
+    dean.says("[data-erased]", "Posts to everyone: {number}", Map.of("number", 0));
+    dean.tap("[name=now]").act("confirm").says("dialog .problem", "That doesn’t match.");
+    dean.check("account-deletion").tap("[name=now]").confirm();
+    coach.has("main [name=password]");
+    dean.has("[data-deletion=coach]").has("[data-standing=PENDING]").check("pending-account");
+    dean.tap("[data-manage=coach]").tap("dialog [data-action=undo-deletion]");
+    dean.lacks("[data-deletion]").lacks("[data-user=coach] [data-standing]");
   }
 
   private void signUp(Phone office) throws Exception {
@@ -57,7 +104,11 @@ interface RetentionRules extends School {
   }
 
   private CommandRun.Result retention(String... options) throws Exception {
-    List<String> words = new ArrayList<>(List.of("retention"));
+    return parley("retention", options);
+  }
+
+  private CommandRun.Result parley(String command, String... options) throws Exception {
+    List<String> words = new ArrayList<>(List.of(command));
     words.addAll(
         List.of("--conf", hosts().conf().toString(), "--data", hosts().data(1).toString()));
     words.addAll(List.of(options));

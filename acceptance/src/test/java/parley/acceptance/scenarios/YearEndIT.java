@@ -220,12 +220,12 @@ class YearEndIT {
         .act("delete-group")
         .has(".batch li", FAMILIES)
         .tap("[name=endMemberships]")
-        .fill("dialog [name=name]", "2027a")
         .check("delete-class")
         .confirm();
-    assertThat(office.reader().run("return clicks")).isEqualTo(4L);
+    assertThat(office.reader().run("return clicks")).isEqualTo(3L);
 
     office
+        .has("[data-deletion='2027a']")
         .act("new-group")
         .fill("dialog [name=group]", "2027a")
         .tap("dialog button.primary")
@@ -254,8 +254,14 @@ class YearEndIT {
 
   private static void deleteAccounts(Phone office) {
     office.act("select-all").act("manage-selection").act("remove-accounts");
-    office.act("confirm").says("dialog .problem", "That is not the number of accounts.");
-    office.fill("dialog [name=count]", "30").confirm().says(".members", "Nobody found.");
+    office.confirm().says(".members", "Nobody found.").shows(".pending-deletions summary", "31");
+    choose(office, "[name=filter]", "?standing=PENDING").has("[data-standing=PENDING]");
+    office.act("select-all").act("manage-selection").act("undo-deletions").confirm();
+    office.says(".members", "Nobody found.");
+    choose(office, "[name=filter]", "?standing=FORMER").has("[data-standing=FORMER]");
+    office.act("select-all").act("manage-selection").act("remove-accounts").tap("[name=now]");
+    office.act("confirm").says("dialog .problem", "That doesn’t match.");
+    office.fill("dialog [name=name]", "30").confirm().says(".members", "Nobody found.");
     choose(office, "[name=filter]", "").has(".members article", 2);
   }
 }

@@ -5,6 +5,7 @@ import { actionButton, choice, field, form, h, openDialog, say, wrong } from '..
 import { pagedFeed } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { pendingDeletions } from '../retention/pending.js';
 import { hear, me, tell, token } from '../session.js';
 import { mayCreateGroups } from '../staff/rights.js';
 import { searchForm } from '../timelines.js';
@@ -188,7 +189,11 @@ export const redrawGroupRows = element =>
 
 /** @param {{q?: string}} parameters */
 export async function groupsView({ q = '' }) {
-  await Promise.all([refreshGroups(), communityKnown()]);
+  const loadPending = async () => {
+    await communityKnown();
+    return token() && !q && pendingDeletions(true);
+  };
+  const [pending] = await Promise.all([loadPending(), refreshGroups()]);
   const mine = q ? [] : myGroups();
   const feed = pagedFeed('/v1/groups', 'groups', {
     label: t('Groups'),
@@ -218,6 +223,7 @@ export async function groupsView({ q = '' }) {
         ),
     ),
     signInNotice(),
+    pending,
     searchForm(q, t('Find groups'), null, '/groups'),
     mine.length > 0 && h('section', {}, h('h2', {}, t('Your groups')), h('div', { class: 'list' }, mine.map(groupRow))),
     mine.length > 0 && h('h2', {}, t('Other groups')),

@@ -1,12 +1,13 @@
 /** A group's settings: each member's own choices, and what managers and administrators decide for all. */
 import { administers } from '../community.js';
-import { actionButton, ask, changesOf, choice, field, form, h, say, sure, wrong } from '../dom.js';
+import { actionButton, ask, changesOf, choice, form, h, say, sure } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { leaversOf } from '../member/bulk.js';
-import { call, inTurn, path, query, unlessGone } from '../net.js';
+import { call, inTurn, path } from '../net.js';
+import { erasedList, eraseNowFields, requireTyped, sendDeletion } from '../retention/pending.js';
 import { retentionSection } from '../retention/settings.js';
 import { me, tell } from '../session.js';
-import { descriptionFields } from './directory.js';
+import { descriptionFields, groupFacts } from './directory.js';
 import { isMember, refreshGroups, removeMember, saveChoices, titleOf } from './memberships.js';
 
 /** @typedef {import('./memberships.js').Group} Group */
@@ -85,38 +86,34 @@ async function remove(group) {
   const status = h('p', { class: 'status', role: 'status' });
   // Managers must not learn who is in which other group.
   const leavers = administers() ? await leaversOf(group.name) : null;
+  let success = '';
   const isGone = await ask(
     rich('Delete {group}?', { group: titleOf(group) }),
     [
       h(
         'p',
         {},
-        t('This deletes all of its posts for everyone. It can’t be undone, and no one can use its name again.'),
+        t('Nobody can read the group from now on. You can undo this for seven days. Then the following is erased:'),
       ),
+      erasedList([groupFacts(group), t('All its posts and files')]),
       leavers?.element ??
         h('p', {}, t('Its members stay in the community until an administrator ends their membership.')),
-      field(
-        rich('Type {name} to confirm.', { name: group.name }),
-        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none' }),
-      ),
+      ...eraseNowFields(group.name),
       status,
     ],
     t('Delete group'),
     async (/** @type {Record<string, string>} */ values) => {
-      if (values.name.trim().toLowerCase() !== group.name.toLowerCase()) {
-        throw wrong('name', t('That is not the short name of this group.'));
+      if (values.now) {
+        requireTyped(values, group.name);
+        status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
       }
-      status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
+      success = values.now ? t('The group was deleted.') : t('Deletion pending');
       await leavers?.apply(values);
-      const address = path`/v1/groups/${group.name}` + query({ user: me() });
-      for (let isDone = false; !isDone; ) {
-        const answer = await unlessGone(call('DELETE', address));
-        isDone = !answer || answer.done;
-      }
+      await sendDeletion({ name: group.name, group: true }, values);
     },
   );
   if (isGone) {
-    say(t('The group was deleted.'));
+    say(success);
     tell('redraw', '/groups');
   }
 }

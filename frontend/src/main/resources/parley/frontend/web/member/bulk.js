@@ -3,10 +3,19 @@ import { refreshCommunity } from '../community.js';
 import { ask, choice, field, h, say, wrong } from '../dom.js';
 import { fullName } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
-import { call, path, query, Refused, unlessGone } from '../net.js';
+import { call, path, query, Refused } from '../net.js';
 import { nameLabel } from '../people.js';
+import { eraseNowFields, requireTyped, sendDeletion, undoDeletion } from '../retention/pending.js';
 import { me } from '../session.js';
-import { endingEffect, endMembership, setStaff, standingTag, waysBack, withdrawChosen } from './manage.js';
+import {
+  deletionEffect,
+  endingEffect,
+  endMembership,
+  setStaff,
+  standingTag,
+  waysBack,
+  withdrawChosen,
+} from './manage.js';
 import { findMembers, isOrdinary, needsUpgrade } from './roster.js';
 
 /** @typedef {import('./roster.js').Member} Member */
@@ -59,22 +68,21 @@ function batch(users) {
  * @property {string} [look]
  */
 
+/** Returns what the reader types to erase these accounts at once. @param {Member[]} users */
+const nameOrCount = users => (users.length === 1 ? users[0].name : String(users.length));
+
 /** @type {Action} */
 const DELETION = {
   label: t('Delete accounts'),
-  fields: users => [
-    h('p', {}, t('This deletes the accounts with all their posts and messages. It can’t be undone.')),
-    field(
-      t('Type {name} to confirm.', { name: String(users.length) }),
-      h('input', { name: 'count', autocomplete: 'off' }),
-    ),
-  ],
-  prepare: ({ count }, users) => {
-    if (Number(count) !== users.length) {
-      throw wrong('count', t('That is not the number of accounts.'));
-    }
-  },
-  change: user => unlessGone(call('DELETE', path`/v1/users/${user.name}`)),
+  fields: users => [...deletionEffect(users), ...eraseNowFields(nameOrCount(users))],
+  prepare: (values, users) => values.now && requireTyped(values, nameOrCount(users)),
+  change: (user, { now }) => sendDeletion(user, { now }),
+};
+
+/** The actions for accounts whose deletion is pending. @type {Record<string, Action>} */
+export const PENDING_ACTIONS = {
+  'undo-deletions': { label: t('Undo deletion'), look: 'primary', change: undoDeletion },
+  'remove-accounts': DELETION,
 };
 
 /** @param {Group[]} groups @returns {Action} */

@@ -8,7 +8,16 @@ import { passwordLink } from '../invitation/passwords.js';
 import { ruleField, ticked } from '../moderation.js';
 import { call, path, query, unlessGone } from '../net.js';
 import { displayName, meet, nameLabel } from '../people.js';
+import {
+  erasedList,
+  eraseNow,
+  eraseNowFields,
+  requireTyped,
+  sendDeletion,
+  undoDeletion,
+} from '../retention/pending.js';
 import { me, tell } from '../session.js';
+import { formatNumber } from '../text.js';
 
 /** @typedef {import('./roster.js').Member} Member */
 /** @typedef {Record<string, string>} Values */
@@ -189,32 +198,43 @@ function clearProfile(user) {
   );
 }
 
-/** Deletes another person's account, or declines a request to join. Returns whether the account is gone. @param {Member} user */
+/** Explains the deletion of accounts, with their totals. @param {Member[]} users */
+export function deletionEffect(users) {
+  const number = formatNumber(users.reduce((sum, user) => sum + (user.postCount ?? 0), 0));
+  return [
+    h(
+      'p',
+      {},
+      t('Access ends now, and posts stay visible. You can undo this for seven days. Then the following is erased:'),
+    ),
+    erasedList([
+      t('Posts to everyone: {number}', { number }),
+      t('All other posts, private messages and files'),
+      t('Profile, follows and group memberships'),
+    ]),
+  ];
+}
+
+/** Deletes another person's account, or declines a request to join. Returns whether it did. @param {Member} user */
 export async function removeAccount(user) {
   // Another administrator may have let the person in. Declining would then delete a member.
-  const now = await unlessGone(call('GET', path`/v1/users/${user.name}`));
-  const waits = (now ?? user).standing === 'WAITING';
+  const present = (await unlessGone(call('GET', path`/v1/users/${user.name}`))) ?? user;
+  const waits = present.standing === 'WAITING';
   const name = nameLabel(user.name);
   return ask(
     waits ? rich('Decline the request of {name}?', { name }) : rich('Delete the account of {name}?', { name }),
-    [
-      h(
-        'p',
-        {},
-        waits
-          ? t('This deletes the account. The username is free again, so they can ask once more.')
-          : t(
-              'This deletes the account and all its posts. Open reports stay. It can’t be undone, and no one can use this username again.',
-            ),
-      ),
-      ruleField(),
-      !waits && (await waysBack()),
-    ],
+    waits
+      ? [h('p', {}, t('This deletes the account. The username is free again, so they can ask once more.')), ruleField()]
+      : [...deletionEffect([present]), ruleField(), await waysBack(), ...eraseNowFields(user.name)],
     waits ? t('Decline') : t('Delete account'),
     async (/** @type {Values} */ values) => {
+      if (values.now) {
+        requireTyped(values, user.name);
+      }
+      const now = waits || values.now;
       await withdrawChosen(values);
-      await unlessGone(call('DELETE', path`/v1/users/${user.name}` + query({ rule: values.rule })));
-      user.isRemoved = true;
+      await sendDeletion(user, { now, rule: values.rule });
+      Object.assign(user, now ? { isRemoved: true } : { deletionPending: true, standing: 'SUSPENDED' });
       refreshCommunity();
     },
   );
@@ -234,6 +254,28 @@ function signOutEverywhere(user) {
     },
   );
 }
+
+/** @param {Member} user */
+async function keepAccount(user) {
+  await undoDeletion(user);
+  const kept = await call('GET', path`/v1/users/${user.name}`);
+  meet([Object.assign(user, { standing: undefined, deletionPending: false }, kept)]);
+  refreshCommunity();
+  return true;
+}
+
+/** @param {Member} user */
+async function eraseAccount(user) {
+  user.isRemoved = await eraseNow(user);
+  return user.isRemoved;
+}
+
+/** @type {Map<string, Action>} */
+const WHILE_PENDING = new Map([
+  ['undo-deletion', [t('Undo deletion'), keepAccount, t('The deletion was undone.')]],
+  ['clear-profile', [t('Clear profile'), clearProfile, t('Profile cleared')]],
+  ['erase-now', [t('Erase now'), eraseAccount, t('Account deleted')]],
+]);
 
 /** Returns what an administrator can do to this person: a label, a function, and the words for its success. @param {Member} user */
 function actionsFor(user) {
@@ -271,12 +313,12 @@ function actionsFor(user) {
 }
 
 /** These stand apart, in order of severity. */
-const DESTRUCTIVE = ['demote', 'clear-profile', 'end-membership', 'suspend', 'remove-account'];
+const DESTRUCTIVE = ['demote', 'clear-profile', 'end-membership', 'suspend', 'remove-account', 'erase-now'];
 
 /** @param {string} name @param {boolean} isReported */
 async function manage(name, isReported) {
   const user = await call('GET', path`/v1/users/${name}`);
-  const actions = actionsFor(user);
+  const actions = user.deletionPending ? WHILE_PENDING : actionsFor(user);
   meet([user]);
   /** @param {string} value @param {string} [look] */
   const button = (value, look) => h('button', { value, class: look, 'data-action': value }, actions.get(value)?.[0]);
@@ -300,7 +342,7 @@ async function manage(name, isReported) {
   );
   const [, act, success] = actions.get(await closed) ?? [];
   if ((await act?.(user)) && success) {
-    say(success);
+    say(act === removeAccount && user.deletionPending ? t('Deletion pending') : success);
     return user;
   }
 }
@@ -339,7 +381,11 @@ export function manageButton(name, changed, { label, look = '', isReported } = {
 }
 
 /** Creates a tag for any standing but that of a plain member. @param {Member} user */
-export const standingTag = ({ standing = '', membershipEnded }) =>
-  membershipEnded
+export function standingTag({ standing = '', membershipEnded, deletionPending }) {
+  if (deletionPending) {
+    return h('span', { class: 'tag', 'data-standing': 'PENDING' }, t('Deletion pending'));
+  }
+  return membershipEnded
     ? h('span', { class: 'tag', 'data-standing': 'FORMER' }, t('Membership ended'))
     : standing in STANDINGS && h('span', { class: 'tag', 'data-standing': standing }, STANDINGS[standing]);
+}

@@ -11,6 +11,8 @@ import { meet } from '../people.js';
  * @property {string} id
  * @property {string} [standing]
  * @property {boolean} [membershipEnded]
+ * @property {boolean} [deletionPending]
+ * @property {number} [postCount]
  * @property {boolean} [hasPassword]
  * @property {boolean} [hasSecondFactor]
  * @property {boolean} [singleSignOn]
@@ -23,6 +25,9 @@ import { meet } from '../people.js';
 
 const SELECTION_MAX = 1_000;
 
+/** @param {Member} user */
+const hasLeft = user => user.membershipEnded || user.deletionPending;
+
 /**
  * The values of a filter's `standing`. Hosts select by the `standing` in here, and the page by `has`.
  *
@@ -31,7 +36,8 @@ const SELECTION_MAX = 1_000;
 export const KINDS = new Map();
 KINDS.set('STAFF', { label: t('Staff'), has: user => user.staff })
   .set('ADMINISTRATOR', { label: t('Administrators'), standing: 'ADMINISTRATOR', has: () => true })
-  .set('SUSPENDED', { label: t('filter|Suspended'), standing: 'SUSPENDED', has: user => !user.membershipEnded })
+  .set('SUSPENDED', { label: t('filter|Suspended'), standing: 'SUSPENDED', has: user => !hasLeft(user) })
+  .set('PENDING', { label: t('Deletion pending'), standing: 'SUSPENDED', has: user => user.deletionPending })
   .set('FORMER', { label: t('Former members'), standing: 'SUSPENDED', has: user => user.membershipEnded });
 
 /**
@@ -46,7 +52,7 @@ export const isOrdinary = user => !user.staff && !user.standing;
 export const needsUpgrade = error => error.outdated || error.reason === 'UPGRADE_PENDING';
 
 /**
- * Loads one page. It has former members only if the filter asks for them, or for a name.
+ * Loads one page. It has former members and pending deletions only if the filter asks for them, or for a name.
  *
  * @param {Filter} filter
  * @param {string} [pageToken]
@@ -60,7 +66,7 @@ export async function loadMembers({ q, standing, group, noOtherGroup }, pageToke
   const { users = [], nextPageToken } = await call('GET', address, { optional: true }).catch(error =>
     needsUpgrade(error) && !group && !noOtherGroup ? call('GET', `/v1/users${query(plain)}`) : Promise.reject(error),
   );
-  const items = users.filter(kind?.has ?? (user => q || !user.membershipEnded));
+  const items = users.filter(kind?.has ?? (user => q || !hasLeft(user)));
   meet(items);
   return { items, next: nextPageToken };
 }

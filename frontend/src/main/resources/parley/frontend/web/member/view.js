@@ -4,12 +4,13 @@ import { Feed, settle } from '../feed.js';
 import { fullName } from '../group/labels.js';
 import { titleOf } from '../group/memberships.js';
 import { list, t } from '../i18n/translate.js';
-import { query } from '../net.js';
+import { inTurn, query } from '../net.js';
 import { nameLink } from '../people.js';
+import { pendingDeletions } from '../retention/pending.js';
 import { me, tell } from '../session.js';
 import { dayOf } from '../text.js';
 import { searchForm } from '../timelines.js';
-import { bulkActions, confirmFor } from './bulk.js';
+import { bulkActions, confirmFor, PENDING_ACTIONS } from './bulk.js';
 import { manageButton, standingTag } from './manage.js';
 import { findMembers, isOrdinary, KINDS, loadGroups, loadMembers } from './roster.js';
 
@@ -44,8 +45,9 @@ class MemberList {
   #all = actionButton('select-all', t('Select all'), () => this.#toggleAll(), { class: 'link' });
   #act = actionButton('manage-selection', t('Manage'), () => this.#manage(), { class: 'primary', disabled: true });
 
-  /** @param {Filter} filter @param {Groups} groups @param {() => void} reload */
-  constructor(filter, groups, reload) {
+  /** @param {Filter} filter @param {Groups} groups @param {() => void} reload @param {() => void} onChange */
+  constructor(filter, groups, reload, onChange) {
+    this.onChange = onChange;
     this.reload = reload;
     this.filter = filter;
     this.groups = groups;
@@ -95,6 +97,7 @@ class MemberList {
       Object.assign(user, now, { groups: user.groups });
       draw();
       this.#select(user, false);
+      this.onChange();
       if (user.isRemoved) {
         settle(user, button, t('Deleted'));
       }
@@ -143,10 +146,15 @@ class MemberList {
   }
 
   async #manage() {
-    const action = await chooseAction(bulkActions([...this.groups.values()], this.groups.get(this.filter.group ?? '')));
+    const action = await chooseAction(
+      this.filter.standing === 'PENDING'
+        ? PENDING_ACTIONS
+        : bulkActions([...this.groups.values()], this.groups.get(this.filter.group ?? '')),
+    );
     if (action && (await confirmFor(action, [...this.#selected.values()]))) {
       tell('outdated');
       this.reload();
+      this.onChange();
     }
   }
 }
@@ -194,15 +202,18 @@ function filterControls({ q, standing, group, noOtherGroup }, groups, changed) {
 export function membersPart(parameters) {
   const filter = filterIn(parameters);
   const place = h('div', { class: 'members' }, h('div', { class: 'gap' }, t('Loading…')));
-  const ready = loadGroups().then(
-    groups => {
+  const pending = h('div');
+  const drawPending = inTurn(async () => pending.replaceChildren(await pendingDeletions()));
+  const ready = Promise.all([loadGroups(), drawPending()]).then(
+    ([groups]) => {
       const results = h('div', { tabindex: '-1' });
       /** @param {Filter} wanted */
       function draw(wanted) {
-        const members = new MemberList(wanted, groups, () => {
+        const reload = () => {
           draw(wanted);
           results.focus();
-        });
+        };
+        const members = new MemberList(wanted, groups, reload, drawPending);
         results.replaceChildren(members.element);
         return members.feed.ready;
       }
@@ -212,5 +223,5 @@ export function membersPart(parameters) {
     error => place.replaceChildren(error.message),
   );
   const show = h('input', { type: 'hidden', name: 'show', value: 'members' });
-  return { ready, content: [searchForm(filter.q, t('Find members'), show, '/community'), place] };
+  return { ready, content: [pending, searchForm(filter.q, t('Find members'), show, '/community'), place] };
 }

@@ -68,6 +68,10 @@ const SENTENCES = {
   UPDATE_PROFILE: ({ by, user }) => rich('{by} changed the profile of {user}', { by, user }),
   UPDATE_GROUP: ({ by }) => rich('{by} changed the settings of a group', { by }),
   DELETE_GROUP: ({ by }) => rich('{by} deleted a group', { by }),
+  SCHEDULE_DELETION: ({ by, user }, { group }) =>
+    rich('{by} scheduled the deletion of {name}', { by, name: group || user }),
+  UNDO_DELETION: ({ by, user }, { group }) => rich('{by} undid the deletion of {name}', { by, name: group || user }),
+  ERASE_NOW: ({ by, user }, { group }) => rich('{by} erased {name} without waiting', { by, name: group || user }),
   REMOVE_GROUP_MEMBER: ({ by, user }) => rich('{by} removed {user} from a group', { by, user }),
   MAKE_GROUP_MEMBER: ({ by, user }) => rich('{by} made {user} a member of a group', { by, user }),
   MAKE_MANAGER: ({ by, user }) => rich('{by} made {user} a manager of a group', { by, user }),
@@ -143,18 +147,18 @@ function details(entry) {
     .map(text => h('small', {}, text, ' '));
 }
 
+/** @param {string} by */
+function operatorLabel(by) {
+  if (by === '(host, pending deletion)') {
+    return t('Automatic deletion');
+  }
+  return isMailReset(by) ? t('Password reset by email') : rich('An operator {host}', { host: hostLabel(by) });
+}
+
 /** @param {AuditEntry} entry */
 export function auditRow(entry) {
   const { action = '', user, invitation, text, rule, time } = entry;
-  const by = isOperator(entry.by)
-    ? h(
-        'span',
-        {},
-        isMailReset(entry.by)
-          ? t('Password reset by email')
-          : rich('An operator {host}', { host: hostLabel(entry.by) }),
-      )
-    : userLink(entry.by);
+  const by = isOperator(entry.by) ? h('span', {}, operatorLabel(entry.by)) : userLink(entry.by);
   const values = { by, user: user ? userLink(user) : '', count: invitation?.links ?? 0 };
   const sentence = SENTENCES[action]?.(values, entry) ?? [by, ' ', h('bdi', { lang: 'en' }, text)];
   return h(

@@ -55,6 +55,8 @@ function suspensionNotice({ community = {}, suspension }, redraw) {
       'p',
       { class: 'caution' },
       t('The rules of the community and of all groups delete again at once.'),
+      ' ',
+      t('Pending deletions whose time is over are erased. Check them under Members first.'),
     );
     const content = [...(community.days ? await totals(community.days) : []), effect];
     await ask(t('Resume deleting?'), content, t('Resume deleting'), () => change('POST', '/v1/retention/resume', {}));
