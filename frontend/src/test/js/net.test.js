@@ -173,3 +173,15 @@ test('a host that lacks only the newest option of a stream still gets the others
     await request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400);
   }
 });
+
+test('a deletion is not retried after its dialog has closed', async () => {
+  const { browser, tab } = await open();
+  const { sendDeletion } = await tab.load('retention/pending.js');
+  let isOpen = true;
+  const deletion = sendDeletion({ name: 'bob' }, { now: true }, () => isOpen);
+  const ended = assert.rejects(deletion, /no longer wanted/);
+  await browser.take().fail();
+  isOpen = false;
+  await browser.advance(FIRST_PAUSE_MS);
+  await ended;
+});

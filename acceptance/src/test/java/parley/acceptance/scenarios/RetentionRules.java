@@ -54,7 +54,9 @@ interface RetentionRules extends School {
     coach.act("undo-deletion").has("main [data-group=rowing]").lacks("[data-deletion]");
 
     dean.load(settings).act("delete-group").confirm().has("[data-deletion=rowing]");
-    coach.load("/groups").says("[data-deletion]", "Only administrators can undo this deletion.");
+    coach
+        .lacks("main [data-group=rowing]")
+        .says("[data-deletion]", "Only administrators can undo this deletion.");
     dean.act("erase-now").act("confirm").says("dialog .problem", "That doesn’t match.");
     dean.fill("dialog [name=name]", "rowing").confirm().lacks("[data-deletion]");
   }
@@ -63,7 +65,10 @@ interface RetentionRules extends School {
     dean.load("/community?show=members&q=coach").tap("[data-manage=coach]").act("remove-account");
     dean.says("[data-erased]", "Posts to everyone: {number}", Map.of("number", 0));
     dean.tap("[name=now]").act("confirm").says("dialog .problem", "That doesn’t match.");
-    dean.check("account-deletion").tap("[name=now]").confirm();
+    dean.has("[data-undoable][hidden] + [data-erased]")
+        .check("account-deletion")
+        .tap("[name=now]")
+        .confirm();
     coach.has("main [name=password]");
     dean.has("[data-deletion=coach]").has("[data-standing=PENDING]").check("pending-account");
     dean.tap("[data-manage=coach]").tap("dialog [data-action=undo-deletion]");

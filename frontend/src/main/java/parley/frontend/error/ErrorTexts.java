@@ -168,6 +168,7 @@ public final class ErrorTexts {
               "The text names the group {group}, but people outside it could read it. Leave out the"
                   + " @, or post it in the group if you are a member.",
               value.apply("group"));
+      case DELETION_UNDONE -> Text.of("The deletion was undone.");
       case POLL_HAS_VOTES ->
           Text.of(
               "People have already voted, so the wording must stay. Add text before or after it, or"

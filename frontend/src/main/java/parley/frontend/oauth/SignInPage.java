@@ -22,7 +22,10 @@ public record SignInPage(Community community, Language language) {
       <p class="muted">%s</p></div>
       """;
 
-  /** No field has the focus, because a phone would scroll past the app's name and rights. */
+  /**
+   * Only an error gives a field the focus, because a phone then scrolls past the app's name and
+   * rights.
+   */
   private static final String FORM =
       """
       <form method="post" action="/oauth/authorize" class="narrow">
@@ -30,7 +33,7 @@ public record SignInPage(Community community, Language language) {
         <label class="field"><span>%s</span>
           <input name="username" value="%s" autocomplete="username" autocapitalize="none" required></label>
         <label class="field"><span>%s</span>
-          <input name="password" type="password" autocomplete="current-password" required></label>
+          <input name="password" type="password" autocomplete="current-password" required%s></label>
         <p class="problem" role="alert">%s</p>
         <button class="primary">%s</button>
       </form>
@@ -118,6 +121,7 @@ public record SignInPage(Community community, Language language) {
                 html(Text.of("Username")),
                 escape(username),
                 html(Text.of("Password")),
+                problem.isEmpty() ? "" : " autofocus",
                 escape(problem),
                 html(Text.of("Sign in"))),
         hidden + hiddenChoice(app),
@@ -150,7 +154,7 @@ public record SignInPage(Community community, Language language) {
     return CODE_FIELD.formatted(
         hidden(step.fields()),
         html(hasApp ? Text.of("One-time code") : Text.of("Recovery code")),
-        hasApp ? " autofocus" : "",
+        hasApp || !problem.isEmpty() ? " autofocus" : "",
         html(
             hasApp
                 ? Text.of("Enter the six digits from your authenticator app, or a recovery code.")

@@ -112,13 +112,13 @@ export async function sure(question, explanation, action) {
 
 /**
  * Asks before an action, and runs it. The dialog has a {@link form} with these fields, so it stays open after an error.
- * Returns whether the action has succeeded.
+ * The action gets their values, and a function that tells whether the dialog is still open. Returns whether it has succeeded.
  */
 export async function ask(question, fields, button, action, look = 'danger') {
   const heading = h('h2', {}, question);
   let outcome = false;
   const element = form([heading, ...fields], button, async values => {
-    const running = action(values);
+    const running = action(values, () => dialog.open);
     outcome = running.then(
       () => true,
       () => false,

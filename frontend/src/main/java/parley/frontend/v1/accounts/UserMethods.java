@@ -76,6 +76,9 @@ public record UserMethods(Pages pages) {
     if (request.getWait()) {
       DeletionMethods.schedule(call, user, request.getRule());
     } else {
+      if (request.getIfPending()) {
+        DeletionMethods.endWait(call, user);
+      }
       submit(call, user, new Command.RemoveUser(user.name()), request.getRule());
     }
     return DeleteUserResponse.getDefaultInstance();

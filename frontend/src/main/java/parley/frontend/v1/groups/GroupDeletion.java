@@ -55,6 +55,8 @@ public record GroupDeletion() {
       DeletionMethods.schedule(call, group.ref());
     } else if (isPending && DeletionMethods.endWait(call, group.ref())) {
       isDone = Erasure.ofGroup(call, group.ref());
+    } else if (request.getIfPending()) {
+      throw DeletionMethods.undone(GroupAccess.find(call, request.getGroup()).ref().name());
     } else {
       isDone = deleteSome(call, request);
     }

@@ -104,6 +104,28 @@ public record DeletionMethods(Pages pages) {
     return Erasure.isFinal(result);
   }
 
+  /** Does the same for an account, and fails if none is pending. */
+  public static void endWait(Call call, NamedUser user) {
+    call.requireFormat(EntryCodec.PENDING_DELETION_FORMAT);
+    if (!call.caller().administers()) {
+      throw CallError.notAdministrator(call.caller());
+    }
+    CommandResult result =
+        call.submit(Write.of(new SetDeletion(user.name(), Step.ERASE)).moderating(GroupRef.NONE));
+    result.asAdministrator().failWith(CallError.noUser(user), Outcome.INVALID_USER).check();
+    if (!Erasure.isFinal(result)) {
+      throw undone(user.name());
+    }
+  }
+
+  /** Returns the error for an erasure that relies on a deletion which is not pending. */
+  public static ApiError undone(String name) {
+    return new ApiError(
+        ErrorReason.DELETION_UNDONE,
+        "no deletion of '{name}' is pending, so nothing was erased: somebody may have undone it",
+        name);
+  }
+
   private UndoDeletionResponse undo(Call call, UndoDeletionRequest request) {
     NamedUser user = call.user("name", request.getName());
     call.sync();

@@ -229,6 +229,15 @@ export async function groupsView({ q = '' }) {
     mine.length > 0 && h('h2', {}, t('Other groups')),
     feed.element,
   );
-  const end = redrawGroupRows(element);
+  const endRows = redrawGroupRows(element);
+  const endOwn = hear({
+    // The group may have been deleted, so its row can't just offer to join.
+    membership: (/** @type {CustomEvent<string>} */ { detail: name }) =>
+      mine.some(group => group.name === name && isMember(group)) && !isMember(groupNamed(name)) && tell('redraw'),
+  });
+  const end = () => {
+    endRows();
+    endOwn();
+  };
   return { title: t('Groups'), element, feed, end };
 }

@@ -92,7 +92,7 @@ async function remove(group) {
     [
       h(
         'p',
-        {},
+        { 'data-undoable': true },
         t('Nobody can read the group from now on. You can undo this for seven days. Then the following is erased:'),
       ),
       erasedList([groupFacts(group), t('All its posts and files')]),
@@ -102,14 +102,14 @@ async function remove(group) {
       status,
     ],
     t('Delete group'),
-    async (/** @type {Record<string, string>} */ values) => {
+    async (/** @type {Record<string, string>} */ values, /** @type {() => boolean} */ isOpen) => {
       if (values.now) {
         requireTyped(values, group.name);
         status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
       }
       success = values.now ? t('The group was deleted.') : t('Deletion pending');
       await leavers?.apply(values);
-      await sendDeletion({ name: group.name, group: true }, values);
+      await sendDeletion({ name: group.name, group: true }, values, isOpen);
     },
   );
   if (isGone) {

@@ -258,6 +258,8 @@ export function explain(reason, metadata) {
       return t('The server has no room for this. Tell an administrator.');
     case 'GROUP_LIMIT_REACHED':
       return t('The group is full, or the account is in too many groups.');
+    case 'DELETION_UNDONE':
+      return t('The deletion was undone.');
     case 'POLL_HAS_VOTES':
       return t(
         'People have already voted, so the wording must stay. Add text before or after it, or start a new poll.',

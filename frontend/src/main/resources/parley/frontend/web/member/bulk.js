@@ -64,7 +64,7 @@ function batch(users) {
  * @property {string} label
  * @property {(users: Member[]) => Promise<unknown[]> | unknown[]} [fields]
  * @property {(values: Values, users: Member[]) => unknown} [prepare] runs before the first change
- * @property {(user: Member, values: Values) => Promise<unknown>} change
+ * @property {(user: Member, values: Values, isOpen: () => boolean) => Promise<unknown>} change
  * @property {string} [look]
  */
 
@@ -76,7 +76,7 @@ const DELETION = {
   label: t('Delete accounts'),
   fields: users => [...deletionEffect(users), ...eraseNowFields(nameOrCount(users))],
   prepare: (values, users) => values.now && requireTyped(values, nameOrCount(users)),
-  change: (user, { now }) => sendDeletion(user, { now }),
+  change: (user, { now }, isOpen) => sendDeletion(user, { now, ifPending: user.deletionPending || undefined }, isOpen),
 };
 
 /** The actions for accounts whose deletion is pending. @type {Record<string, Action>} */
@@ -138,10 +138,10 @@ export async function confirmFor({ label, fields, prepare, change, look }, users
     people.element,
     ...((await fields?.(users)) ?? []),
   ];
-  const act = async (/** @type {Values} */ values) => {
+  const act = async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
     await prepare?.(values, users);
     hasBegun = true;
-    await people.apply(user => change(user, values));
+    await people.apply(user => change(user, values, isOpen));
   };
   if (await ask(label, content, label, act, look)) {
     say(t('Accounts changed: {count}', { count: users.length }));

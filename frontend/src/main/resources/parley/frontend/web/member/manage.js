@@ -204,7 +204,7 @@ export function deletionEffect(users) {
   return [
     h(
       'p',
-      {},
+      { 'data-undoable': true },
       t('Access ends now, and posts stay visible. You can undo this for seven days. Then the following is erased:'),
     ),
     erasedList([
@@ -227,13 +227,13 @@ export async function removeAccount(user) {
       ? [h('p', {}, t('This deletes the account. The username is free again, so they can ask once more.')), ruleField()]
       : [...deletionEffect([present]), ruleField(), await waysBack(), ...eraseNowFields(user.name)],
     waits ? t('Decline') : t('Delete account'),
-    async (/** @type {Values} */ values) => {
+    async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
       if (values.now) {
         requireTyped(values, user.name);
       }
       const now = waits || values.now;
       await withdrawChosen(values);
-      await sendDeletion(user, { now, rule: values.rule });
+      await sendDeletion(user, { now, rule: values.rule }, isOpen);
       Object.assign(user, now ? { isRemoved: true } : { deletionPending: true, standing: 'SUSPENDED' });
       refreshCommunity();
     },

@@ -49,6 +49,7 @@ export function eraseNowFields(name) {
   const typed = Object.assign(confirmation(name), { hidden: true });
   const onchange = () => {
     typed.hidden = !box.firstChild.checked;
+    box.closest('form').querySelector('[data-undoable]').hidden = !typed.hidden;
   };
   const box = choice({ type: 'checkbox', name: 'now', onchange }, t('Erase now'));
   return [box, typed];
@@ -62,14 +63,20 @@ export const erasedList = items =>
     items.map(item => h('li', {}, item)),
   );
 
-/** Deletes an account or a group. @param {Deletion} target @param {{now?: unknown, rule?: string}} options */
-export async function sendDeletion({ name, group }, { now, rule }) {
+/**
+ * Deletes an account or a group.
+ *
+ * @param {Deletion} target
+ * @param {{now?: unknown, rule?: string, ifPending?: boolean}} options
+ * @param {() => boolean} isWanted false ends the retries, unless erasing has begun
+ */
+export async function sendDeletion({ name, group }, { now, rule, ifPending }, isWanted) {
   const wait = now ? undefined : true;
   const address = group
-    ? path`/v1/groups/${name}` + query({ user: me(), wait })
-    : path`/v1/users/${name}` + query({ rule, wait });
-  for (let isDone = false; !isDone; ) {
-    const answer = await unlessGone(call('DELETE', address));
+    ? path`/v1/groups/${name}` + query({ user: me(), wait, ifPending })
+    : path`/v1/users/${name}` + query({ rule, wait, ifPending });
+  for (let isDone = false, hasBegun = false; !isDone; hasBegun = true) {
+    const answer = await unlessGone(call('DELETE', address, hasBegun ? {} : { isWanted }));
     isDone = !group || !answer || answer.done;
   }
 }
@@ -83,9 +90,9 @@ export const eraseNow = target =>
     rich('Erase {name} now?', { name: target.displayName || target.name }),
     [confirmation(target.name)],
     t('Erase now'),
-    async (/** @type {Values} */ values) => {
+    async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
       requireTyped(values, target.name);
-      await sendDeletion(target, { now: true });
+      await sendDeletion(target, { now: true, ifPending: true }, isOpen);
     },
   );
 

@@ -3,6 +3,7 @@ package parley.frontend.v1.factors;
 import static java.net.URLEncoder.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.FakeStore.PASSWORD;
 import static parley.frontend.v1.factors.FactorsFixture.WITH_PASSWORD;
 import static parley.frontend.v1.factors.FactorsFixture.assertFails;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -65,7 +67,7 @@ class WaysToATokenTest {
   @ArchTag("exhaustive")
   static void theListIsComplete(JavaClasses classes) {
     assertThat(callers(classes, to("AddToken", "<init>").or(to("AccessToken", "draw"))))
-        .containsExactly("SignInMethods.giveToken");
+        .containsExactlyInAnyOrder("SignInMethods.giveToken", "ScriptTokenMethod.create");
     assertThat(callers(classes, to("SignInMethods", "giveToken")))
         .containsExactlyInAnyOrder("SignInMethods.signIn", "LinkedAccountMethods.issueToken");
     assertThat(callers(classes, to("Passwords", "verify")))
@@ -133,6 +135,18 @@ class WaysToATokenTest {
         () -> cluster.operator(2).call(ParleyGrpc.getSignInMethod(), WITH_PASSWORD));
     assertFails(
         SECOND_FACTOR_REQUIRED, () -> ann.call(ParleyGrpc.getSignInMethod(), WITH_PASSWORD));
+  }
+
+  @Test
+  void tokenForAScript() {
+    for (ParleyClient caller : List.of(thief, cluster.operator(2))) {
+      assertThatThrownBy(
+              () ->
+                  caller.call(
+                      ParleyGrpc.getCreateScriptTokenMethod(),
+                      "user: 'ann' label: 'x' access: READ"))
+          .hasMessageContaining("sign in as 'ann'");
+    }
   }
 
   @Test

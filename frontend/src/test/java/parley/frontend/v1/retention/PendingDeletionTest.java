@@ -28,6 +28,7 @@ import com.google.common.collect.Lists;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -438,6 +439,27 @@ class PendingDeletionTest {
         assertRefused(Code.FAILED_PRECONDITION, "can't wait", () -> delete(operator, name, true));
         delete(operator, name, false);
       }
+    }
+  }
+
+  @Test
+  void anErasureThatReliesOnAPendingDeletionLosesToAnUndo() {
+    Map<String, Runnable> erasures =
+        Map.of(
+            "bob", () -> admin.call(getDeleteUserMethod(), "name: 'bob' if_pending: true"),
+            "class5b",
+                () -> admin.call(getDeleteGroupMethod(), "group: 'class5b' if_pending: true"));
+    for (String name : List.of("bob", "class5b")) {
+      delete(admin, name, true);
+      undo(admin, name);
+      long index = store.index();
+      assertRefused(Code.FAILED_PRECONDITION, "nothing was erased", erasures.get(name));
+      assertThat(store.index()).isEqualTo(index);
+
+      delete(admin, name, true);
+      erasures.get(name).run();
+      assertThat(pending(admin)).isEmpty();
+      assertRefused(Code.NOT_FOUND, name, erasures.get(name));
     }
   }
 }
