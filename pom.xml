@@ -584,7 +584,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.12.0</version>
+          <version>3.1.0</version>
           <configuration>
             <java>
               <includes>
