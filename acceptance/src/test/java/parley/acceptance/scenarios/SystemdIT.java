@@ -70,7 +70,9 @@ class SystemdIT {
     assertThat(machine.run("parley timeline ben --posts")).contains("video", ".mp4");
 
     CommandRun upload = machine.start("echo lost | parley post ben --video long.mp4");
-    String find = "grep -lsaP '^/bin/ffmpeg\\x00.*libx264' /proc/[0-9]*/cmdline | cut -d/ -f3";
+    // The converter's trial, in parley-clip-0, may run at any time.
+    String find =
+        "grep -lsaP '^/bin/ffmpeg\\x00.*clip-[1-9].*libx264' /proc/[0-9]*/cmdline | cut -d/ -f3";
     PATIENCE.await("ffmpeg runs", () -> !machine.run(find).isEmpty() || !upload.isRunning());
     String pid = machine.run(find);
     machine.run("kill -STOP " + pid);
