@@ -91,11 +91,15 @@ public final class CommandLane {
 
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
   public void add(Command command) {
+    add(command, true);
+  }
+
+  private void add(Command command, boolean isNew) {
     if (sender.isRefused(command)) {
       listener.onOutcome(command, NOT_PROVEN, 0);
       return;
     }
-    producer.onTaken(command);
+    producer.onTaken(isNew && command instanceof Command.Post);
     if (!isPaused && held.isEmpty() && !PostReferences.areIn(command)) {
       makeReady(command);
       return;
@@ -116,7 +120,7 @@ public final class CommandLane {
     List<Command> waited = held.stream().map(change).toList();
     withdraw();
     isPaused = false;
-    waited.forEach(this::add);
+    waited.forEach(command -> add(command, false));
   }
 
   /**

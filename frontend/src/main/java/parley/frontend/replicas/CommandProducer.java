@@ -182,8 +182,8 @@ public final class CommandProducer {
     return new Submission(nextSequence, entries.toByteString(), commands, senders);
   }
 
-  void onTaken(Command command) {
-    postsTaken += command instanceof Command.Post ? 1 : 0;
+  void onTaken(boolean isNewPost) {
+    postsTaken += isNewPost ? 1 : 0;
     waiting++;
   }
 
