@@ -87,7 +87,7 @@ class Tab {
     const setTimeout = whileOpen(clock.setTimeout);
     const observed = this.#observed;
     this.window = vm.createContext({
-      ...{ AbortController, Event, EventTarget, TextDecoderStream, URL, URLSearchParams },
+      ...{ AbortController, Event, EventTarget, TextDecoderStream, TextEncoder, URL, URLSearchParams },
       document: parseHTML('<html><body><p id="said"></p></body></html>').document,
       location: new URL(HOSTS[0]),
       navigator: { onLine: true, language: 'en' },

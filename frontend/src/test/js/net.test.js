@@ -165,9 +165,10 @@ test('after two timeouts a stream waits longer to open, until it has had an even
 
 test('a host that lacks only the newest option of a stream still gets the others', async () => {
   const { browser, net } = await open();
-  net.watch('/events', {}, { optional: { withFilters: true, fewerNotices: true } });
+  net.watch('/events', {}, { optional: { withFilters: true, fewerNotices: true, withSheets: true } });
   await settle();
-  for (const search of ['?withFilters=true&fewerNotices=true', '?withFilters=true', '']) {
+  const released = '?withFilters=true&fewerNotices=true';
+  for (const search of [`${released}&withSheets=true`, released, '?withFilters=true', '']) {
     const request = browser.take();
     assert.equal(request.url.href, `${HOSTS[0]}/events${search}`);
     await request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400);

@@ -1,5 +1,6 @@
 package parley.common;
 
+import com.google.common.primitives.Ints;
 import com.google.protobuf.Message;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.ExpiredRequest;
@@ -46,7 +47,7 @@ public enum QueryLane {
           : ORDINARY;
     } else if (request instanceof LookupRequest lookup) {
       return lookup.getWithCommands()
-          ? ofPage(Math.max(lookup.getLimit(), lookup.getThreadEnd()))
+          ? ofPage(Ints.max(lookup.getLimit(), lookup.getThreadEnd(), lookup.getSheet().getLimit()))
           : ORDINARY;
     } else if (request instanceof UsersRequest users) {
       return ofUsers(users);

@@ -121,6 +121,10 @@ public sealed interface Command {
 
     R of(EndPoll end);
 
+    R of(Answer answer);
+
+    R of(SheetStep step);
+
     R of(SetStaff set);
 
     R of(SetRetention set);
@@ -967,6 +971,83 @@ public sealed interface Command {
     /** Returns the key that this batch has among the author's reactions. */
     public PostKey key() {
       return new PostKey(Hash64.mix(Hash64.mix(index) ^ afterIndex), 1);
+    }
+  }
+
+  /** Sets a user's answer on a sign-up sheet. {@code log.proto} describes the fields. */
+  record Answer(
+      String name,
+      String author,
+      long index,
+      List<Integer> choices,
+      List<Integer> places,
+      long endsMs,
+      int revision,
+      long replaces,
+      long readIndex,
+      long timeMs)
+      implements Command {
+    /** The most answers on one sheet. Outcomes depend on it. */
+    public static final int PER_SHEET_MAX = 10_000;
+
+    /** The most answers of one user on sheets that are not released. Outcomes depend on it. */
+    public static final int PER_USER_MAX = 1_000;
+
+    public Answer {
+      choices = List.copyOf(choices);
+      places = List.copyOf(places);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** One step of the hosts' work on a sign-up sheet. {@code log.proto} describes the fields. */
+  record SheetStep(
+      String author,
+      long index,
+      Kind kind,
+      long replaces,
+      long round,
+      long next,
+      List<String> told,
+      List<Integer> totals,
+      int voters,
+      long timeMs)
+      implements Command {
+    /** The most users that one command notifies. */
+    public static final int TOLD_MAX = MarkedField.named("SheetStep", "told").maxCount();
+
+    /** The names and the order are those of {@code log.proto}. */
+    public enum Kind {
+      REMIND,
+      CHANGED,
+      DELETED,
+      CLOSE,
+      RELEASE
+    }
+
+    public SheetStep {
+      told = List.copyOf(told);
+      totals = List.copyOf(totals);
+    }
+
+    /** Creates a step that notifies nobody. */
+    public SheetStep(String author, long index, Kind kind, long replaces, long round) {
+      this(author, index, kind, replaces, round, 0, List.of(), List.of(), 0, 0);
+    }
+
+    /** Returns the same step with a batch of users, after which its round continues. */
+    public SheetStep telling(List<String> users, long continueAt) {
+      return new SheetStep(
+          author, index, kind, replaces, round, continueAt, users, totals, voters, timeMs);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
     }
   }
 

@@ -12,7 +12,6 @@ import parley.proto.store.Follow;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
 import parley.proto.store.Put;
-import parley.proto.store.SetDeletion;
 import parley.proto.store.SetMembership;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
@@ -107,7 +106,6 @@ final class CommandCodec {
               message.getSetStanding().getMembershipEnded());
       case SET_MEMBERSHIP -> membership(message.getSetMembership());
       case CLOSE_REPORT -> closeReport(message.getCloseReport());
-      case SET_DELETION -> deletion(message.getSetDeletion());
       case EDIT_POST -> edit(message.getEditPost());
       case MESSAGE -> talkMessage(message.getMessage());
       case PUT -> put(message.getPut());
@@ -177,17 +175,6 @@ final class CommandCodec {
         Command.CloseReport.Result.valueOf(close.getResult().name()));
   }
 
-  private static Command deletion(SetDeletion set) {
-    if (set.getStep() == SetDeletion.Step.UNRECOGNIZED) {
-      throw new MalformedEntries("no step of a deletion has number " + set.getStepValue());
-    }
-    return new Command.SetDeletion(
-        set.getName(),
-        Command.SetDeletion.Step.valueOf(set.getStep().name()),
-        set.getTick(),
-        set.getByAdministrator());
-  }
-
   private static Command muteOrBlock(Mute message) {
     return message.getBlock()
         ? new Command.Block(message.getName(), message.getMuted(), message.getOff())
@@ -245,7 +232,6 @@ final class CommandCodec {
       case SET_STANDING -> of((Command.SetStanding) command);
       case SET_MEMBERSHIP -> of((Command.SetMembership) command);
       case CLOSE_REPORT -> of((Command.CloseReport) command);
-      case SET_DELETION -> of((Command.SetDeletion) command);
       case EDIT_POST -> of((Command.EditPost) command);
       case MESSAGE -> of((Command.TalkMessage) command);
       default -> CommandType.of(command).encode(command, message);
@@ -380,15 +366,6 @@ final class CommandCodec {
             .setReporter(close.reporter())
             .setAbout(close.about())
             .setResult(CloseReport.Result.valueOf(close.result().name())));
-  }
-
-  private Entry.Builder of(Command.SetDeletion set) {
-    return message.setSetDeletion(
-        SetDeletion.newBuilder()
-            .setName(set.name())
-            .setStep(SetDeletion.Step.valueOf(set.step().name()))
-            .setTick(set.tick())
-            .setByAdministrator(set.byAdministrator()));
   }
 
   private Entry.Builder of(Command.EditPost edit) {

@@ -1,11 +1,13 @@
 package parley.log;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -108,14 +110,34 @@ final class CommandType {
   Command decode(parley.proto.store.Entry entry) {
     requireSameNames();
     Message message = (Message) entry.getField(field);
-    return create(name -> message.getField(fields.get(name).descriptor()));
+    return create(name -> toComponent(name, message.getField(fields.get(name).descriptor())));
+  }
+
+  private Object toComponent(String name, Object value) {
+    if (!(value instanceof EnumValueDescriptor constant)) {
+      return value;
+    }
+    return Arrays.stream(accessors.get(name).getReturnType().getEnumConstants())
+        .filter(it -> it.toString().equals(constant.getName()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new MalformedEntries(
+                    "no %s of %s has number %d"
+                        .formatted(name, commandCase, constant.getNumber())));
+  }
+
+  private static void set(Message.Builder message, FieldDescriptor field, Object value) {
+    message.setField(
+        field,
+        value instanceof Enum<?> it ? field.getEnumType().findValueByName(it.name()) : value);
   }
 
   /** Copies the components of a record into an entry. */
   parley.proto.store.Entry.Builder encode(Command command, parley.proto.store.Entry.Builder entry) {
     requireSameNames();
     Message.Builder message = entry.newBuilderForField(field);
-    fields.forEach((name, marked) -> message.setField(marked.descriptor(), get(command, name)));
+    fields.forEach((name, marked) -> set(message, marked.descriptor(), get(command, name)));
     return entry.setField(field, message.build());
   }
 

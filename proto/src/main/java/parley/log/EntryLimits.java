@@ -70,6 +70,8 @@ final class EntryLimits {
       report.copied().forEach(post -> check(post.more()));
     } else if (command instanceof Command.InTalk inTalk) {
       check(inTalk);
+    } else if (command instanceof Command.Answer answer) {
+      check(answer);
     } else if (command instanceof Command.Vote vote
         && !Poll.areChoices(vote.choices(), Poll.OPTIONS_MAX)) {
       throw new MalformedEntries(
@@ -142,8 +144,24 @@ final class EntryLimits {
     }
   }
 
+  private static void check(Command.Answer answer) {
+    List<Integer> choices = answer.choices();
+    if (answer.places().size() != choices.size()
+        || !(choices.isEmpty() || Poll.areChoices(choices, Poll.SHEET_OPTIONS_MAX))) {
+      throw new MalformedEntries("an answer needs distinct choices, each with its places");
+    }
+  }
+
   private static void check(Poll poll) {
-    checkSize("a poll", poll.options().size(), "options", Poll.OPTIONS_MAX);
+    int options = poll.options().size();
+    checkSize(
+        "a poll",
+        options,
+        "options",
+        poll.sheet().isPresent() ? Poll.SHEET_OPTIONS_MAX : Poll.OPTIONS_MAX);
+    if (poll.sheet().filter(sheet -> sheet.getPlacesCount() != options).isPresent()) {
+      throw new MalformedEntries("a sheet needs a number of places for each option");
+    }
     for (String option : poll.options()) {
       checkSize("a poll's option", codePoints(option), Poll.OPTION_CHARS_MAX);
     }

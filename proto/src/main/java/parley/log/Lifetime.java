@@ -62,6 +62,8 @@ public enum Lifetime {
           MARK_PUSHED,
           SET_PUSH_KEY,
           END_POLL,
+          ANSWER,
+          SHEET_STEP,
           EDIT_POST,
           SET_JOIN_REASON,
           USE_LINK,

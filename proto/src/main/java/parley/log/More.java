@@ -224,6 +224,9 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (message.getPoll().hasSheet()) {
+      return EntryCodec.SHEET_FORMAT;
+    }
     if (message.getReplyPolicy() != Policy.EVERYBODY
         || message.getQuotePolicy() != Policy.EVERYBODY) {
       return EntryCodec.POLICY_FORMAT;

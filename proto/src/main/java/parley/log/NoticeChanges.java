@@ -54,6 +54,8 @@ public final class NoticeChanges {
           MARK_PUSHED,
           SET_PUSH_KEY,
           END_POLL,
+          ANSWER,
+          SHEET_STEP,
           SET_JOIN_REASON,
           USE_LINK,
           CREATE_GROUP,

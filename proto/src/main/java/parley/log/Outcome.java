@@ -76,7 +76,9 @@ public enum Outcome {
   /** Follow, RequestFollow: the followee needs a request by a user with a password. */
   ACCOUNT_LOCKED,
   /** AddToken, SetPassword: the command would bypass the user's second factor. */
-  NEEDS_SECOND_FACTOR;
+  NEEDS_SECOND_FACTOR,
+  /** Answer: a chosen option has no free place. */
+  OPTION_FULL;
 
   private static final Outcome[] ALL = values();
 

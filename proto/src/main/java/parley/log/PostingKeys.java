@@ -55,6 +55,11 @@ public final class PostingKeys {
       case EDIT_POST -> ofEdit((Command.EditPost) command, group, ids);
       case REACT -> ofReaction((React) command, group, ids);
       case VOTE -> ofVote((Command.Vote) command, ids);
+      case ANSWER -> ofAnswer((Command.Answer) command, ids);
+      case SHEET_STEP ->
+          command instanceof Command.SheetStep step && step.kind() == Command.SheetStep.Kind.CLOSE
+              ? new long[] {PostingKind.SHEET_TOTALS.key(step.index())}
+              : noticesOf(command, group, ids).distinct().toArray();
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
       case ADD_PICTURE -> ofUpload((Command.AddPicture) command, ids);
       case SET_RETENTION_CLOCK ->
@@ -206,6 +211,9 @@ public final class PostingKeys {
     if (command instanceof Command.EndPoll end) {
       return end.told();
     }
+    if (command instanceof Command.SheetStep step) {
+      return step.told();
+    }
     if (ScheduledPosts.isFailure(command)) {
       return command.users();
     }
@@ -296,6 +304,9 @@ public final class PostingKeys {
     if (more.poll().isPresent()) {
       keys.add(PostingKind.POLLS.key(PostingKind.EVERYBODY));
     }
+    if (more.message().getPoll().hasSheet()) {
+      keys.add(PostingKind.POLLS.key(PostingKind.SHEETS));
+    }
     if (post.parent() != 0) {
       keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));
     }
@@ -361,5 +372,14 @@ public final class PostingKeys {
         .add(PostingKind.MY_VOTES.mine(ids.applyAsInt(vote.name()), vote.index()));
     vote.choices().forEach(choice -> keys.add(PostingKind.optionVotes(vote.index(), choice)));
     return keys.build().toArray();
+  }
+
+  private static long[] ofAnswer(Command.Answer answer, ToIntFunction<String> ids) {
+    return answer.choices().isEmpty()
+        ? NONE
+        : new long[] {
+          PostingKind.VOTES.key(answer.index()),
+          PostingKind.MY_VOTES.mine(ids.applyAsInt(answer.name()), answer.index())
+        };
   }
 }

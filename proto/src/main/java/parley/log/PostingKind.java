@@ -82,7 +82,7 @@ public enum PostingKind {
   DISMISSALS,
   /** The posts of a group. Under a user's id: those in that user's followers-only threads. */
   GROUP,
-  /** The votes in the poll of the post at an index. */
+  /** The votes in the poll of the post at an index, or the answers on its sheet. */
   VOTES,
   /** The votes for one option of a poll. See {@link #optionVotes}. */
   OPTION_VOTES,
@@ -123,7 +123,9 @@ public enum PostingKind {
   /** The public posts of a user with pictures or a clip. */
   MEDIA,
   /** The same for a group. Under a user's id: that user's own followers-only posts. */
-  GROUP_MEDIA;
+  GROUP_MEDIA,
+  /** The step that has closed the sign-up sheet at an index, with its totals. */
+  SHEET_TOTALS;
 
   /**
    * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot
@@ -142,6 +144,9 @@ public enum PostingKind {
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
+
+  /** The id under which {@link #POLLS} lists only the sign-up sheets. No post has this index. */
+  public static final long SHEETS = 0;
 
   private static final int ID_BITS = 56;
   private static final int OPTION_BITS = 4;
@@ -200,7 +205,7 @@ public enum PostingKind {
 
   /** Tells whether a list has votes. Comparing such lists would reveal who chose what. */
   public static boolean hasVotes(long key) {
-    return VOTES.has(key) || OPTION_VOTES.has(key) || MY_VOTES.has(key);
+    return VOTES.has(key) || OPTION_VOTES.has(key) || MY_VOTES.has(key) || SHEET_TOTALS.has(key);
   }
 
   /** Tells whether a list has replies or quotes. Its length leaves out the deleted ones. */
@@ -279,6 +284,7 @@ public enum PostingKind {
             || BOOSTS.has(key)
             || BOOSTS_ENDED.has(key)
             || VOTES.has(key)
+            || SHEET_TOTALS.has(key)
             || CORRECTIONS.has(key);
     return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a token may do. Frontends enforce it. Anything but {@link #WHOLE} needs {@link
+ * The rights of a token, which frontends enforce. Anything but {@link #WHOLE} needs {@link
  * EntryCodec#SCOPE_FORMAT}.
  *
  * @param scopes one bit for each {@link TokenScope}; 0 for the whole account

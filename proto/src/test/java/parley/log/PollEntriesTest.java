@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import parley.proto.store.Sheet;
 
 /** Polls, votes and documents in the log. */
 class PollEntriesTest {
@@ -27,6 +29,25 @@ class PollEntriesTest {
     return new Command.Vote("ann", "bob", 7, List.of(choices), 99, 8, 0);
   }
 
+  private static Command sheet(int options, int places) {
+    Sheet.Builder sheet = Sheet.newBuilder().addAllPlaces(Collections.nCopies(places, 1));
+    sheet.getEventBuilder().setLocation("secret gym");
+    return post(
+        More.NONE.withPoll(
+            new Poll(
+                Collections.nCopies(options, "a"), true, false, 99, Optional.of(sheet.build()))));
+  }
+
+  private static Command answer(int places, Integer... choices) {
+    return new Command.Answer(
+        "ann", "bob", 7, List.of(choices), Collections.nCopies(places, 1), 99, 1, 8, 9, 0);
+  }
+
+  private static Command reminder(int told) {
+    return new Command.SheetStep("bob", 7, Command.SheetStep.Kind.REMIND, 8, 9)
+        .telling(Collections.nCopies(told, "ann"), 3);
+  }
+
   private static byte[] encode(Command command) {
     return EntryCodec.encode(List.of(new Entry(5, 1, true, command)));
   }
@@ -39,6 +60,10 @@ class PollEntriesTest {
             post(BOTH),
             post(BOTH.withPoll(longest)),
             vote(9, 0),
+            sheet(30, 30),
+            answer(2, 0, 29),
+            answer(0),
+            reminder(20),
             new Command.AddPicture("ann", LETTER, 0))) {
       byte[] bytes = encode(command);
       EntryCodec.check(bytes, 5, 1, 1);
@@ -60,6 +85,13 @@ class PollEntriesTest {
             vote(1, 1),
             vote(-1),
             vote(10),
+            sheet(31, 31),
+            sheet(3, 2),
+            answer(1, 30),
+            answer(1, -1),
+            answer(2, 1, 1),
+            answer(1, 0, 1),
+            reminder(21),
             post(BOTH.withPoll(poll(Collections.nCopies(11, "a")))),
             post(BOTH.withPoll(poll(List.of("a", "b".repeat(101))))),
             post(BOTH.withDocuments(Collections.nCopies(5, LETTER))),

@@ -15,4 +15,5 @@ class BrowsersIT extends SharedHosts
         FindingPeople,
         Messages,
         OwnTimelines,
-        Ringing {}
+        Ringing,
+        SignUpSheets {}

@@ -18,4 +18,5 @@ class ScenariosIT extends SharedHosts
         Monitoring,
         Strangers,
         OneTimeCodes,
+        LastPlaces,
         ScheduledPosts {}

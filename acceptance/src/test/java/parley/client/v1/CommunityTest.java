@@ -3,6 +3,7 @@ package parley.client.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,9 +33,13 @@ import parley.client.v1.NotificationDetails.Matter;
 import parley.client.v1.ParleyException.Kind;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
+import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Sheet;
+import parley.proto.v1.VoteRequest;
 
 /** Programs run a community, and no lost answer makes a link, a report or a member twice. */
 @Timeout(120)
@@ -184,6 +190,25 @@ class CommunityTest {
           .extracting(Notification::kind)
           .containsExactly(Notification.Kind.OTHER);
     }
+  }
+
+  @Test
+  void theDeletionOfAnAnsweredSheetIsCountedAndListed() throws Exception {
+    var post = CreatePostRequest.newBuilder().setAuthor("anna").setText("Match").setRequestId("1");
+    var poll = post.getPollBuilder().addOptions("Yes").addOptions("No").setDurationSeconds(3_600);
+    poll.getSheetBuilder().setNames(Sheet.Names.AUTHOR);
+    long sheet = anna.call(ParleyGrpc.getCreatePostMethod(), post.build()).get().getIndex();
+    var vote = VoteRequest.newBuilder().setUser("ben").setIndex(sheet).addChoices(0);
+    ben.call(ParleyGrpc.getVoteMethod(), vote.build()).get();
+    AtomicInteger unread = new AtomicInteger();
+    ben.conversations("ben").watchUnread(it -> unread.set(it.count())).started().get();
+
+    store.commit(new Command.RemovePost("anna", sheet));
+
+    await().until(() -> unread.get() == 1);
+    assertThat(ben.conversations("ben").notificationDetails(ALL).get().items())
+        .extracting(one -> one.matter().orElseThrow())
+        .containsExactly(Matter.SHEET_DELETED);
   }
 
   @Test

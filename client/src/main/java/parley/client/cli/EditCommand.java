@@ -8,6 +8,7 @@ import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostIndex;
+import parley.client.cli.shared.PostPrinter;
 import parley.client.cli.shared.Receipts;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.NewPost;
@@ -109,7 +110,7 @@ final class EditCommand implements Callable<Integer> {
           "the text is empty; to delete the post: parley remove %s %d".formatted(author, index));
     }
     NewPost content =
-        NewPost.of(typed.isMissing() ? old.post().text() : typed.joined())
+        NewPost.of(typed.isMissing() ? PostPrinter.written(old) : typed.joined())
             .withWarning(warning == null ? old.warning() : warning)
             .inLanguage(old.language());
     return old.isSensitive() ? content.asSensitive() : content;

@@ -258,7 +258,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
       ListNotificationsRequest.Builder request) {
     return client.call(
         ParleyGrpc.getListNotificationsMethod(),
-        request.setUser(user).build(),
+        request.setUser(user).setWithSheets(true).build(),
         response ->
             Messages.page(
                 response.getNotificationsList(),
@@ -278,7 +278,11 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public Subscription watchUnread(Consumer<Unread> listener) {
     Objects.requireNonNull(listener);
     return client.watch(
-        WatchHomeTimelineRequest.newBuilder().setUser(user).setWithInbox(true).build(),
+        WatchHomeTimelineRequest.newBuilder()
+            .setUser(user)
+            .setWithInbox(true)
+            .setWithSheets(true)
+            .build(),
         response -> {
           if (response.hasInbox()) {
             listener.accept(

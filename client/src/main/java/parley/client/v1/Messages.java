@@ -225,6 +225,22 @@ final class Messages {
     }
 
     @Override
+    public Optional<Sheet> sheet() {
+      parley.proto.v1.Poll poll = message.getPoll();
+      if (!poll.hasSheet()) {
+        return Optional.empty();
+      }
+      var event = poll.getSheet().getEvent();
+      return Optional.of(
+          new Sheet(
+              poll.getSheet().getNotice(),
+              poll.getOptionsList().stream().map(parley.proto.v1.Poll.Option::getPlaces).toList(),
+              event.hasStartTime() ? instant(event.getStartTime()) : Optional.empty(),
+              event.hasEndTime() ? instant(event.getEndTime()) : Optional.empty(),
+              event.getLocation()));
+    }
+
+    @Override
     public Optional<LinkPreview> linkPreview() {
       if (!message.hasLinkPreview()) {
         return Optional.empty();

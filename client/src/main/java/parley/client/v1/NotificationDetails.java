@@ -32,7 +32,13 @@ public interface NotificationDetails {
     /**
      * An administrator has removed the notified user's second factors. The acting user is empty.
      */
-    SECOND_FACTORS_RESET
+    SECOND_FACTORS_RESET,
+    /** The user asks for an answer on the post's sign-up sheet. */
+    SHEET_REMINDER,
+    /** The user has changed the post's sheet, which the notified user has answered. */
+    SHEET_CHANGED,
+    /** Such a sheet of the user was deleted. There is no post. */
+    SHEET_DELETED
   }
 
   Notification notification();

@@ -50,6 +50,25 @@ public interface PostDetails {
     public record Option(String text, int voteCount) {}
   }
 
+  /**
+   * Makes a {@link Poll} a sign-up sheet, whose answers have names.
+   *
+   * @param notice says who sees the names. The post's text ends with it
+   * @param places how many users can choose each option; 0 for any number
+   * @param startTime that of the event, like the end time and the location, which may be empty
+   */
+  record Sheet(
+      String notice,
+      List<Integer> places,
+      Optional<Instant> startTime,
+      Optional<Instant> endTime,
+      String location) {
+    /** Returns the post's text as its author wrote it. */
+    public String withoutNotice(String text) {
+      return text.replace("\n\n" + notice, "");
+    }
+  }
+
   Post post();
 
   /** Returns the index of the answered post; 0 if this post answers none. */
@@ -157,6 +176,11 @@ public interface PostDetails {
   }
 
   default Optional<Poll> poll() {
+    return Optional.empty();
+  }
+
+  /** Returns what a sign-up sheet adds to the {@link #poll}; empty for an anonymous poll. */
+  default Optional<Sheet> sheet() {
     return Optional.empty();
   }
 

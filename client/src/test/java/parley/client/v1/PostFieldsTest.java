@@ -17,9 +17,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.shared.Json;
+import parley.client.cli.shared.NotificationPrinter;
 import parley.client.cli.shared.PostPrinter;
 import parley.client.cli.shared.Style;
 import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.Notification;
 import parley.proto.v1.Quote;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.TalkMessage;
@@ -135,6 +137,26 @@ class PostFieldsTest {
 
     post.getQuoteBuilder().clearPost().setState(Quote.State.UNAVAILABLE);
     assertThat(line.get()).endsWith("No [quote: not shown]");
+  }
+
+  @Test
+  void aPrintedReminderShowsItsSheetInTheReadersZone() {
+    var reminder =
+        Notification.newBuilder().setKind(Notification.Kind.SHEET_REMINDER).setUser("ann");
+    var post = reminder.getPostBuilder().setText("Match\n\nNot anonymous.");
+    var poll = post.getPollBuilder().setVoterCount(2);
+    poll.addOptionsBuilder().setText("Drive").setPlaces(3).setVoteCount(2);
+    poll.addOptionsBuilder().setText("No");
+    var event = poll.getSheetBuilder().setNotice("Not anonymous.").getEventBuilder();
+    event.setLocation("Gym").getStartTimeBuilder().setSeconds(1_800_000_000);
+    var printer =
+        new NotificationPrinter(new PostPrinter(ZoneOffset.ofHours(2), Style.PLAIN, false));
+
+    assertThat(printer.format(List.of(new Messages.Notified(reminder.build()))).get(0))
+        .endsWith(
+            "ann is waiting for your answer: Match [sign-up: Drive (2), at most 3 | No (0)] [when:"
+                + " 2027-01-15 10:00:00] [where: Gym] [Not anonymous.]");
+    assertThat(json(post)).contains("\"places\":[3,0],\"startTime\":\"2027-01-15T08:00:00Z\"");
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.Document;
 import parley.proto.v1.Picture;
@@ -116,7 +117,7 @@ final class ArchivePage {
     }
     html("</header>");
     paragraph(post.getWarning());
-    paragraph(post.getText());
+    paragraph(SheetText.withDetails(post, language));
     for (Poll.Option option : post.getPoll().getOptionsList()) {
       paragraph("○ " + option.getText());
     }

@@ -34,6 +34,7 @@ public final class FormatFeatures {
       case EntryCodec.STAFF_FORMAT -> "there is no staff, and memberships can only be suspended";
       case EntryCodec.RETENTION_FORMAT -> "there is no retention, and the push key stays";
       case EntryCodec.PENDING_DELETION_FORMAT -> "a deletion can't wait or be undone";
+      case EntryCodec.SHEET_FORMAT -> "a post can't have a sign-up sheet";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

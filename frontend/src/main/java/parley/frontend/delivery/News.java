@@ -8,6 +8,7 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.LinkPreview;
+import parley.log.More;
 import parley.log.NoticeChanges;
 import parley.log.Poll;
 import parley.log.PostingKeys;
@@ -25,6 +26,7 @@ public final class News {
   private final Set<GroupRef> hiddenOrShown = new HashSet<>();
   private final Map<Long, GroupRef> announcements = new LinkedHashMap<>();
   private final Map<Long, Long> pollEndsMs = new LinkedHashMap<>();
+  private final Map<Long, Boolean> sheetsWithWork = new LinkedHashMap<>();
   private final Map<Long, Link> links = new LinkedHashMap<>();
 
   private record Link(String author, String url) {}
@@ -34,6 +36,16 @@ public final class News {
     noticed.addAll(PostingKeys.noticed(entry));
     noticed.addAll(NoticeChanges.users(entry.command()));
     Poll.in(entry.command()).ifPresent(poll -> pollEndsMs.put(index, poll.endsMs()));
+    if (entry.command() instanceof Command.Answer answer) {
+      sheetsWithWork.putIfAbsent(answer.index(), false);
+    } else if (entry.command() instanceof Command.SheetStep step) {
+      sheetsWithWork.put(step.index(), true);
+    } else if (entry.command() instanceof Command.EditPost edit) {
+      More.decode(edit.more())
+          .poll()
+          .filter(Poll::endedEarly)
+          .ifPresent(poll -> pollEndsMs.put(edit.index(), poll.endsMs()));
+    }
     if (entry.group().isNone()) {
       long post = entry.command() instanceof Command.EditPost edit ? edit.index() : index;
       LinkPreview.missingIn(entry.command())
@@ -65,6 +77,7 @@ public final class News {
     hiddenOrShown.forEach(listener::onGroupHidden);
     announcements.forEach(listener::onAnnounced);
     pollEndsMs.forEach(listener::onPollStarted);
+    sheetsWithWork.forEach(listener::onSheetUsed);
     links.forEach((post, link) -> listener.onLinkPosted(post, link.author(), link.url()));
   }
 }

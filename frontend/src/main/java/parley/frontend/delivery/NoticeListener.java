@@ -65,4 +65,7 @@ public interface NoticeListener {
    * A record was stored, replaced or dropped. The records of a removed user end without this call.
    */
   default void onRecordChanged(String owner, RecordKind kind, long key) {}
+
+  /** A sign-up sheet has got an answer, or with {@code hasWork} a step that others may follow. */
+  default void onSheetUsed(long post, boolean hasWork) {}
 }

@@ -31,14 +31,15 @@ public final class ErrorTexts {
 
   /**
    * Returns an error as a sentence in plain text. English readers get the API's own message, as do
-   * all if it has no translation. Errors about second factors have a text for people in English,
-   * too.
+   * all if it has no translation. Errors about second factors and sign-up sheets have a text for
+   * people in English, too.
    */
   public static String explain(Throwable error, Language language) {
     String message =
         Objects.requireNonNullElse(Status.fromThrowable(error).getDescription(), "try again");
     Optional<Text> text =
         byReason(error, ErrorTexts::ofSecondFactor)
+            .or(() -> byReason(error, ErrorTexts::ofSheet))
             .or(() -> language == Language.ENGLISH ? Optional.empty() : find(error));
     return text.map(found -> found.in(language)).orElseGet(() -> AppErrors.sentence(message));
   }
@@ -96,6 +97,22 @@ public final class ErrorTexts {
           Text.of(
               "Administrators and staff need a second factor here. Add one in Settings on the"
                   + " community’s website.");
+      default -> null;
+    };
+  }
+
+  /** Returns null for other reasons. */
+  private static Text ofSheet(ErrorReason reason, UnaryOperator<String> value) {
+    return switch (reason) {
+      case OPTION_FULL -> Text.of("No place is free there any more. Choose another option.");
+      case ANSWER_CONFLICT ->
+          Text.of("Your answer was changed elsewhere. Check it, and try again.");
+      case REMINDED_RECENTLY -> Text.of("You can send one reminder a day.");
+      case SHEET_TOO_LONG ->
+          Text.of(
+              "Old posts are deleted here, so a sign-up can last at most {limit} days.",
+              value.apply("limit"));
+      case SHEET_AUTHOR_ONLY -> Text.of("Only the author of the sign-up can do this.");
       default -> null;
     };
   }

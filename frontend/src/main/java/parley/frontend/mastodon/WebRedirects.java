@@ -1,5 +1,6 @@
 package parley.frontend.mastodon;
 
+import com.google.common.net.UrlEscapers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -8,8 +9,7 @@ import parley.frontend.web.Router;
 
 /**
  * Redirects the paths of Mastodon's web interface, which apps open in a browser, to the matching
- * views of Parley's page. A redirect is the same for every caller and every id, so it reveals
- * nothing.
+ * views of Parley's page. A redirect depends only on its path, so it reveals nothing.
  */
 final class WebRedirects {
   /** Mastodon's paths, by the view that replaces them. */
@@ -30,6 +30,13 @@ final class WebRedirects {
   private WebRedirects() {}
 
   static void addTo(Router router) {
+    // A status with a sign-up sheet links here.
+    router.add(
+        "GET /posts/{index}/sheet",
+        request -> {
+          String index = UrlEscapers.urlPathSegmentEscaper().escape(request.part("index"));
+          return CompletableFuture.completedStage(Response.redirect("/posts/" + index));
+        });
     PATHS.forEach(
         (view, paths) ->
             paths.forEach(

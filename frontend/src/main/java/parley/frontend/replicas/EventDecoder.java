@@ -150,6 +150,8 @@ public final class EventDecoder {
           USE_SECOND_FACTORS,
           RENEW_TOKEN,
           END_POLL,
+          ANSWER,
+          SHEET_STEP,
           SET_JOIN_REASON,
           VOTE,
           CLOSE_THREAD,

@@ -24,6 +24,8 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PostRules;
 import parley.proto.store.Postings;
+import parley.proto.store.SheetReply;
+import parley.proto.store.SheetRequest;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.ThreadCursor;
 
@@ -183,6 +185,13 @@ public final class Lookup extends Query<Lookup.Found> {
     return this;
   }
 
+  /** Asks for a part of the sign-up sheet at an index. See {@link SheetRequest}. */
+  public static Query<SheetReply> sheet(long index, SheetRequest.Part part, long from, int limit) {
+    Lookup lookup = new Lookup();
+    lookup.request.getSheetBuilder().setIndex(index).setPart(part).setFrom(from).setLimit(limit);
+    return lookup.map(found -> found.reply.getSheet());
+  }
+
   /** Asks for one post, and how each of at most 1,024 users sees it. Only a host may ask. */
   public Lookup postFor(long index, List<String> readers) {
     request.addAllPostReaders(readers);
@@ -336,7 +345,11 @@ public final class Lookup extends Query<Lookup.Found> {
             .setWithGroups(asker.reader().readsGroups())
             .setNowMs(asker.nowMs())
             .build();
-    int weight = 1 + sent.getKeysCount() * sent.getLimit() + sent.getIndexesCount();
+    int weight =
+        1
+            + sent.getKeysCount() * sent.getLimit()
+            + sent.getIndexesCount()
+            + sent.getSheet().getLimit();
     Queries.call(StoreGrpc.getLookupMethod(), weight, any -> sent)
         .flatMap(reply -> Queries.whenApplied(reply.getIndex(), reply))
         .start(asker, reply -> then.accept(Found.of(sent, reply)));

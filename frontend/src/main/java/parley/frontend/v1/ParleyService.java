@@ -62,6 +62,7 @@ import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
+import parley.frontend.v1.posts.SheetMethods;
 import parley.frontend.v1.posts.ThreadMethods;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.push.PushMethods;
@@ -128,6 +129,7 @@ public final class ParleyService implements AutoCloseable {
               PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
+          new Feature<>(SheetMethods.CALLS, s -> new SheetMethods()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),

@@ -30,7 +30,7 @@ final class PageAssets {
   /** Holds the {@link #folder} of each version. */
   static final String FOLDERS = "static/";
 
-  /** The one style sheet, which pages without scripts use too. */
+  /** The main style sheet, which pages without scripts use too. */
   static final String STYLES = "style.css";
 
   /** Lists the files for {@code offline/save.js}. */
@@ -44,6 +44,9 @@ final class PageAssets {
   /** The second group marks a dynamic import. */
   private static final Pattern IMPORT =
       Pattern.compile("'(?<=from '|import[ (]')(\\.[\\w./-]+\\.js)'(\\))?");
+
+  /** A style sheet that a module links by itself, so that the first view need not wait for it. */
+  private static final Pattern MODULE_STYLES = Pattern.compile("new URL\\('(\\./[\\w-]+\\.css)'");
 
   private static final Pattern STYLE_IMPORT =
       Pattern.compile("(?m)^@import \"([\\w/-]+\\.css)\";$");
@@ -94,6 +97,9 @@ final class PageAssets {
         onDemand.add(imported);
       }
       add(imported, read);
+    }
+    for (Matcher found = MODULE_STYLES.matcher(text); found.find(); ) {
+      add(URI.create(path).resolve(found.group(1)).getPath(), read);
     }
   }
 

@@ -14,6 +14,7 @@ import { linksIn } from './links.js';
 import { call, path } from './net.js';
 import { introduce, metNames, nameLabel } from './people.js';
 import { tell } from './session.js';
+import { textOf } from './text.js';
 
 const PROBLEMS = {
   404: t('This post was deleted.'),
@@ -82,12 +83,14 @@ export function edit(article, post, button) {
 
 function editor(post, close) {
   const { author, index } = post;
-  const before = JSON.stringify(requestOf(post));
+  const before = JSON.stringify(requestOf({ ...post, text: textOf(post) }));
   const attachments = Object.assign(new Attachments(), { pictures: post.pictures, sensitive: post.sensitive });
   attachments.takesDocuments = false;
   const hasDocuments = post.documents?.length > 0;
+  const notifiesAnswerers = post.poll?.sheet && !post.poll.sheet.isFinal;
   const unchanged = [
     post.poll && h('p', { class: 'reminder' }, t('An edit keeps the poll and its votes.')),
+    notifiesAnswerers && h('p', { class: 'reminder' }, t('A change notifies everyone who has answered.')),
     hasDocuments && h('p', { class: 'reminder' }, t('An edit keeps the documents. To remove them, delete the post.')),
   ];
   const mentions = newMentions(post);
@@ -157,6 +160,6 @@ function editor(post, close) {
       cancel();
     }
   });
-  form.fill({ text: post.text ?? '', warning: post.warning || undefined });
+  form.fill({ text: textOf(post) ?? '', warning: post.warning || undefined });
   return form;
 }

@@ -10,6 +10,7 @@
 import { steadily } from './feed.js';
 import { call, path, query } from './net.js';
 import { bus, me } from './session.js';
+import { textOf } from './text.js';
 
 const KNOWN_MAX = 5_000;
 const SPREAD_MS = 3_000;
@@ -23,7 +24,7 @@ const outdated = new Set();
 const live = new Set();
 
 /** Returns the parts of a post that an edit can change. Those that it lacks are undefined, and so replace older ones. */
-const versionOf = post => Object.fromEntries(CHANGING.map(part => [part, post[part]]));
+const versionOf = post => Object.fromEntries(CHANGING.map(part => [part, part === 'text' ? textOf(post) : post[part]]));
 
 const isSame = (a, b) => JSON.stringify(versionOf(a)) === JSON.stringify(versionOf(b));
 

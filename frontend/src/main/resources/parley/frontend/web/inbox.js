@@ -88,6 +88,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
             withAnnouncements: true,
             countAnnouncements: true,
             fewerNotices: true,
+            withSheets: true,
           },
         },
       )

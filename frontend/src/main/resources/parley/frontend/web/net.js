@@ -448,8 +448,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     if (!response.ok) {
       const refused = await refusal(response);
       if (more && refused.outdated && !stopped) {
-        const { fewerNotices, ...older } = more; // release 1.0 knows all the others
-        return listen(base, fewerNotices && older);
+        const { withSheets, fewerNotices, ...older } = more; // release 1.0 knows all the others
+        return listen(base, withSheets ? { ...older, fewerNotices } : fewerNotices && older);
       }
       throw refused;
     }

@@ -22,6 +22,7 @@ import { call, isCut, path, query } from './net.js';
 import { isForeign, PRIVATE, privateKey } from './private.js';
 import { bus, me, tell } from './session.js';
 import { keys, onElsewhere, recall, remember } from './storage.js';
+import { textOf } from './text.js';
 
 const LEASE_MS = 40_000;
 const SETTLED_MS = 2_000;
@@ -152,7 +153,7 @@ export function recognize(posts) {
         post.author === entry.author &&
         (post.group ?? '') === (entry.group ?? '') &&
         Date.parse(post.authorTime) === entry.time &&
-        (post.text ?? '') === entry.text,
+        (textOf(post) ?? '') === entry.text,
     );
     if (post) {
       confirm(entry, post);

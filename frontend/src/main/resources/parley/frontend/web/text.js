@@ -8,6 +8,12 @@ export const bytes = text => new TextEncoder().encode(text).length;
 /** Returns whether a text is invisible, because it has only blanks and characters without a shape. */
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
 
+/** Returns the author's own text. The host appends a sentence to that of a sign-up sheet, for clients that know only polls. */
+export function textOf(post) {
+  const ending = post.poll?.sheet && `\n\n${post.poll.sheet.notice}`;
+  return ending && post.text?.endsWith(ending) ? post.text.slice(0, -ending.length) : post.text;
+}
+
 const format = options => new Intl.DateTimeFormat(locale, options);
 const dateAndClock = format({ dateStyle: 'long', timeStyle: 'short' });
 const clock = format({ hour: 'numeric', minute: '2-digit' });
@@ -59,6 +65,12 @@ export const until = time => withClock(dateOf(new Date(time)), new Date(time));
 
 /** Returns "12 November 2026 at 18:02". */
 export const exactly = time => dateAndClock.format(new Date(time));
+
+/** Returns the value for a `datetime-local` field: "2026-11-12T18:02". @param {string | number} time */
+export function inputTime(time) {
+  const date = new Date(time);
+  return new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+}
 
 /** Creates a time that is updated while it is shown. Its tooltip has the exact time. */
 export function timeOf(time) {

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import parley.frontend.call.AccessToken;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.Command.React.Kind;
+import parley.log.Command.SheetStep;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.GroupRef;
@@ -19,6 +21,7 @@ import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.records.StoredEmail;
+import parley.proto.store.Sheet;
 
 /**
  * Fills a store with a few named members, and a crowd on which everything else depends. The header
@@ -27,6 +30,7 @@ import parley.proto.records.StoredEmail;
 final class Population {
   private static final List<String> MEMBERS =
       List.of("ann", "bob", "star", "admin", "troll", "locked", "collector", "leaver", "helpdesk");
+  private static final int PLACES = 5_000;
 
   private final Map<String, String> values = new HashMap<>();
   private final FakeStore store;
@@ -135,15 +139,61 @@ final class Population {
     GroupRef club = store.createGroup("club", "star", "ann");
     name("club", club.id() + 1L);
     store.commitIn(club, Deed.NONE, newPost("star", "photo", withPicture()));
+    long sheet = name("sheet", postSheet(club));
+    long closed = name("closedSheet", postSheet(club));
     for (String fan : fans) {
       store.createGroup("of" + fan, fan);
       store.commitIn(club, Deed.NONE, new Command.SetMembership("star", fan, GroupRole.MEMBER));
       store.commitIn(club, Deed.NONE, newPost(fan, "inside #hot", More.NONE));
+      answer(club, fan, sheet);
+      answer(club, fan, closed);
     }
+    store.commitIn(
+        club,
+        Deed.NONE,
+        new SheetStep(
+            "star",
+            closed,
+            SheetStep.Kind.CLOSE,
+            0,
+            store.index(),
+            0,
+            List.of(),
+            List.of(fans.size()),
+            fans.size(),
+            0));
+    store.commitIn(club, Deed.NONE, new SheetStep("star", closed, SheetStep.Kind.RELEASE, 0, 0));
     GroupRef queue = store.createGroup("queue", "locked");
     for (String fan : someFans) {
       store.commitIn(queue, Deed.NONE, new Command.SetMembership(fan, fan, GroupRole.REQUESTED));
     }
+  }
+
+  private long postSheet(GroupRef group) {
+    Sheet sheet = Sheet.newBuilder().setNamesShared(true).addPlaces(PLACES).addPlaces(0).build();
+    Poll poll = new Poll(List.of("yes", "no"), false, false, tomorrowMs(), Optional.of(sheet));
+    return store.commitIn(group, Deed.NONE, newPost("star", "coming?", More.NONE.withPoll(poll)));
+  }
+
+  private void answer(GroupRef group, String fan, long sheet) {
+    store.commitIn(
+        group,
+        Deed.NONE,
+        new Command.Answer(
+            fan,
+            "star",
+            sheet,
+            List.of(0),
+            List.of(PLACES),
+            tomorrowMs(),
+            0,
+            0,
+            store.index(),
+            store.timeMs()));
+  }
+
+  private long tomorrowMs() {
+    return store.timeMs() + Duration.ofDays(1).toMillis();
   }
 
   private void addModeration() {
@@ -159,9 +209,7 @@ final class Population {
   /** Likes come last, so that they bury the star's other notifications. */
   private void addPosts() {
     fans.forEach(fan -> store.react("ann", Kind.BOOKMARK, post("star", "news", More.NONE)));
-    Poll poll =
-        new Poll(
-            List.of("yes", "no"), false, false, store.timeMs() + Duration.ofDays(1).toMillis());
+    Poll poll = new Poll(List.of("yes", "no"), false, false, tomorrowMs());
     long viral = name("viral", post("star", "viral #hot", More.NONE.withPoll(poll)));
     fans.forEach(fan -> name("lastReply", reply(fan, viral, "star")));
     More quote = More.NONE.withQuoteOf(viral, "star");

@@ -7,6 +7,7 @@ import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getVoteMethod;
 
 import com.google.protobuf.ByteString;
 import java.net.http.HttpResponse;
@@ -463,5 +464,26 @@ class NewsMailsTest {
         .last()
         .extracting(Mail::unsubscribeUrl)
         .isEqualTo(ORIGIN + BOBS_LINK);
+  }
+
+  @Test
+  void anAnnouncedSheetIsMailedWithItsLocationAndItsDeletionLikeAMention() {
+    String poll =
+        "poll { options: ['Yes', 'No'] duration_seconds: 86400 sheet { names: AUTHOR event {"
+            + " location: 'Gym' } } }";
+    long sheet =
+        ann.call(getCreatePostMethod(), postByAnn("announce: true text: 'Match' " + poll))
+            .getIndex();
+    assertThat(afterDelay().get(0).text()).contains("> Match\n> Where: Gym\nhttps:");
+
+    bob.call(getVoteMethod(), "user: 'bob' choices: 0 index: " + sheet);
+    moveClock(Duration.ofHours(2));
+    store.commit(new Command.RemovePost("ann", sheet));
+
+    assertThat(afterDelay())
+        .extracting(Mail::subject)
+        .containsExactly(
+            "[Parley] Announcement from ann",
+            "[Parley] A sign-up by ann that you answered was deleted");
   }
 }

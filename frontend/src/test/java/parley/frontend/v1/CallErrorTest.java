@@ -410,6 +410,30 @@ class CallErrorTest {
       StreamPosts        | post.poll            | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll {} }
       StreamPosts        | post.poll.options    | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', ''] } }
       StreamPosts        | post.poll.duration_seconds | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', 'b'] } }
+      AnswerSheet        | user                 | index: 1
+      AnswerSheet        | index                | user: 'ann'
+      AnswerSheet        | choices              | user: 'ann' index: 1 (choices: 0 ){31}
+      AnswerSheet        | replaces             | user: 'ann' index: 1 replaces: -1
+      CreatePost         | poll.sheet.event.start_time | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet { names: AUTHOR event { start_time { seconds: -1 } } } }
+      CreatePost         | poll.sheet.event.end_time | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet { names: AUTHOR event { end_time { seconds: 9 } } } }
+      CreatePost         | poll.sheet.event.location | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet { names: AUTHOR event { location: 'x{201}' } } }
+      CreatePost         | poll.sheet           | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] hide_totals: true sheet { names: AUTHOR } }
+      CreatePost         | poll.sheet.names     | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet {} }
+      CreatePost         | poll.sheet.places    | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet { names: AUTHOR places: 1 } }
+      CreatePost         | poll.sheet.places    | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] sheet { names: AUTHOR places: [0, 10001] } }
+      CreatePost         | poll.duration_seconds | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] duration_seconds: 31622401 sheet { names: AUTHOR } }
+      ListSheetAnswers   | user                 | index: 1
+      ListSheetAnswers   | index                | user: 'ann'
+      ListSheetAnswers   | page_size            | user: 'ann' index: 1 page_size: -1
+      ListSheetAnswers   | page_token           | user: 'ann' index: 1 page_token: '-1'
+      RemindSheet        | user                 | index: 1
+      RemindSheet        | index                | user: 'ann'
+      StreamPosts        | post.poll.sheet      | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { sheet {} } }
+      UpdateSheet        | user                 | index: 1
+      UpdateSheet        | index                | user: 'ann'
+      UpdateSheet        | event.start_time     | user: 'ann' index: 1 event { start_time { seconds: -1 } }
+      UpdateSheet        | event.end_time       | user: 'ann' index: 1 event { end_time { seconds: 9 } }
+      UpdateSheet        | event.location       | user: 'ann' index: 1 event { location: 'x{201}' }
       ListQuotes         | index                | page_size: 1
       ListQuotes         | page_size            | index: 1 page_size: -1
       ListQuotes         | page_token           | index: 1 page_token: 'x'
@@ -704,6 +728,13 @@ class CallErrorTest {
       StreamPosts        | post.sequence        | opening { author: 'ann' writer: 7 } & post { sequence: 2 } | post 2 is out of order: an earlier post of this writer is missing, or the writer is unknown
       """;
 
+  /**
+   * The fields without a refusal of their own. A stream refuses a whole sheet, an event may be
+   * empty, an unknown zone means UTC, and a wrong revision is a conflict.
+   */
+  private static final String NEVER_INVALID =
+      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|UpdateSheet replaces";
+
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
       "UpdateNotices|SetLogo|(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
@@ -879,6 +910,7 @@ class CallErrorTest {
                 .flatMap(
                     method ->
                         fields("", request(method)).map(f -> method.getBareMethodName() + " " + f))
+                .filter(field -> !field.matches(NEVER_INVALID))
                 .toList());
   }
 

@@ -85,6 +85,23 @@ class UpgradeTest {
   }
 
   @Test
+  void pollsGoOnWithoutSheets() {
+    store.setFormat(EntryCodec.SHEET_FORMAT - 1);
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    String start = "author: 'ann' text: 'Who?' poll { options: ['a', 'b'] duration_seconds: 300 ";
+    long poll = ann.call(ParleyGrpc.getCreatePostMethod(), start + "} request_id: '1'").getIndex();
+
+    String sheet = start + "sheet { names: AUTHOR } } request_id: '2'";
+    String later = "post { %s } publish_time { seconds: 86400 }".formatted(sheet);
+    String request = "user: 'ann' index: " + poll;
+    assertTooEarly(() -> ann.call(ParleyGrpc.getCreatePostMethod(), sheet));
+    assertTooEarly(() -> ann.call(ParleyGrpc.getSchedulePostMethod(), later));
+    assertTooEarly(() -> ann.call(ParleyGrpc.getAnswerSheetMethod(), request));
+    assertTooEarly(() -> ann.call(ParleyGrpc.getUpdateSheetMethod(), request));
+    assertTooEarly(() -> ann.call(ParleyGrpc.getRemindSheetMethod(), request));
+  }
+
+  @Test
   void picturesGoOnWithoutClips() throws Exception {
     store.setFormat(EntryCodec.CLIP_FORMAT - 1);
     ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));

@@ -626,4 +626,24 @@ class ArchiveTest {
                 .get("index.html"))
         .contains("dir=\"rtl\"", "UTC");
   }
+
+  @Test
+  void showsTheTimeAndLocationOfASheet() throws Exception {
+    var event =
+        Map.of(
+            "startTime",
+            "2027-01-23T09:00:00Z",
+            "endTime",
+            "2027-01-24T09:00:00Z",
+            "location",
+            "<Gym>");
+    var sheet = Map.of("names", "AUTHOR", "event", event);
+    var poll = Map.of("options", List.of("Yes", "No"), "durationSeconds", 3_600, "sheet", sheet);
+    act("POST", "/posts", Map.of("text", "Match", "requestId", "1", "poll", poll));
+
+    assertThat(archive().get("index.html"))
+        .containsSubsequence(
+            "Match\nWhen: Saturday, January 23", "9:00", "Sunday", "(UTC)\nWhere: &lt;Gym&gt;")
+        .doesNotContain("Not anonymous");
+  }
 }

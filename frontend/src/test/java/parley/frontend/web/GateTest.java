@@ -193,6 +193,10 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts/{index}/thread
       404 401 403 404 404 GET /v1/posts/{index}/poll
       401 401 403 404 404 POST /v1/posts/{index}/poll/votes {"user":"NAME","choices":[0]}
+      401 401 403 404 404 PUT /v1/posts/{index}/sheet/answers/{user} {"choices":[0]}
+      401 401 403 404 404 GET /v1/posts/{index}/sheet/answers ?user=NAME
+      401 401 403 404 404 PATCH /v1/posts/{index}/sheet {"user":"NAME","end":true}
+      401 401 403 404 404 POST /v1/posts/{index}/sheet/reminders {"user":"NAME"}
       404 401 403 404 404 GET /api/v1/polls/{id}
       401 401 403 404 404 POST /api/v1/polls/{id}/votes {"choices":[0]}
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
@@ -306,6 +310,7 @@ class GateTest {
       303 303 303 303 303 GET /admin/reports/{id}
       303 303 303 303 303 GET /auth/password/new
       303 303 303 303 303 GET /auth/sign_in
+      303 303 303 303 303 GET /posts/{index}/sheet
       303 303 303 303 303 GET /auth/sign_up
       303 303 303 303 303 GET /auth/edit
       303 303 303 303 303 GET /settings/delete
@@ -518,7 +523,7 @@ class GateTest {
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts BatchGetPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
-          EditScheduledPost
+          EditScheduledPost AnswerSheet ListSheetAnswers UpdateSheet RemindSheet
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -19,6 +19,13 @@ class PageAssetsTest {
   }
 
   @Test
+  void signUpSheetsAndTheirStylesLoadOnDemand() {
+    assertThat(ASSETS.find("sheet/sheet.css")).isPresent();
+    assertThat(ASSETS.link(WebSources.text(PageAssets.PAGE))).doesNotContain("/sheet/");
+    assertThat(WebSources.text(PageAssets.STYLES)).doesNotContain("sheet/");
+  }
+
+  @Test
   void joinsTheStylesInTheOrderOfTheirImports() {
     assertThat(ASSETS.find(PageAssets.STYLES).orElseThrow())
         .asString(StandardCharsets.UTF_8)

@@ -38,6 +38,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
+import parley.log.Command.SheetStep;
 import parley.log.Deed;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
@@ -49,6 +50,7 @@ import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.store.Policy;
 import parley.proto.store.PolicyChange;
+import parley.proto.store.Sheet;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -326,9 +328,7 @@ class SecrecyTest {
               .withPictures(List.of(picture))
               .withDocuments(List.of(document));
       Command.Post first = new Command.Post("alice", TEXT, 0, 0, false).with(more);
-      GroupRef start = secret == Secret.GROUP_POSTS ? group : GroupRef.followers(0, "alice");
-      long index = commitSecret(start, Deed.NONE, first);
-      audience = start.at(index);
+      long index = beginThread(first);
       inGroup(vote("bob", index));
       inGroup(reply(index, "alice"));
       inGroup(quote("bob", alicesPost, "alice"));
@@ -355,6 +355,54 @@ class SecrecyTest {
           RecordKind.POST_POLICY.put("alice", index, policy, Command.RecordWrite.NEW));
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
+    }
+
+    /**
+     * Commits a sign-up sheet with a changed answer, and returns its index. In a public one, only
+     * the author may know who has answered. Its steps leave the hosts no work, which would take an
+     * index in only one cluster.
+     */
+    long commitSheet() {
+      Sheet sheet =
+          Sheet.newBuilder().setNamesShared(secret.isPosts()).addPlaces(1).addPlaces(1).build();
+      Poll poll = new Poll(POLL.options(), false, false, POLL.endsMs(), Optional.of(sheet));
+      Command question =
+          new Command.Post("alice", TEXT, 0, 0, false).with(More.NONE.withPoll(poll));
+      if (!secret.isPosts()) {
+        String user = hasSecrets ? "bob" : "ida";
+        long index = store.commit(question);
+        store.commit(answer(user, index, 0, store.commit(answer(user, index, 1, 0))));
+        store.commit(notice(index, SheetStep.Kind.CHANGED, List.of(user)));
+        return index;
+      }
+      long index = beginThread(question);
+      inGroup(answer("bob", index, 0, inGroup(answer("bob", index, 1, 0))));
+      inGroup(notice(index, SheetStep.Kind.CHANGED, USERS));
+      inGroup(notice(index, SheetStep.Kind.REMIND, USERS));
+      return index;
+    }
+
+    void commitSecretsAndSheet() {
+      commitSecrets();
+      if (secret.isPosts()) {
+        commitSheet();
+      }
+    }
+
+    private long beginThread(Command first) {
+      GroupRef start = secret == Secret.GROUP_POSTS ? group : GroupRef.followers(0, "alice");
+      long index = commitSecret(start, Deed.NONE, first);
+      audience = start.at(index);
+      return index;
+    }
+
+    private static Command answer(String user, long sheet, int choice, long replaces) {
+      return new Command.Answer(
+          user, "alice", sheet, List.of(choice), List.of(1), POLL.endsMs(), 0, replaces, sheet, 0);
+    }
+
+    private static Command notice(long sheet, SheetStep.Kind kind, List<String> told) {
+      return new SheetStep("alice", sheet, kind, 0, 0).telling(told, Integer.MAX_VALUE);
     }
 
     private static Command quote(String user, long quoted, String author) {
@@ -405,9 +453,10 @@ class SecrecyTest {
             .client()
             .call(
                 ParleyGrpc.getSetPushMethod(),
-                phones.get(who).request(who.user) + " alerts: ['mention', 'favourite', 'status']");
+                phones.get(who).request(who.user)
+                    + " alerts: ['mention', 'favourite', 'status', 'poll']");
       }
-      commitSecrets();
+      commitSecretsAndSheet();
       long late = store.reply("zed", LATE, 0, USERS.toArray(String[]::new));
       phones
           .values()
@@ -781,6 +830,41 @@ class SecrecyTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"VOTERS", "GROUP_POSTS", "FOLLOWERS_POSTS"})
+  @Tag("exhaustive")
+  void aSheetTellsAStrangerNothingOfItsAnswers(Secret secret) {
+    start(secret);
+    long sheet = with.commitSheet();
+    without.commitSheet();
+    long last = with.store.index();
+
+    for (Who who : secret.strangers().filter(it -> it != Who.AUTHOR).toList()) {
+      // An operator may read anybody's notifications about public posts.
+      boolean readsInbox = who == Who.OPERATOR && !secret.isPosts();
+      awaitEqual(
+          differingReads(who, sheet).stream()
+              .filter(it -> !readsInbox || !it.probe().door().equals("ListNotifications"))
+              .toList());
+      for (long index = sheet; index <= last; index++) {
+        assertThat(
+                probes(who, index, ".*/(sheet|poll).*|GET .*/(posts|statuses|notifications)/\\{.*")
+                    .stream()
+                    .map(probe -> ask(who, probe)))
+            .isNotEmpty()
+            .filteredOn(Asked::differs)
+            .isEmpty();
+      }
+    }
+
+    assertThat(differingReads(Who.AUTHOR, sheet))
+        .map(it -> it.probe().door())
+        .contains("ListSheetAnswers");
+    assertThat(differingReads(Who.READER, sheet))
+        .map(it -> it.probe().door())
+        .contains("GetPoll", "ListNotifications");
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"GROUP_POSTS", "FOLLOWERS_POSTS"})
   @Tag("exhaustive")
   void noOtherIndexOfAThreadTellsAStrangerAnything(Secret secret) {
@@ -826,7 +910,7 @@ class SecrecyTest {
     }
     awaitLive(streams);
     String cursor = ResumeToken.CURSOR.of(0, with.store.index());
-    commitSecrets();
+    both(Side::commitSecretsAndSheet);
     List<Asked> resumed =
         streams.stream()
             .flatMap(it -> resume(it.probe(), cursor).map(probe -> send(it.who(), probe)).stream())

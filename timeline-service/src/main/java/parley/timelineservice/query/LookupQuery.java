@@ -28,6 +28,8 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
+import parley.proto.store.SheetReply;
+import parley.proto.store.SheetRequest;
 import parley.proto.store.Talk;
 import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.SocialGraph;
@@ -179,6 +181,9 @@ final class LookupQuery {
           new PollQuery(reads, visibility, request.getAppliedIndex())
               .voters(request.getVotersOf(), request.getBehindIndex(), request.getLimit()));
     }
+    if (request.hasSheet()) {
+      reply.setSheet(sheet());
+    }
     if (request.hasNoticeGroups()) {
       NoticeQuery notices =
           new NoticeQuery(request, reads, visibility, reads.graph().id(request.getViewer()));
@@ -205,6 +210,19 @@ final class LookupQuery {
     commands.values().forEach(added -> added.message.ifPresent(reply::addCommands));
     page.ifPresent(details -> reply.setPage(page(details)));
     return reply.putAllGaps(threads.gaps()).setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1);
+  }
+
+  private SheetReply sheet() {
+    SheetRequest wanted = request.getSheet();
+    if (wanted.getLimit() < 1 || wanted.getLimit() > LIMIT_MAX || wanted.getFrom() < 0) {
+      throw QueryException.invalid(
+          "a sheet's page needs a position, and a limit from 1 to " + LIMIT_MAX);
+    }
+    boolean isWork =
+        wanted.getPart() == SheetRequest.Part.STEP || wanted.getPart() == SheetRequest.Part.INDEXES;
+    return isWork && Deed.isHost(request.getCaller())
+        ? new SheetStepQuery(request, reads).answer().build()
+        : new SheetNamesQuery(wanted, reads, visibility).answer();
   }
 
   private HistoryReply.Builder page(PageQuery details) {
@@ -369,6 +387,9 @@ final class LookupQuery {
   private static long post(Command command) {
     if (command instanceof Command.EditPost correction) {
       return correction.index();
+    }
+    if (command instanceof Command.SheetStep step) {
+      return step.index();
     }
     if (command instanceof Command.EndPoll end) {
       return end.index();

@@ -4,13 +4,17 @@ import com.google.common.collect.Iterables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.Command.SheetStep;
+import parley.log.Command.SheetStep.Kind;
 import parley.log.More;
 import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.proto.store.PollResults;
+import parley.timelineservice.state.Sheets;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
@@ -36,7 +40,13 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
             && visibility.mayRead(found.index(), found.entry())) {
           More.decode(post.more())
               .poll()
-              .ifPresent(poll -> results.put(found.index(), count(found.index(), poll)));
+              .ifPresent(
+                  poll ->
+                      results.put(
+                          found.index(),
+                          poll.sheet().isPresent()
+                              ? countAnswers(found.index(), poll)
+                              : count(found.index(), poll)));
         }
       }
     }
@@ -52,9 +62,49 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     PollResults.Builder results = PollResults.newBuilder().setVoters(lengths[options]);
     Arrays.stream(lengths, 0, options).forEach(results::addTotals);
     if (results.getVoters() > 0 && visibility.callerId() != SocialGraph.UNKNOWN) {
-      results.addAllOwnChoices(ownChoices(post));
+      results.mergeFrom(own(post));
     }
     return results.build();
+  }
+
+  /**
+   * Reads the memory first. If a release has begun to empty it, the posting index then has the
+   * closing step, which is from an earlier slot.
+   */
+  private PollResults countAnswers(long post, Poll poll) {
+    int caller = visibility.callerId();
+    String user = caller == SocialGraph.UNKNOWN ? "" : reads.graph().name(caller);
+    Sheets.Snapshot sheet = reads.graph().community().sheets().at(post, user);
+    Optional<SheetStep> closing = closing(post);
+    List<Integer> totals = closing.map(SheetStep::totals).orElse(sheet.totals());
+    PollResults.Builder results =
+        PollResults.newBuilder()
+            .setClosed(closing.isPresent())
+            .setVoters(closing.map(SheetStep::voters).orElse(sheet.voters()));
+    for (int i = 0; i < poll.options().size(); i++) {
+      results.addTotals(i < totals.size() ? totals.get(i) : 0);
+    }
+    if (closing.isPresent()) {
+      return (user.isEmpty() ? results : results.mergeFrom(own(post))).build();
+    }
+    sheet
+        .own()
+        .ifPresent(
+            own -> results.setOwnAnswer(own.index()).addAllOwnChoices(own.answer().choices()));
+    if (user.equals(sheet.author())) {
+      results
+          .setReminder(sheet.indexOf(Kind.REMIND))
+          .setRemindedMs(sheet.last(Kind.REMIND).map(SheetStep::round).orElse(0L));
+    }
+    return results.build();
+  }
+
+  /** Finds the step that has made a sheet final. */
+  Optional<SheetStep> closing(long post) {
+    List<Long> steps =
+        new IndexRange(post, reads.appliedIndex(), true)
+            .list(reads, PostingKind.SHEET_TOTALS.key(post), 1);
+    return steps.stream().map(index -> (SheetStep) reads.withoutTexts(index).command()).findFirst();
   }
 
   /** Returns the next voters by the indexes of their votes. A deleted user has an empty name. */
@@ -69,16 +119,22 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     return voters;
   }
 
-  List<Integer> ownChoices(long post) {
+  /** Returns only the fields about the caller's vote or answer. */
+  PollResults own(long post) {
     long key = PostingKind.MY_VOTES.mine(visibility.callerId(), post);
     List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
     for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(candidates))) {
-      if (found.entry().command() instanceof Command.Vote vote
-          && vote.index() == post
-          && reads.graph().id(vote.name()) == visibility.callerId()) {
-        return vote.choices();
+      Command command = found.entry().command();
+      boolean isOwn = reads.graph().id(command.user()) == visibility.callerId();
+      if (isOwn && command instanceof Command.Vote vote && vote.index() == post) {
+        return PollResults.newBuilder().addAllOwnChoices(vote.choices()).build();
+      } else if (isOwn && command instanceof Command.Answer answer && answer.index() == post) {
+        return PollResults.newBuilder()
+            .addAllOwnChoices(answer.choices())
+            .setOwnAnswer(found.index())
+            .build();
       }
     }
-    return List.of();
+    return PollResults.getDefaultInstance();
   }
 }

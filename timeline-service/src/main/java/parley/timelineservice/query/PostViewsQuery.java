@@ -40,8 +40,8 @@ record PostViewsQuery(LookupRequest request, TimelineReads reads) {
             .setFollowsAuthor(graph.followsSince(visibility.callerId(), author) != 0)
             .setReactions(reactions.getOrDefault(reader, 0));
         if (hasPoll) {
-          view.addAllOwnChoices(
-              new PollQuery(reads, visibility, request.getAppliedIndex()).ownChoices(index));
+          var own = new PollQuery(reads, visibility, request.getAppliedIndex()).own(index);
+          view.addAllOwnChoices(own.getOwnChoicesList()).setOwnAnswer(own.getOwnAnswer());
         }
       }
       views.add(view.build());

@@ -303,7 +303,14 @@ public final class RetentionQuery {
   }
 
   private static boolean isOpenPoll(IndexedEntry found, long nowMs) {
-    return Poll.in(found.entry().command()).filter(poll -> !poll.hasEnded(nowMs)).isPresent();
+    Command post = found.entry().command();
+    // A sheet from before a rule must not outlast it by a year.
+    boolean isYoung = nowMs < post.timeMs() + Poll.DURATION_MAX.toMillis();
+    return Poll.in(post)
+        .filter(
+            poll ->
+                poll.sheet().isEmpty() ? !poll.hasEnded(nowMs) : isYoung && nowMs < poll.closesMs())
+        .isPresent();
   }
 
   private boolean isPinned(IndexedEntry found) {

@@ -219,6 +219,20 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
+  public List<Change> of(Command.Answer answer) {
+    return join(
+        answer.choices().isEmpty() ? List.of() : List.of(inForce()),
+        answer.replaces() == 0 ? List.of() : erased(answer.replaces()));
+  }
+
+  @Override
+  public List<Change> of(Command.SheetStep step) {
+    return step.kind() == Command.SheetStep.Kind.RELEASE
+        ? ended(community.sheets().entriesOf(step.index()))
+        : join(List.of(inForce()), ended(step.replaces()));
+  }
+
+  @Override
   public List<Change> of(Command.EndPoll end) {
     return List.of();
   }
@@ -230,9 +244,12 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.RemovePost remove) {
-    return remove.keepsPictures()
-        ? List.of(new Change.TextRemoved(remove.index()))
-        : withPictures(remove.index());
+    // An expired sheet is not cancelled, so it leaves nobody to notify.
+    return join(
+        remove.keepsPictures()
+            ? List.of(new Change.TextRemoved(remove.index()))
+            : withPictures(remove.index()),
+        remove.expiredBy() == 0 ? List.of() : ended(community.sheets().entriesOf(remove.index())));
   }
 
   @Override

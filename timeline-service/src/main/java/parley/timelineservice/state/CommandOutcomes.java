@@ -363,6 +363,16 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   @Override
+  public Outcome of(Command.Answer answer) {
+    return new SheetRules(graph, reactions, edits).judge(answer);
+  }
+
+  @Override
+  public Outcome of(Command.SheetStep step) {
+    return new SheetRules(graph, reactions, edits).judge(step);
+  }
+
+  @Override
   public Outcome of(Command.EndPoll end) {
     return isUser(end.author()) && isThere(end.index())
         ? reactions.judge(graph.id(end.author()), end.key())

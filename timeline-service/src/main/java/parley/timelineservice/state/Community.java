@@ -27,10 +27,10 @@ import parley.log.WriteRule;
 
 /**
  * The settings of the community, standings, staff, reasons to join, freed names, blocks, locks,
- * invitations, open reports, closed threads, assets, phones, second factors, records and the
- * settings of groups. All of it follows from the entries that are <em>in force</em>: the last
- * {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
- * indexes, and a start reads these entries again, in order.
+ * invitations, open reports, closed threads, assets, phones, second factors, records, sign-up
+ * sheets and the settings of groups. All of it follows from the entries that are <em>in force</em>:
+ * the last {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only
+ * their indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -43,6 +43,7 @@ public final class Community {
   private static final int LABEL_BYTES = 50;
   private static final int SUBSCRIPTION_BYTES = 200;
   private static final int RECORD_BYTES = 100;
+  private static final int SHEET_ENTRY_BYTES = 600;
 
   /**
    * The settings in force.
@@ -111,6 +112,7 @@ public final class Community {
   private final Records records = new Records();
   private final AccountLocks locks = new AccountLocks();
   private final Retention retention = new Retention();
+  private final Sheets sheets = new Sheets();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private final Map<String, Set<Long>> reportsByUser = new LinkedHashMap<>();
   private final Map<String, Integer> timesReported = new LinkedHashMap<>();
@@ -155,6 +157,10 @@ public final class Community {
 
   public Retention retention() {
     return retention;
+  }
+
+  public Sheets sheets() {
+    return sheets;
   }
 
   public Records records() {
@@ -381,6 +387,9 @@ public final class Community {
     if (command instanceof Command.SetSecondFactors set) {
       return RECORD_BYTES + set.bytes();
     }
+    if (command instanceof Command.Answer || command instanceof Command.SheetStep) {
+      return SHEET_ENTRY_BYTES;
+    }
     if (command instanceof Command.SetAsset set) {
       return set.bytes();
     }
@@ -497,6 +506,10 @@ public final class Community {
       return set.step() == Command.SetDeletion.Step.ERASE
           ? retention.beginErasure(index, PendingDeletion.nameIn(entry))
           : beginDeletion(new PendingDeletion(index, entry));
+    } else if (command instanceof Command.Answer answer) {
+      return sheets.begin(index, entry.group(), answer);
+    } else if (command instanceof Command.SheetStep step) {
+      return sheets.begin(index, entry.group(), step);
     } else if (command instanceof Command.Drop unpin) {
       return retention.begin(new Retention.Unpinned(index, unpin.key()));
     }

@@ -307,6 +307,18 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.Answer answer) {
+    long choices = answer.choices().stream().mapToLong(choice -> 1L << choice).sum();
+    return hash(of(1200, answer.name(), answer.index()), choices, answer.replaces(), 0);
+  }
+
+  @Override
+  public Long of(Command.SheetStep step) {
+    return hash(
+        of(1201, step.author(), step.index()), step.kind().ordinal(), step.round(), step.next());
+  }
+
+  @Override
   public Long of(Command.EndPoll end) {
     return hash(of(350, end.author(), end.index()), end.afterIndex(), end.throughIndex(), 0);
   }

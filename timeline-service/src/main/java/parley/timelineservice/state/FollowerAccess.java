@@ -65,6 +65,7 @@ record FollowerAccess(SocialGraph graph) {
         entry.isPost()
             || command instanceof Command.EditPost
             || command instanceof Command.Vote
+            || command instanceof Command.Answer
             || command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST;
     if (!isPossible || !entry.deed().isNone()) {
       return Outcome.NOT_PROVEN;

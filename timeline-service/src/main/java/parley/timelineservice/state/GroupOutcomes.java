@@ -35,6 +35,7 @@ final class GroupOutcomes {
   static Outcome of(SocialGraph graph, Entry entry, int format) {
     if (entry.group().isNone()
         || entry.command() instanceof Command.EndPoll
+        || entry.command() instanceof Command.SheetStep
         || entry.command() instanceof Command.SetDeletion
         || entry.command() instanceof Command.EditPost edit && edit.isAmendment()) {
       return Outcome.DONE;
@@ -67,7 +68,8 @@ final class GroupOutcomes {
           entry.isPost() && group.settings().deleting(),
           entry.isAnnouncement());
     } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
-        || command instanceof Command.Vote) {
+        || command instanceof Command.Vote
+        || command instanceof Command.Answer) {
       return asMember();
     } else if (command instanceof Command.RemovePost) {
       return entry.deed().isNone() ? asMember() : asManager();

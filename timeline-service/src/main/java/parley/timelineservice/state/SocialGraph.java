@@ -339,6 +339,11 @@ public final class SocialGraph {
     groups.make(created);
   }
 
+  /** Returns whether a post or its author was deleted. Unlike a read, no damage can mislead it. */
+  public boolean isRemoved(long post, String author) {
+    return removals.hasText(post) || id(author) == UNKNOWN;
+  }
+
   void make(Change.CameIntoForce came) {
     String name = community.make(came);
     // Records are by far the most entries in force, and change no set.

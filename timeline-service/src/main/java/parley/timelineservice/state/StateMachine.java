@@ -28,6 +28,7 @@ public final class StateMachine implements StateSink {
   private final Writers reactions = Writers.ofReactions(checksum);
   private final RecentEdits edits = new RecentEdits();
   private final Permissions permissions = new Permissions(graph);
+  private final SheetRules sheets = new SheetRules(graph, reactions, edits);
   private final ChangeMaker maker = new ChangeMaker();
   private long appliedSlot;
   private long appliedIndex;
@@ -192,13 +193,20 @@ public final class StateMachine implements StateSink {
     } else if (command instanceof Command.RemovedPost post) {
       takePost(post.author(), entry.group(), post.key(), slot);
     } else {
-      make(command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry)), slot);
+      List<Change> changes =
+          command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry));
+      make(sheets.freedBy(changes), slot);
+      make(changes, slot);
       if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
       } else if (command instanceof Command.EndPoll end) {
         reactions.take(graph.id(end.author()), end.key(), slot.nextIndex());
+      } else if (command instanceof Command.SheetStep step
+          && step.kind() == Command.SheetStep.Kind.CLOSE) {
+        reactions.take(
+            graph.id(step.author()), SheetRules.closingKey(step.index()), slot.nextIndex());
       } else if (command instanceof Command.Vote vote) {
         reactions.take(graph.id(vote.name()), vote.key(), slot.nextIndex());
       } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {

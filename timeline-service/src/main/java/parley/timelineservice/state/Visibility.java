@@ -243,6 +243,10 @@ public final class Visibility {
     if (command instanceof Command.EndPoll end) {
       return (Deed.isHost(caller) || end.told().contains(caller)) && isIn(entry.group());
     }
+    if (command instanceof Command.SheetStep step) {
+      return (Deed.isHost(caller) || step.told().contains(caller))
+          && mayRead(entry.group().scope(), step.author());
+    }
     if (ScheduledPosts.isWrite(command)) {
       // Hosts look for the uses of a file, and the post may be for a group.
       return Deed.isHost(caller)

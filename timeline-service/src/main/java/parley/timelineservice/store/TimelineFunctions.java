@@ -264,6 +264,7 @@ public final class TimelineFunctions {
   private static boolean isPrivate(Entry entry) {
     return entry.command().revealsTalk()
         || entry.command() instanceof Command.Vote
+        || entry.command() instanceof Command.Answer
         || !entry.group().isNone();
   }
 

@@ -317,6 +317,28 @@ class BackupSnapshotTest {
     }
   }
 
+  @Test
+  void restoreKeepsWhoHoldsThePlacesOfASheet() throws IOException {
+    commit("create_user { name: 'bob' password: 'hash' }");
+    commit("post { author: 'ann' text: 'Who drives?' }");
+    long sheet = source.timeline.appliedIndex();
+    String answer = withIndex("answer { author: 'ann' index: $index places: 1 ends_ms: 9 ");
+    commit(answer + "name: 'bob' choices: 0 }");
+    commit(withIndex(answer + "name: 'bob' choices: 1 replaces: $index }"));
+    commit(answer + "name: 'ann' choices: 0 }");
+    commit("remove_user { name: 'bob' }");
+    source.store();
+
+    assertThat(backup.write(NEW, logOf(source)).lost().byOwner()).isEmpty();
+
+    try (TestReplica restored = restore()) {
+      assertThat(view(restored)).isEqualTo(view(source));
+      assertThat(restored.reads.graph().community().sheets().answers(sheet, 0, 9))
+          .map(held -> held.answer().name())
+          .containsExactly("ann");
+    }
+  }
+
   private static int homeSizeOfAnn(TestReplica replica) {
     HistoryRequest home =
         HistoryRequest.newBuilder()

@@ -134,18 +134,20 @@ class TimelineFunctionsTest {
   }
 
   @Test
-  void voteShowsNoNames(@TempDir Path folder) throws SQLException {
+  void votesAndAnswersShowNoNames(@TempDir Path folder) throws SQLException {
     try (TestReplica replica = new TestReplica(folder)) {
       replica.commitProven(
           new Command.CreateUser("ann", Command.Profile.EMPTY, "hash", 0),
           new Command.Post("ann", "When?", 0, 0, false));
       replica.commitProven(new Command.Vote("ann", "ann", 2, List.of(0), 9, 2, 1));
+      replica.commitProven(
+          new Command.Answer("ann", "ann", 2, List.of(0), List.of(0), 9, 0, 0, 2, 1));
       replica.write();
     }
     assertThat(
             query(
-                folder, "SELECT kind, name, other, text, created_at FROM timeline() WHERE idx = 3"))
-        .containsExactly("vote|null|null|null|null");
+                folder, "SELECT kind, name, other, text, created_at FROM timeline() WHERE idx > 2"))
+        .containsExactly("vote|null|null|null|null", "answer|null|null|null|null");
   }
 
   @Test

@@ -59,6 +59,9 @@ public record NotificationPrinter(PostPrinter posts) {
               details.about().isEmpty()
                   ? user + " has joined " + details.group()
                   : "%s has added %s to %s".formatted(details.about(), user, details.group());
+          case SHEET_REMINDER -> user + " is waiting for your answer";
+          case SHEET_CHANGED -> user + " has changed a sign-up that you answered";
+          case SHEET_DELETED -> "a sign-up by " + user + " that you answered was deleted";
           case SECOND_FACTORS_RESET -> "an administrator has removed your second factor";
           case MODERATED ->
               "an administrator has deleted one of your posts"

@@ -62,7 +62,7 @@ public final class PostPrinter {
         conversations,
         post,
         above -> lines.accept(printer.format(above)),
-        asked -> lines.accept(printer.format(asked, whole(asked))),
+        asked -> lines.accept(printer.format(asked, printer.whole(asked))),
         reply -> lines.accept("  " + printer.format(reply)));
   }
 
@@ -121,7 +121,7 @@ public final class PostPrinter {
   }
 
   /** Returns the warning with the text behind it, for a reader who has asked for that text. */
-  static String whole(PostDetails post) {
+  String whole(PostDetails post) {
     return (post.warning().isEmpty() ? "" : post.warning() + ": ") + content(post);
   }
 
@@ -184,10 +184,11 @@ public final class PostPrinter {
   }
 
   /** Returns the text, followed by the pictures, documents, poll and quote in brackets. */
-  private static String content(PostDetails post) {
+  private String content(PostDetails post) {
     StringJoiner content = new StringJoiner(" ");
-    if (!post.post().text().isEmpty()) {
-      content.add(post.post().text());
+    String text = written(post);
+    if (!text.isEmpty()) {
+      content.add(text);
     }
     for (Picture picture : post.pictures()) {
       String what = picture.clip().map(clip -> clip(clip) + " " + picture.path()).orElse("picture");
@@ -195,15 +196,14 @@ public final class PostPrinter {
           "[" + what + (picture.description().isEmpty() ? "" : ": " + picture.description()) + "]");
     }
     post.documents().forEach(document -> content.add("[document: " + document.name() + "]"));
-    post.poll().map(PostPrinter::poll).ifPresent(content::add);
+    post.poll()
+        .map(poll -> post.sheet().map(it -> sheet(poll, it)).orElseGet(() -> poll(poll)))
+        .ifPresent(content::add);
     if (post.isQuoteHidden()) {
       content.add("[quote: not shown]");
     } else if (post.quoteOf() != 0) {
       content.add(
-          "[quote: post "
-              + post.quoteOf()
-              + post.quoted().map(PostPrinter::quoted).orElse("")
-              + "]");
+          "[quote: post " + post.quoteOf() + post.quoted().map(this::quoted).orElse("") + "]");
     }
     return content.toString();
   }
@@ -218,7 +218,7 @@ public final class PostPrinter {
         seconds % 60);
   }
 
-  private static String quoted(PostDetails post) {
+  private String quoted(PostDetails post) {
     return " by " + post.post().author() + ": " + teaser(post);
   }
 
@@ -229,7 +229,33 @@ public final class PostPrinter {
         .collect(Collectors.joining(" | ", poll.ended() ? "[ended poll: " : "[poll: ", "]"));
   }
 
-  private static String teaser(PostDetails post) {
+  private String sheet(PostDetails.Poll poll, PostDetails.Sheet sheet) {
+    StringJoiner options = new StringJoiner(" | ");
+    for (int i = 0; i < poll.options().size(); i++) {
+      PostDetails.Poll.Option option = poll.options().get(i);
+      int places = sheet.places().get(i);
+      options.add(
+          option.text()
+              + (poll.voterCount() == 0 ? "" : " (" + option.voteCount() + ")")
+              + (places == 0 ? "" : ", at most " + places));
+    }
+    StringJoiner parts = new StringJoiner("] [", "[", "]");
+    parts.add((poll.ended() ? "ended sign-up: " : "sign-up: ") + options);
+    String until = sheet.endTime().map(end -> " to " + shown(end)).orElse("");
+    sheet.startTime().ifPresent(start -> parts.add("when: " + shown(start) + until));
+    if (!sheet.location().isEmpty()) {
+      parts.add("where: " + sheet.location());
+    }
+    return parts.add(sheet.notice()).toString();
+  }
+
+  /** Returns a post's text as its author wrote it. */
+  public static String written(PostDetails post) {
+    String text = post.post().text();
+    return post.sheet().map(sheet -> sheet.withoutNotice(text)).orElse(text);
+  }
+
+  private String teaser(PostDetails post) {
     return post.warning().isEmpty()
         ? content(post)
         : "%s [thread %d shows the text]".formatted(post.warning(), post.post().index());

@@ -26,12 +26,12 @@ public record TalkPrinter(PostPrinter posts, boolean json) {
         last.flatMap(message -> message.content().post().time()),
         talk.id(),
         "with " + people(talk) + (talk.unread() ? " (new)" : ""),
-        last.map(TalkPrinter::summary).orElse("no messages"));
+        last.map(this::summary).orElse("no messages"));
   }
 
   /** Writes a message among those of its talk. */
   public String inItsTalk(Message message) {
-    return message(message, "", PostPrinter.whole(message.content()));
+    return message(message, "", posts.whole(message.content()));
   }
 
   /** Writes a message among those of all talks. */
@@ -50,7 +50,7 @@ public record TalkPrinter(PostPrinter posts, boolean json) {
         : posts.remark(content.post().time(), summary(message) + where);
   }
 
-  private static String summary(Message message) {
+  private String summary(Message message) {
     return message.author()
         + switch (message.kind()) {
           case TEXT -> ": " + teaser(message);
@@ -59,10 +59,10 @@ public record TalkPrinter(PostPrinter posts, boolean json) {
         };
   }
 
-  private static String teaser(Message message) {
+  private String teaser(Message message) {
     String warning = message.content().warning();
     return warning.isEmpty()
-        ? PostPrinter.whole(message.content())
+        ? posts.whole(message.content())
         : "%s [--in %d shows the text]".formatted(warning, message.talk());
   }
 

@@ -1,10 +1,13 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.common.primitives.Ints;
+import io.grpc.StatusRuntimeException;
 import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.web.Response;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPollRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.VoteRequest;
@@ -30,7 +33,17 @@ final class PollEndpoints {
       }
       vote.addChoices(position);
     }
-    return Response.json(
-        Entities.poll(request.id(), request.call(ParleyGrpc.getVoteMethod(), vote.build())));
+    try {
+      return Response.json(
+          Entities.poll(request.id(), request.call(ParleyGrpc.getVoteMethod(), vote.build())));
+    } catch (StatusRuntimeException e) {
+      // An app cannot name the answer that it replaces, so trying again would not help.
+      if (AppErrors.reason(e) == ErrorReason.ANSWER_CONFLICT) {
+        throw AppErrors.impossible(
+            Text.of(
+                "You have already answered. To change your answer, open the link in the post."));
+      }
+      throw e;
+    }
   }
 }

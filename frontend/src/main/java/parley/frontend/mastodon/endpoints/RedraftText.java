@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.mastodon.entities.AddressPrefix;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Document;
@@ -28,7 +29,10 @@ final class RedraftText {
 
   /** Returns the text that an app must send to get the same post again. */
   static String of(Post post) {
-    StringBuilder text = new StringBuilder(AddressPrefix.withGroup(post, post.getText()));
+    StringBuilder text = new StringBuilder(AddressPrefix.withGroup(post, SheetText.written(post)));
+    if (post.getPoll().hasSheet()) {
+      text.append('\n').append(SheetLine.of(post.getPoll()));
+    }
     if (post.getAnnouncement()) {
       text.append('\n').append(ANNOUNCEMENT);
     }
@@ -61,7 +65,9 @@ final class RedraftText {
     StringJoiner text = new StringJoiner("\n");
     for (String line : Splitter.on('\n').split(written)) {
       Matcher part = PART.matcher(line);
-      if (!part.matches()) {
+      if (line.strip().startsWith(SheetLine.START)) {
+        post.getPollBuilder().setSheet(SheetLine.parse(line.strip()));
+      } else if (!part.matches()) {
         text.add(line);
       } else if (part.group("replies") != null) {
         post.setReplyPolicy(policy(part.group("replies")));

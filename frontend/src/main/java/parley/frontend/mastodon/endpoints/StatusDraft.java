@@ -25,7 +25,7 @@ import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.UpdatePostRequest;
 
 /**
- * What a user has written. Apps send the same fields for a post, an edit and a message.
+ * The content of an app's status form. Apps send the same fields for a post, an edit and a message.
  *
  * @param post its text is as written, with the names at its beginning and the lines of a redraft
  * @param time when to publish it; empty for now

@@ -17,6 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
+import parley.frontend.i18n.Text;
 import parley.proto.v1.Filter;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -136,7 +139,7 @@ public record Entities(
    */
   Object[] statusFields(Post post) {
     String url = url(post);
-    String text = AddressPrefix.withGroup(post, post.getText());
+    String text = AddressPrefix.withGroup(post, SheetText.written(post));
     List<User> group =
         post.getGroup().isEmpty()
             ? List.of()
@@ -166,7 +169,8 @@ public record Entities(
               origin,
               name ->
                   mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst())
-          + documents.html(),
+          + documents.html()
+          + sheetHtml(post),
       "text",
       text,
       "visibility",
@@ -227,6 +231,23 @@ public record Entities(
       Lists.transform(
           post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex(), knowsBlur))
     };
+  }
+
+  /**
+   * Describes what a Poll lacks. The options keep their titles, because an edit sends them back.
+   * The link is not the post's own address, which apps would open themselves.
+   */
+  private String sheetHtml(Post post) {
+    if (!post.getPoll().hasSheet()) {
+      return "";
+    }
+    Language language = Language.accepted(post.getLanguage());
+    List<String> lines = new ArrayList<>(SheetText.details(post.getPoll(), language));
+    lines.add(post.getPoll().getSheet().getNotice());
+    lines.replaceAll(Html::escape);
+    Text label = Text.of("Open the sign-up to see more or to change your answer");
+    lines.add(Html.link(origin + "/posts/" + post.getIndex() + "/sheet", label.in(language)));
+    return "<p>" + String.join("<br />", lines) + "</p>";
   }
 
   /**

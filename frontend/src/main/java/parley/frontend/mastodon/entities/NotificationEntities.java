@@ -196,7 +196,8 @@ public record NotificationEntities(
   /** Returns Mastodon's name for a kind of notifications. */
   public static String type(Notification.Kind kind) {
     return switch (kind) {
-      case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED -> "mention";
+      case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED, SHEET_REMINDER, SHEET_DELETED -> "mention";
+      case SHEET_CHANGED -> "update";
       case QUOTED -> "quote";
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";

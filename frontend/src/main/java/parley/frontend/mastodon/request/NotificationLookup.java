@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
@@ -41,6 +42,9 @@ public final class NotificationLookup {
           Notification.Kind.LIKED,
           Notification.Kind.POLL_CLOSED,
           Notification.Kind.SCHEDULE_FAILED,
+          Notification.Kind.SHEET_REMINDER,
+          Notification.Kind.SHEET_CHANGED,
+          Notification.Kind.SHEET_DELETED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
           Notification.Kind.FOLLOW_REQUEST,
@@ -89,6 +93,7 @@ public final class NotificationLookup {
         .setWithTimedEvents(
             kinds.contains(Notification.Kind.POLL_CLOSED)
                 || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
+        .setWithSheets(true)
         .setWithQuotes(true)
         .setWithUsers(true)
         .setWithoutUnread(true)
@@ -169,19 +174,28 @@ public final class NotificationLookup {
   }
 
   /**
-   * Mastodon has no notification for a failed post, so apps get a direct status from its author.
+   * Mastodon has no notification for a failed post or a deleted sheet, so apps get a direct status
+   * from its author.
    */
   private static Notification explained(AppRequest request, Notification notification) {
-    if (notification.getKind() != Notification.Kind.SCHEDULE_FAILED) {
-      return notification;
-    }
+    return switch (notification.getKind()) {
+      case SCHEDULE_FAILED ->
+          withMessage(request, notification, Text.of("A scheduled post was not published"));
+      case SHEET_DELETED ->
+          withMessage(request, notification, SheetText.deleted(notification.getUser()));
+      default -> notification;
+    };
+  }
+
+  private static Notification withMessage(
+      AppRequest request, Notification notification, Text text) {
     return notification.toBuilder()
         .setMessage(
             TalkMessage.newBuilder()
                 .setIndex(notification.getIndex())
                 .setAuthor(notification.getUser())
                 .setCreateTime(notification.getTime())
-                .setText(Text.of("A scheduled post was not published").in(request.language())))
+                .setText(text.in(request.language())))
         .build();
   }
 }

@@ -163,6 +163,7 @@ final class LiveTimelines {
             .setWithHiddenGroups(true)
             .setWithInbox(true)
             .setWithTimedEvents(true)
+            .setWithSheets(true)
             .setWithFilters(true)
             .setWithEditedPosts(true)
             .setWithPostAlerts(true)

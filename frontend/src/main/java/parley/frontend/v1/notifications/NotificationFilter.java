@@ -62,6 +62,7 @@ final class NotificationFilter {
           "kinds",
           "the kinds can be REPLY, MENTION, QUOTED, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED,"
               + " MODERATED, FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED,"
+              + " SHEET_REMINDER, SHEET_CHANGED, SHEET_DELETED,"
               + " REPORT_CLOSED, SECOND_FACTORS_RESET, GROUP_REQUEST and GROUP_JOINED");
     }
     if (!GROUPABLE.containsAll(request.getGroupedKindsList())) {
@@ -164,6 +165,15 @@ final class NotificationFilter {
       return Kind.SECOND_FACTORS_RESET;
     } else if (posting.command() instanceof Command.EndPoll) {
       return Kind.POLL_CLOSED;
+    } else if (posting.command() instanceof Command.SheetStep step) {
+      return switch (step.kind()) {
+        case REMIND -> Kind.SHEET_REMINDER;
+        case CHANGED -> Kind.SHEET_CHANGED;
+        case DELETED -> Kind.SHEET_DELETED;
+        case CLOSE, RELEASE ->
+            throw new IllegalArgumentException(
+                "step %d notifies nobody".formatted(posting.index()));
+      };
     } else if (ScheduledPosts.isFailure(posting.command())) {
       return Kind.SCHEDULE_FAILED;
     } else if (posting.command() instanceof Command.TalkMessage) {

@@ -119,6 +119,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
             call.ask(personal.of(user)),
             request.getWithPostAlerts(),
             request.getWithTimedEvents(),
+            request.getWithSheets(),
             request.getWithReportResults());
     NotificationFilter filter = NotificationFilter.of(user, request);
     Reader reader = (own.readsGroups() ? own : call.reader().withoutGroups()).withoutMutedBy(user);
@@ -237,7 +238,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
                     .flatMap(
                         own ->
                             pushed(
-                                new NotificationRules(user, own, true, true, true),
+                                new NotificationRules(user, own, true, true, true, true),
                                 account.id(),
                                 stretch,
                                 kinds,

@@ -23,6 +23,7 @@ record NotificationRules(
     PersonalRules rules,
     boolean withPostAlerts,
     boolean withTimedEvents,
+    boolean withSheets,
     boolean withReportResults) {
 
   /** Selects the user's notifications, as far as they pass a filter. Ask with the user's mutes. */
@@ -48,6 +49,10 @@ record NotificationRules(
     if (posting.command() instanceof Command.EndPoll
         && (!withTimedEvents || posting.post().isEmpty())) {
       return false;
+    }
+    if (posting.command() instanceof Command.SheetStep step
+        && (!withSheets || posting.post().isEmpty())) {
+      return withSheets && step.kind() == Command.SheetStep.Kind.DELETED;
     }
     // A post from elsewhere is an announcement, which nothing hides.
     if (posting.post().isEmpty() || posting.source() == PostingPage.Source.OTHERS) {

@@ -83,6 +83,7 @@ public final class UnreadCount {
       boolean withMessages,
       boolean withPostAlerts,
       boolean withTimedEvents,
+      boolean withSheets,
       boolean withReportResults,
       boolean withGroups,
       boolean withAnnouncements) {}
@@ -96,7 +97,12 @@ public final class UnreadCount {
   public static Query<Unread> read(FrontendServices services, Owner owner, PersonalRules own) {
     NotificationRules rules =
         new NotificationRules(
-            owner.user, own, owner.withPostAlerts, owner.withTimedEvents, owner.withReportResults);
+            owner.user,
+            own,
+            owner.withPostAlerts,
+            owner.withTimedEvents,
+            owner.withSheets,
+            owner.withReportResults);
     Query<PrivateAccount> current =
         Query.step(
             (requester, then) -> services.access().read(owner.user, requester, then, () -> {}));

@@ -15,6 +15,7 @@ import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.PolicyRule;
 import parley.proto.store.HistoryRequest;
@@ -167,6 +168,7 @@ public final class EditedPostReader {
           PollMapping.withResults(
               post.getPoll(),
               votes.toBuilder()
+                  .setOwnAnswer(view.getOwnAnswer())
                   .clearOwnChoices()
                   .addAllOwnChoices(view.getOwnChoicesList())
                   .build(),

@@ -2,8 +2,10 @@ package parley.frontend.v1.pages;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import parley.frontend.call.InputRules;
@@ -27,22 +29,23 @@ public final class PollMapping {
    */
   public static void check(String field, NewPoll poll) {
     int count = poll.getOptionsCount();
-    if (count < Poll.OPTIONS_MIN || count > Poll.OPTIONS_MAX) {
+    int countMax = poll.hasSheet() ? Poll.SHEET_OPTIONS_MAX : Poll.OPTIONS_MAX;
+    if (count < Poll.OPTIONS_MIN || count > countMax) {
       throw invalid(
-          field,
-          "a poll needs {} to {} options, not {}",
-          Poll.OPTIONS_MIN,
-          Poll.OPTIONS_MAX,
-          count);
+          field, "a poll needs {} to {} options, not {}", Poll.OPTIONS_MIN, countMax, count);
     }
     checkOptions(field + ".options", options(poll));
+    if (poll.hasSheet()) {
+      SheetMapping.check(field + ".sheet", poll);
+    }
+    Duration longest = poll.hasSheet() ? Poll.SHEET_DURATION_MAX : Poll.DURATION_MAX;
     int seconds = poll.getDurationSeconds();
-    if (seconds < Poll.DURATION_MIN.toSeconds() || seconds > Poll.DURATION_MAX.toSeconds()) {
+    if (seconds < Poll.DURATION_MIN.toSeconds() || seconds > longest.toSeconds()) {
       throw invalid(
           field + ".duration_seconds",
           "a poll lasts from {} minutes to {} days, not {} seconds",
           Poll.DURATION_MIN.toMinutes(),
-          Poll.DURATION_MAX.toDays(),
+          longest.toDays(),
           seconds);
     }
   }
@@ -68,7 +71,7 @@ public final class PollMapping {
     }
   }
 
-  private static InvalidInput invalid(String field, String template, Object... values) {
+  static InvalidInput invalid(String field, String template, Object... values) {
     return new InvalidInput(field, ErrorReason.INVALID_POLL, template, values);
   }
 
@@ -82,14 +85,15 @@ public final class PollMapping {
         options(poll),
         poll.getMultiple(),
         poll.getHideTotals(),
-        nowMs + TimeUnit.SECONDS.toMillis(poll.getDurationSeconds()));
+        nowMs + TimeUnit.SECONDS.toMillis(poll.getDurationSeconds()),
+        Optional.of(poll).filter(NewPoll::hasSheet).map(SheetMapping::start));
   }
 
   /**
    * Converts a poll as it was posted. The result depends on neither time nor reader, so it can be
    * cached.
    */
-  public static parley.proto.v1.Poll encode(Poll poll) {
+  public static parley.proto.v1.Poll encode(Poll poll, String language) {
     var encoded =
         parley.proto.v1.Poll.newBuilder()
             .setMultiple(poll.multiple())
@@ -97,6 +101,7 @@ public final class PollMapping {
             .setTotalsHidden(poll.hideTotals())
             .setEndTime(PostMapping.time(poll.endsMs()));
     poll.options().forEach(text -> encoded.addOptionsBuilder().setText(text));
+    poll.sheet().ifPresent(sheet -> SheetMapping.encode(sheet, language, encoded));
     return encoded.build();
   }
 
@@ -106,7 +111,8 @@ public final class PollMapping {
    */
   public static parley.proto.v1.Poll withResults(
       parley.proto.v1.Poll poll, PollResults results, boolean withOwnChoices, long nowMs) {
-    boolean hasEnded = nowMs >= Timestamps.toMillis(poll.getEndTime());
+    boolean hasEnded =
+        poll.getEnded() || results.getClosed() || nowMs >= Timestamps.toMillis(poll.getEndTime());
     var counted =
         poll.toBuilder()
             .setEnded(hasEnded)
@@ -116,6 +122,9 @@ public final class PollMapping {
       for (int i = 0; i < poll.getOptionsCount(); i++) {
         counted.getOptionsBuilder(i).setVoteCount(results.getTotalsList().get(i));
       }
+    }
+    if (poll.hasSheet()) {
+      SheetMapping.addResults(results, withOwnChoices, nowMs, counted);
     }
     return counted
         .addAllOwnChoices(withOwnChoices ? results.getOwnChoicesList() : List.of())

@@ -69,7 +69,8 @@ public final class PostMapping {
     if (more.isQuoteDetached()) {
       encoded.getQuoteBuilder().setState(Quote.State.DETACHED);
     }
-    more.poll().map(PollMapping::encode).ifPresent(encoded::setPoll);
+    more.poll().map(poll -> PollMapping.encode(poll, more.language())).ifPresent(encoded::setPoll);
+    SheetMapping.addNotice(encoded);
     more.linkPreview().map(PostMapping::encode).ifPresent(encoded::setLinkPreview);
   }
 

@@ -261,6 +261,8 @@ public final class PostingPage {
       at = correction.index();
     } else if (command instanceof Command.EndPoll end) {
       at = end.index();
+    } else if (command instanceof Command.SheetStep step) {
+      at = step.index();
     }
     return details.isPresent()
         ? Optional.ofNullable(details.get().posts().get(at))

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.i18n.SheetText;
 import parley.log.TextFolding;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
@@ -76,10 +77,13 @@ final class FilterSet {
     if (isEmpty()) {
       return List.of();
     }
-    List<String> texts = new ArrayList<>(List.of(post.getWarning(), post.getText()));
+    List<String> texts = new ArrayList<>(List.of(post.getWarning(), SheetText.written(post)));
     post.getPicturesList().forEach(picture -> texts.add(picture.getDescription()));
     post.getDocumentsList().forEach(document -> texts.add(document.getName()));
     post.getPoll().getOptionsList().forEach(option -> texts.add(option.getText()));
+    if (post.getPoll().hasSheet()) {
+      texts.add(post.getPoll().getSheet().getEvent().getLocation());
+    }
     if (post.hasLinkPreview()) {
       LinkPreview card = post.getLinkPreview();
       Collections.addAll(texts, card.getTitle(), card.getDescription(), host(card));

@@ -17,6 +17,7 @@ import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -32,6 +33,7 @@ import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.Poll;
 import parley.log.TokenScope;
 import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
@@ -82,7 +84,6 @@ public record EditMethod(Pages pages) {
   private LoggedPost edit(Call call, Draft draft, UpdatePostRequest request) {
     NamedUser author = draft.user();
     long index = request.getIndex();
-    String text = draft.text();
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
@@ -95,6 +96,7 @@ public record EditMethod(Pages pages) {
       Command.Post post = found.post();
       GroupRef group = found.group();
       More before = More.decode(post.more());
+      String text = SheetMapping.withoutNotice(draft.text(), before);
       More wanted = PostPipeline.resolveFiles(call, draft, before.pictures()).more();
       if (request.getKeepLanguage()) {
         wanted = new More(wanted.message().toBuilder().setLanguage(before.language()).build());
@@ -116,6 +118,7 @@ public record EditMethod(Pages pages) {
           && !(keeps(post.text(), text) && keeps(before.warning(), more.warning()))) {
         requireNoVotes(call, author, index);
       }
+      more = more.poll().map(Poll::revised).map(more::withPoll).orElse(more);
       if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
         more = more.withAnnouncement(true, mayAnnounce(call, author, group));
       }
@@ -152,7 +155,7 @@ public record EditMethod(Pages pages) {
   }
 
   /** A former administrator or manager may still edit, but no longer notifies everybody. */
-  private static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
+  static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
     return PostingRights.predict(call, author.name(), new Destination(group, true), false)
         == Outcome.DONE;
   }
@@ -160,9 +163,13 @@ public record EditMethod(Pages pages) {
   private static void checkVersion(UpdatePostRequest request, Command.Post post) {
     long versionMs = post.editedMs() == 0 ? post.timeMs() : post.editedMs();
     if (request.hasReplaces() && !request.getReplaces().equals(PostMapping.time(versionMs))) {
-      String text = "post {index} was edited in the meantime: read it again before you replace it";
-      throw CallError.unmet(
-          "VERSION", "replaces", new ApiError(ErrorReason.EDIT_CONFLICT, text, request.getIndex()));
+      throw conflict(request.getIndex());
     }
+  }
+
+  static ApiError conflict(long index) {
+    String text = "post {index} was edited in the meantime: read it again before you replace it";
+    return CallError.unmet(
+        "VERSION", "replaces", new ApiError(ErrorReason.EDIT_CONFLICT, text, index));
   }
 }

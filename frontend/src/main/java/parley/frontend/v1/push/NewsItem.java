@@ -16,7 +16,7 @@ public record NewsItem(Kind kind, long index, long timeMs, Text title, String te
     COMMUNITY_ANNOUNCEMENT,
     GROUP_ANNOUNCEMENT,
     MESSAGE,
-    /** Also a reply. */
+    /** Also a reply, a quote, and news of a sign-up sheet. */
     MENTION;
 
     public boolean isAnnouncement() {

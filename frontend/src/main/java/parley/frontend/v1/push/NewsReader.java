@@ -39,6 +39,9 @@ record NewsReader(
           Notification.Kind.REPLY,
           Notification.Kind.MENTION,
           Notification.Kind.QUOTED,
+          Notification.Kind.SHEET_REMINDER,
+          Notification.Kind.SHEET_CHANGED,
+          Notification.Kind.SHEET_DELETED,
           Notification.Kind.MESSAGE);
 
   /** An announcement or a notification with its wording. */

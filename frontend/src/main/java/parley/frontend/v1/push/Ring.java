@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import com.google.common.net.UrlEscapers;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
 import parley.frontend.push.Subscription;
@@ -24,6 +25,7 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
   private static final int DISPLAY_NAME_CHARS_MAX = 20;
   private static final String MENTION = "mention";
   private static final String QUOTE = "quote";
+  private static final String UPDATE = "update";
   private static final String FAVOURITE = "favourite";
   private static final String REBLOG = "reblog";
   private static final String FOLLOW = "follow";
@@ -49,10 +51,12 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
 
   /**
    * Apps know only Mastodon's alerts, so a join counts as a mention unless the subscription decides
-   * about it. Only the web UI asks for closed reports, in one switch with mentions and quotes.
+   * about it. Only the web UI asks for closed reports, in one switch with mentions and quotes. Many
+   * subscriptions lack "update", so a changed sheet also counts as a mention.
    */
   private boolean isAmong(List<String> alerts) {
     return alerts.contains(alert)
+        || alert.equals(UPDATE) && alerts.contains(MENTION)
         || alert.equals(QUOTE) && alerts.contains(REPORT_CLOSED)
         || alert.equals(GROUP_JOINED)
             && alerts.contains(MENTION)
@@ -112,6 +116,17 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
               "/follow-requests",
               "");
       case POLL_CLOSED -> words.pollEnd(post);
+      case SHEET_REMINDER ->
+          words.mention(Text.of("{name} is waiting for your answer", name), post);
+      case SHEET_CHANGED ->
+          words.answeredSheet(
+              UPDATE,
+              Text.of("{name} changed a sign-up that you answered", name),
+              body(post),
+              url(post));
+      case SHEET_DELETED ->
+          words.answeredSheet(
+              MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
       case SCHEDULE_FAILED ->
           words.official(MENTION, Text.of("A scheduled post was not published"));
       case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
@@ -228,6 +243,16 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
       return new Ring(ring.message(), ring.alert(), Optional.empty());
     }
 
+    /**
+     * A cancelled match must reach all who have answered, even if they do not follow its author.
+     */
+    Ring answeredSheet(String type, Text title, Text body, String url) {
+      return new Ring(
+          new PushMessage(index, type, title, body, icon(actor), url, "", true),
+          type,
+          Optional.empty());
+    }
+
     Ring follow() {
       return ring(
           FOLLOW,
@@ -269,7 +294,10 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
 
   private static Text body(Post post) {
     return body(
-        post.getWarning(), post.getText(), post.getPicturesList(), post.getDocumentsCount());
+        post.getWarning(),
+        SheetText.written(post),
+        post.getPicturesList(),
+        post.getDocumentsCount());
   }
 
   /** A warning stands in place of the text, because everybody sees a phone's locked screen. */

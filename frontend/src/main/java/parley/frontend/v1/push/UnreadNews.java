@@ -18,6 +18,7 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.error.Requester;
 import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.push.PushMessage;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.notifications.NotificationMethods;
@@ -31,9 +32,9 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 
 /**
- * Reads a member's unread announcements, direct messages, mentions and replies of the last two
- * days, under the rules of push notifications. It needs no token, so the result may go only to that
- * member. Owned by the loop.
+ * Reads a member's unread announcements, direct messages, mentions, replies and news of sign-up
+ * sheets of the last two days, under the rules of push notifications. It needs no token, so the
+ * result may go only to that member. Owned by the loop.
  */
 public record UnreadNews(
     FrontendServices services,
@@ -133,7 +134,9 @@ public record UnreadNews(
             posting.group().isNone() ? Kind.COMMUNITY_ANNOUNCEMENT : Kind.GROUP_ANNOUNCEMENT,
             ring,
             posting.command().timeMs(),
-            post.getWarning().isEmpty() ? post.getText() : post.getWarning());
+            post.getWarning().isEmpty()
+                ? SheetText.withDetails(post, language)
+                : post.getWarning());
       }
     }
 
@@ -142,9 +145,7 @@ public record UnreadNews(
       long timeMs = Timestamps.toMillis(one.getTime());
       if (kind == Notification.Kind.MESSAGE && unreadTalks.contains(one.getMessage().getTalk())) {
         add(Kind.MESSAGE, ring, timeMs, "");
-      } else if ((kind == Notification.Kind.MENTION
-              || kind == Notification.Kind.REPLY
-              || kind == Notification.Kind.QUOTED)
+      } else if (kind != Notification.Kind.MESSAGE
           && one.getIndex() > seenIndex
           && !dismissed.contains(one.getIndex())) {
         add(Kind.MENTION, ring, timeMs, "");

@@ -1,5 +1,6 @@
 package parley.frontend.v1.scheduled;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,11 @@ import parley.log.PostingKind;
 
 /** Notifies the next batch of users that the poll of a post has ended. The log has the progress. */
 record PollEndTask(long post) implements TimedTask {
-  /** Lets the votes commit that the primary received just before the end. */
-  static final long GRACE_MS = 2_000;
-
   /** An older end is no news, for example after an upgrade or a restore. */
   private static final long LATE_MS_MAX = TimeUnit.DAYS.toMillis(1);
 
   /** Finds the open and the recently ended polls up to an index, one page at a time. */
-  record Scan(long upToIndex) implements TimedTask {
+  record Scan(long list, Duration longest, long upToIndex) implements TimedTask {
     private static final int PAGE = 100;
 
     @Override
@@ -34,9 +32,7 @@ record PollEndTask(long post) implements TimedTask {
       Lookup.Found found =
           host.ask(
               Reader.HOST.withGroups(),
-              new Lookup()
-                  .list(PostingKind.POLLS.key(PostingKind.EVERYBODY))
-                  .part(0, upToIndex, false, PAGE));
+              new Lookup().list(PostingKind.POLLS.key(list)).part(0, upToIndex, false, PAGE));
       long oldestEndMs = host.nowMs() - LATE_MS_MAX;
       Map<TimedTask, Long> next = new HashMap<>();
       found
@@ -46,12 +42,12 @@ record PollEndTask(long post) implements TimedTask {
                   Poll.in(command)
                       .filter(poll -> poll.endsMs() > oldestEndMs)
                       .ifPresent(
-                          poll -> next.put(new PollEndTask(index), poll.endsMs() + GRACE_MS)));
+                          poll -> next.put(new PollEndTask(index), poll.endsMs() + Poll.GRACE_MS)));
       List<Long> page = found.lists().get(0);
-      long oldestStartMs = oldestEndMs - Poll.DURATION_MAX.toMillis();
+      long oldestStartMs = oldestEndMs - longest.toMillis();
       if (page.size() == PAGE
           && found.commands().values().stream().allMatch(it -> it.timeMs() > oldestStartMs)) {
-        next.put(new Scan(page.get(PAGE - 1) - 1), host.nowMs());
+        next.put(new Scan(list, longest, page.get(PAGE - 1) - 1), host.nowMs());
       }
       return next;
     }

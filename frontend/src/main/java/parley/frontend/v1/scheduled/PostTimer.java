@@ -15,12 +15,14 @@ import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.error.Bugs;
 import parley.log.EntryCodec;
+import parley.log.Poll;
+import parley.log.PostingKind;
 import parley.log.RecordKind;
 
 /**
- * Publishes scheduled posts and reports the ends of polls, on the primary's frontend and by the
- * cluster's clock. Each term rebuilds the queue from the log. The state machine rejects repeated
- * commands, so terms may overlap. Owned by the loop.
+ * Publishes scheduled posts, reports the ends of polls, and works on sign-up sheets, on the
+ * primary's frontend and by the cluster's clock. Each term rebuilds the queue from the log. The
+ * state machine rejects repeated commands, so terms may overlap. Owned by the loop.
  */
 public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   private static final Logger LOG = LoggerFactory.getLogger(PostTimer.class);
@@ -35,7 +37,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   private final Map<TimedTask, Turn> turns = new HashMap<>();
   private long added;
   private boolean isInTerm;
-  private boolean isBusy;
+  private Optional<TimedTask> running = Optional.empty();
 
   private PostTimer(HostSteps host) {
     this.host = host;
@@ -53,7 +55,9 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   public void beginTerm() {
     isInTerm = true;
     add(new PublishTask.Scan(), 0);
-    add(new PollEndTask.Scan(Long.MAX_VALUE), 0);
+    add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE), 0);
+    add(new PollEndTask.Scan(PostingKind.SHEETS, Poll.SHEET_DURATION_MAX, Long.MAX_VALUE), 0);
+    add(new SheetTask.Scan(0), 0);
   }
 
   @Override
@@ -72,22 +76,34 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
 
   @Override
   public void onPollStarted(long index, long endsMs) {
-    add(new PollEndTask(index), endsMs + PollEndTask.GRACE_MS);
+    add(new PollEndTask(index), endsMs + Poll.GRACE_MS);
   }
 
   @Override
   public void onRemoved(String author, long post) {
     // An edit also comes here, so the task itself finds out whether its post is gone.
+    TimedTask task = new SheetTask(post);
+    if (turns.containsKey(task) || running.equals(Optional.of(task))) {
+      add(task, host.nowMs());
+    }
+  }
+
+  @Override
+  public void onSheetUsed(long post, boolean hasWork) {
+    TimedTask task = new SheetTask(post);
+    if (hasWork || !turns.containsKey(task)) {
+      add(task, host.nowMs());
+    }
   }
 
   @Override
   public void tick() {
-    if (isBusy || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {
+    if (running.isPresent() || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {
       return;
     }
     TimedTask task = queue.pollFirstEntry().getValue();
     turns.remove(task);
-    isBusy = true;
+    running = Optional.of(task);
     thread.execute(
         () -> {
           Map<TimedTask, Long> next = run(task);
@@ -108,7 +124,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   }
 
   private void onFinished(Map<TimedTask, Long> next) {
-    isBusy = false;
+    running = Optional.empty();
     next.forEach(this::add);
     tick();
   }

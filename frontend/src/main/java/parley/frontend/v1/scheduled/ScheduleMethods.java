@@ -19,6 +19,7 @@ import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PostReferences;
 import parley.frontend.replicas.Verdict;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
@@ -115,6 +116,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
 
   private StoredPost resolve(Call call, Draft draft) {
     Destination to = PostPipeline.resolveAudience(call, draft);
+    PostPipeline.checkRetention(call, draft, to);
     Preferences defaults = call.ask(personal.of(draft.author())).defaults();
     Draft whole = PostPipeline.resolveFiles(call, draft, List.of());
     return ScheduledPosts.to(to.group())
@@ -151,7 +153,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
           "publish_time",
           ErrorReason.INVALID_PUBLISH_TIME,
           "the poll would end after the year 9999: choose a time before {}",
-          Instant.ofEpochMilli(LAST_MS).minus(Poll.DURATION_MAX));
+          Instant.ofEpochMilli(LAST_MS).minusMillis(pending.more().poll().orElseThrow().endsMs()));
     }
     Destination to = pending.destination();
     Outcome outcome = PostingRights.predict(call, pending.author(), to, pending.more().isReply());
@@ -205,7 +207,10 @@ public record ScheduleMethods(PersonalRulesCache personal) {
 
   private static PendingPost edited(Call call, PendingPost old, EditScheduledPostRequest request) {
     More more = old.more();
-    String text = request.getKeepText() ? old.value().getText() : request.getText();
+    String text =
+        request.getKeepText()
+            ? old.value().getText()
+            : SheetMapping.withoutNotice(request.getText(), more);
     String warning = request.getKeepWarning() ? more.warning() : request.getWarning();
     call.rules().checkPost("", text, warning);
     DraftRules.checkNotEmpty(text, more, "write something, or cancel it");

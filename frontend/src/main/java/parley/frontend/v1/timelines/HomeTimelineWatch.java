@@ -124,6 +124,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithMessages(),
             request.getWithPostAlerts(),
             request.getWithTimedEvents(),
+            request.getWithSheets(),
             request.getWithReportResults(),
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());

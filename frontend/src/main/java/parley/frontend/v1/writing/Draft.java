@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
@@ -17,8 +18,8 @@ import parley.proto.v1.StreamPostsRequest.NewPost;
 import parley.proto.v1.UpdatePostRequest;
 
 /**
- * What a member has written: a post, an edit or a message, from any request. {@link PostPipeline}
- * validates and completes it. Immutable.
+ * The content of a post, an edit or a message, from any request. {@link PostPipeline} validates and
+ * completes it. Immutable.
  *
  * @param path the path of the request's fields in errors, such as "post."
  * @param more the additions to the text, at first only the request's plain fields
@@ -75,6 +76,10 @@ public record Draft(
 
   /** Parses a post of a stream. */
   public static Draft of(NewPost post, String author, long writer) {
+    if (post.getPoll().hasSheet()) {
+      throw new InvalidInput(
+          "post.poll.sheet", "a stream can't post a sign-up sheet: use CreatePost");
+    }
     var key = new Command.PostKey(writer, post.getSequence());
     return new Draft(
         "post.",

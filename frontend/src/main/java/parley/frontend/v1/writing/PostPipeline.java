@@ -3,6 +3,7 @@ package parley.frontend.v1.writing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
@@ -16,6 +17,7 @@ import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PostReferences;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.pages.PollMapping;
@@ -33,10 +35,14 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
+import parley.log.Outcome;
 import parley.log.Picture;
 import parley.log.Poll;
+import parley.log.RetentionPolicy;
+import parley.proto.store.RetentionRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.NewPoll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 
@@ -78,6 +84,7 @@ public record PostPipeline(
       Draft whole = resolveFiles(steps, draft, List.of());
       if (draft.attachments().poll().isPresent()) {
         steps.sync(); // A frontend that has just started does not know the cluster's time yet.
+        checkRetention(steps, draft, to);
       }
       new Attempt(this, call, whole, to, 1).start();
     } catch (ApiError e) {
@@ -126,6 +133,35 @@ public record PostPipeline(
           replyTo);
     }
     return parent.group();
+  }
+
+  /** Refuses a sign-up sheet that a retention rule would delete before its end. */
+  public static void checkRetention(Call call, Draft draft, Destination to) {
+    long seconds = draft.attachments().poll().map(NewPoll::getDurationSeconds).orElse(0);
+    if (seconds <= Poll.DURATION_MAX.toSeconds()) {
+      return;
+    }
+    call.requireFormat(EntryCodec.SHEET_FORMAT);
+    // The log refuses an outsider, who must not learn the group's rule.
+    boolean mayPost =
+        PostingRights.predict(call, draft.author(), to, draft.more().isReply()) == Outcome.DONE;
+    var rules =
+        RetentionRequest.newBuilder().setGroup((mayPost ? to.group() : GroupRef.NONE).message());
+    long days =
+        call.ask(Queries.retention(rules)).rules().stream()
+            .mapToLong(rule -> rule.set().days())
+            .filter(it -> it > 0)
+            .min()
+            .orElse(RetentionPolicy.DAYS_MAX);
+    long limit = Math.max(days, Poll.DURATION_MAX.toDays());
+    if (seconds > TimeUnit.DAYS.toSeconds(limit)) {
+      throw new ApiError(
+              ErrorReason.SHEET_TOO_LONG,
+              "old posts are deleted here, so a sheet lasts at most {limit} days: let it end"
+                  + " earlier",
+              limit)
+          .at("poll.duration_seconds");
+    }
   }
 
   /** Adds the uploads that the draft names. An edited post's present pictures need no upload. */

@@ -11,7 +11,7 @@ import { withPins } from '../pin/list.js';
 import { contentOf, whileSeen } from '../post/post.js';
 import { readRetention, ruleSentences } from '../retention/notice.js';
 import { hear, me, token } from '../session.js';
-import { dayOf } from '../text.js';
+import { dayOf, textOf } from '../text.js';
 import { mediaFeed } from '../timeline/media.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
 import { unsentList } from '../unsent.js';
@@ -104,7 +104,7 @@ function ownPost(post) {
     }
   };
   const buttons = h('div', { class: 'buttons' }, actionButton('delete', t('Delete post'), remove));
-  const content = contentOf({ ...post, poll: undefined }, 'THREAD');
+  const content = contentOf({ ...post, text: textOf(post), poll: undefined }, 'THREAD');
   return h(
     'article',
     { class: 'case', tabindex: '-1' },

@@ -307,6 +307,16 @@ export function explain(reason, metadata) {
       return t('You have reached the limit of {limit}. Remove one first.', { limit });
     case 'POLL_ENDED':
       return t('This poll has ended.');
+    case 'OPTION_FULL':
+      return t('No place is free there any more. Choose another option.');
+    case 'ANSWER_CONFLICT':
+      return t('Your answer was changed elsewhere. Check it, and try again.');
+    case 'REMINDED_RECENTLY':
+      return t('You can send one reminder a day.');
+    case 'SHEET_TOO_LONG':
+      return t('Old posts are deleted here, so a sign-up can last at most {limit} days.', { limit });
+    case 'SHEET_AUTHOR_ONLY':
+      return t('Only the author of the sign-up can do this.');
     case 'ALREADY_VOTED':
       return t('You have already voted, and a vote can’t be changed.');
     case 'INVITATION_WITHDRAWN':

@@ -15,7 +15,7 @@ import { mediaName } from '../pictures.js';
 import { meetPosts, postElement } from '../post/post.js';
 import { reportClosedText } from '../report/notice.js';
 import { bus, me } from '../session.js';
-import { dayOf, timeOf } from '../text.js';
+import { dayOf, textOf, timeOf } from '../text.js';
 import { requestsElement } from './follow-requests.js';
 
 /**
@@ -40,6 +40,10 @@ import { requestsElement } from './follow-requests.js';
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
+const NEWER_KINDS = [
+  '&withPostAlerts=true&withReportResults=true&withTimedEvents=true&withAnnouncements=true',
+  '&withSheets=true',
+];
 
 /**
  * The kinds that are grouped into one line. Each has its sentence, and the name of its list of people.
@@ -113,6 +117,11 @@ const OFFICIAL = {
   },
   REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
   SCHEDULE_FAILED: () => ['clock', '/scheduled', t('A scheduled post was not published')],
+  SHEET_DELETED: ({ user }) => [
+    'remove',
+    `/@${user}`,
+    rich('A sign-up by {name} that you answered was deleted', { name: nameLabel(user) }),
+  ],
   SECOND_FACTORS_RESET: () => [
     'lock',
     '/settings?show=security',
@@ -193,7 +202,7 @@ function groupElement(group, isNew) {
 /** @param {Post} post */
 function excerptOf(post) {
   const element = h('p', { class: 'excerpt', dir: 'auto' });
-  return followEdits(element, post, () => element.replaceChildren(post.warning || post.text || fileWords(post)));
+  return followEdits(element, post, () => element.replaceChildren(post.warning || textOf(post) || fileWords(post)));
 }
 
 /** @param {Post} post */
@@ -207,6 +216,12 @@ function reasonFor({ kind, index, user: name, post }) {
   const user = userLink(name);
   if (kind === 'POLL_CLOSED') {
     return ['poll', t('A poll has ended')];
+  }
+  if (kind === 'SHEET_REMINDER') {
+    return ['bell', rich('{name} is waiting for your answer', { name: user })];
+  }
+  if (kind === 'SHEET_CHANGED') {
+    return ['poll', rich('{name} changed a sign-up that you answered', { name: user })];
   }
   if (post.announcement) {
     return ['announce', headline({ ...post, corrected: index !== post.index }, user)];
@@ -259,13 +274,21 @@ function lineElement(line, isNew) {
 /** Tells screen readers what others see by the colour. */
 const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 
+/**
+ * Loads a page. Leaves out the newest parameters until the host knows the rest.
+ *
+ * @param {string} address
+ * @param {string[]} parameters by release, oldest first
+ * @returns {Promise<any>}
+ */
+const loadPage = (address, parameters) =>
+  call('GET', address + parameters.join(''), { patience: Infinity, optional: parameters.length > 0 }).catch(error =>
+    error.outdated ? loadPage(address, parameters.slice(0, -1)) : Promise.reject(error),
+  );
+
 /** The view of all notifications, or of `replies` and mentions only. @param {{show?: string}} parameters */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
-  const kinds =
-    show === 'replies'
-      ? '&kinds=REPLY&kinds=MENTION'
-      : '&withPostAlerts=true&withReportResults=true&withTimedEvents=true&withAnnouncements=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
   let ready = Promise.resolve();
@@ -286,10 +309,9 @@ export function notificationsView({ show }) {
       },
       load: async (/** @type {{token?: string}} */ { token }) => {
         const plain = address + query({ pageSize: 100, pageToken: token });
-        // Older hosts know no post alerts.
-        const page = await call('GET', plain + kinds, { patience: Infinity, optional: show !== 'replies' }).catch(
-          error => (error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error)),
-        );
+        const page = await (show === 'replies'
+          ? loadPage(`${plain}&kinds=REPLY&kinds=MENTION`, [])
+          : loadPage(plain, NEWER_KINDS));
         /** @type {{notifications?: Notice[], nextPageToken?: string}} */
         const { notifications = [], nextPageToken } = page;
         const people = notifications

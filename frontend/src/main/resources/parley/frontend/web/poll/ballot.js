@@ -5,13 +5,14 @@ import { me } from '../session.js';
 
 /**
  * @typedef {object} Poll
- * @property {{text: string, voteCount?: number}[]} options
+ * @property {{text: string, voteCount?: number, places?: number}[]} options
  * @property {string} endTime
  * @property {boolean} [ended]
  * @property {boolean} [multiple]
  * @property {boolean} [totalsHidden]
  * @property {number} [voterCount]
  * @property {number[]} [ownChoices]
+ * @property {object} [sheet]
  */
 
 /** @type {Record<string, string>} */

@@ -1,7 +1,8 @@
 /** Shows the poll of a post. Results change in place, so a refresh keeps the focus and the selection. */
-import { h, icon, say } from '../dom.js';
+import { h, icon, say, setText } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { me, tell, token } from '../session.js';
+import { load } from '../shell/modules.js';
 import { exactly, formatNumber } from '../text.js';
 import { Ballot } from './ballot.js';
 
@@ -12,8 +13,22 @@ const relativeTime = new Intl.RelativeTimeFormat(locale);
 
 /** @type {WeakMap<object, Ballot>} by post, because edits and scrolling replace a post's elements */
 const ballots = new WeakMap();
-/** @type {WeakMap<Element, () => Promise<void>>} */
-const refreshers = new WeakMap();
+/** @type {WeakMap<Element, () => Promise<void>>} by form. Each runs while its form is on the screen */
+export const refreshers = new WeakMap();
+
+/** Loaded with the first sign-up sheet. @type {typeof import('../sheet/view.js') | undefined} */
+let sheets;
+export const loadSheets = async () => (sheets ??= await load('sheet'));
+
+/** @param {object} post */
+function lateSheet(post) {
+  const placeholder = h('p', { class: 'muted' });
+  loadSheets().then(
+    module => placeholder.replaceWith(module.sheetOf(post)),
+    error => placeholder.append(error.message),
+  );
+  return placeholder;
+}
 
 /** @param {Ballot} ballot */
 function endText({ poll, isGone }) {
@@ -43,18 +58,6 @@ function hintText({ hasVoted, acceptsVote, poll }) {
     return t('Only accounts with a password can vote.');
   }
   return poll.multiple ? t('Choose one or more. Your vote is final.') : t('Choose one. Your vote is final.');
-}
-
-/**
- * Leaves an unchanged text alone, because the reader may have selected it.
- *
- * @param {Element} element
- * @param {string} text
- */
-function setText(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
-  }
 }
 
 /**
@@ -172,6 +175,9 @@ export function pollOf(post) {
   const { index, poll, language, inReport } = post;
   if (!poll) {
     return null;
+  }
+  if (poll.sheet) {
+    return sheets ? sheets.sheetOf(post) : lateSheet(post);
   }
   if (index && 'endTime' in poll && !inReport) {
     const ballot = ballots.get(post) ?? new Ballot(index, poll);

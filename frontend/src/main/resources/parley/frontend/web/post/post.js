@@ -14,12 +14,12 @@ import { filterWarnings, isFilteredOut } from '../personal/matches.js';
 import { pictureGrid } from '../pictures.js';
 import { learnPins } from '../pin/button.js';
 import { openIfAllowed } from '../policy/rules.js';
-import { pollOf } from '../poll/view.js';
+import { loadSheets, pollOf } from '../poll/view.js';
 import { previewCard } from '../preview/card.js';
 import { drawReactions, learn, reactionsTo } from '../reactions.js';
 import { me, tell } from '../session.js';
 import { load } from '../shell/modules.js';
-import { exactly, moment } from '../text.js';
+import { exactly, moment, textOf } from '../text.js';
 import { audienceMark, byline, labels, postAddress } from './labels.js';
 import { postMenu, quoteItem } from './menu.js';
 
@@ -55,7 +55,7 @@ function quoteIn(post, context) {
  * @param {string} [context] selects the reader's filters that apply, such as 'HOME'
  */
 export function contentOf(post, context) {
-  const text = post.text ?? '';
+  const text = textOf(post) ?? '';
   const long = !post.open && (text.length > LONG_BYTES || text.split('\n', LONG_LINES + 1).length > LONG_LINES);
   const look = { class: long ? 'text long' : 'text', dir: 'auto', lang: post.language };
   const element = h('p', look, linked(text, post.mentions));
@@ -315,7 +315,8 @@ export async function meetPosts(posts) {
   posts.filter(post => post.editTime).forEach(learnEdit);
   await Promise.all([
     introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author]))),
-    // If the module does not load, each quote says so.
+    // If its module does not load, each sheet or quote says so.
+    posts.some(post => post.poll?.sheet) && loadSheets().catch(() => {}),
     posts.some(hasQuote) &&
       loadQuotes().then(
         module => module.meetQuotes(posts),

@@ -11,7 +11,7 @@ import { avatar, introduce, nameLink } from '../people.js';
 import { postAddress } from '../post/labels.js';
 import { contentOf } from '../post/post.js';
 import { bus, me } from '../session.js';
-import { timeOf } from '../text.js';
+import { textOf, timeOf } from '../text.js';
 
 /** @typedef {import('../post/post.js').Post} Post */
 /** @typedef {{state: 'SHOWN' | 'MUTED' | 'UNAVAILABLE' | 'DETACHED', post?: Post, isOutdated?: boolean}} Quote */
@@ -90,8 +90,8 @@ function quotedPost(post, context) {
   const when = h('a', { href: postAddress(post), class: 'when' }, timeOf(post.createTime ?? post.authorTime));
   return [
     h('div', { class: 'byline' }, avatar(post.author), nameLink(post.author), when),
-    ...contentOf(content, context),
-    poll && note(icon('poll'), t('Poll')),
+    ...contentOf({ ...content, text: textOf(post) }, context),
+    poll && note(icon('poll'), poll.sheet ? t('sheet|Sign-up') : t('Poll')),
     quotedBy(post) && note(icon('quote'), t('Quotes another post')),
   ].filter(Boolean);
 }

@@ -6,15 +6,13 @@ import { nameCompletion } from '../names.js';
 import { call } from '../net.js';
 import { requestOf } from '../outbox.js';
 import { me, tell } from '../session.js';
-import { until } from '../text.js';
+import { inputTime, until } from '../text.js';
 
 const HOUR_MS = 3_600_000;
 
 /** Creates the field for the time. @param {string | number} [time] without it, the field is empty */
 function timeInput(time) {
-  const date = new Date(time ?? 0);
-  const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-  return h('input', { type: 'datetime-local', name: 'publishTime', value: time && local });
+  return h('input', { type: 'datetime-local', name: 'publishTime', value: time && inputTime(time) });
 }
 
 /** @param {HTMLInputElement} input */

@@ -5,8 +5,9 @@ import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { mediaName } from '../pictures.js';
 import { policySummary } from '../policy/rules.js';
+import { pollOf } from '../poll/view.js';
 import { me, tell } from '../session.js';
-import { until } from '../text.js';
+import { textOf, until } from '../text.js';
 import { edit } from './dialog.js';
 
 /**
@@ -20,7 +21,7 @@ import { edit } from './dialog.js';
  * @property {string} [followersOf]
  * @property {{description?: string, clip?: object}[]} [pictures]
  * @property {{name: string}[]} [documents]
- * @property {{options: {text: string}[]}} [poll]
+ * @property {import('../poll/ballot.js').Poll} [poll]
  */
 
 /** Apps such as Moshidon store a draft as a post for this year or a later one. */
@@ -45,12 +46,13 @@ const preview = ({ text, warning, group, followersOf, pictures = [], documents =
   h('p', { class: 'text' }, text),
   ...pictures.map(picture => detail(picture.clip ? 'play' : 'picture', picture.description || mediaName([picture]))),
   ...documents.map(file => detail('document', file.name)),
-  ...(poll?.options ?? []).map(option => detail('poll', option.text)),
+  poll?.sheet ? pollOf({ poll }) : poll?.options.map(option => detail('poll', option.text)),
   Number(quoteOf) > 0 && h('p', {}, icon('quote'), ' ', h('a', { href: `/posts/${quoteOf}` }, t('Quoted post'))),
 ];
 
 /** @param {{id: string, publishTime: string, post: Preview, failure?: string}} scheduled */
-function row({ id, publishTime, post, failure = 'FAILURE_UNSPECIFIED' }) {
+function row({ id, publishTime, post: stored, failure = 'FAILURE_UNSPECIFIED' }) {
+  const post = { ...stored, text: textOf(stored) };
   const address = path`/v1/users/${me()}/scheduled/${id}`;
   const hasFailed = failure !== 'FAILURE_UNSPECIFIED';
   const isDraft = new Date(publishTime).getUTCFullYear() >= DRAFT_YEAR;

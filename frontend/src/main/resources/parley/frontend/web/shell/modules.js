@@ -49,6 +49,7 @@ const MODULES = {
   secondStep: () => import('../entrance/second-step.js'),
   settings: () => import('../preferences/view.js'),
   setup: () => import('../setup/view.js'),
+  sheet: () => import('../sheet/view.js').then(module => module.styled.then(() => module)),
   signIn: () => import('../entrance/sign-in.js'),
   signOut: () => import('../entrance/sign-out.js'),
   signUp: () => import('../entrance/sign-up.js'),

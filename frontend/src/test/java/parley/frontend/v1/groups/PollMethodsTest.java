@@ -89,7 +89,7 @@ class PollMethodsTest {
     return vote;
   }
 
-  private static String outcome(Future<Poll> vote) throws Exception {
+  static String outcome(Future<Poll> vote) throws Exception {
     try {
       finished(vote).get();
       return "OK";
@@ -100,11 +100,11 @@ class PollMethodsTest {
     }
   }
 
-  private static Poll read(Person viewer, long post) {
+  static Poll read(Person viewer, long post) {
     return viewer.call(ParleyGrpc.getGetPollMethod(), "viewer: ME index: " + post);
   }
 
-  private static String results(Poll poll) {
+  static String results(Poll poll) {
     return "%s by %d, own %s"
         .formatted(
             Lists.transform(poll.getOptionsList(), Poll.Option::getVoteCount),

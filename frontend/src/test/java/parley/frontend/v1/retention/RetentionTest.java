@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.advance;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
+import static parley.proto.v1.ParleyGrpc.getAnswerSheetMethod;
+import static parley.proto.v1.ParleyGrpc.getCreateGroupPostMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getGetRetentionMethod;
 import static parley.proto.v1.ParleyGrpc.getGetRetentionPreviewMethod;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -101,6 +104,16 @@ class RetentionTest {
     More more = More.NONE.withPoll(new Poll(List.of("Yes", "No"), false, false, endsMs));
     Command post = new Command.Post("ann", "Tea?", 0, 0, false).with(more).at(store.timeMs());
     return store.commitIn(in, Deed.NONE, post);
+  }
+
+  private long sheet(int days) {
+    String request =
+        """
+        group: 'class5b' post { author: 'ann' request_id: '%d' text: 'Who?'
+          poll { options: ['Yes', 'No'] duration_seconds: %d sheet { names: AUTHOR } } }
+        """
+            .formatted(store.index(), Duration.ofDays(days).toSeconds());
+    return ann.call(getCreateGroupPostMethod(), request).getIndex();
   }
 
   private List<Long> deleted() {
@@ -205,6 +218,40 @@ class RetentionTest {
     assertThat(deleted()).hasSize(113).endsWith(unpinned);
     passHours(2);
     assertThat(deleted()).hasSize(114).endsWith(last);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"days: 7, 31", "days: 60, 60", "group: 'class5b' days: 40, 40"})
+  void aNewSheetLastsAtMostTheRulesDaysOr31(String rule, int days) {
+    connect();
+    set(rule);
+
+    assertThat(sheet(days)).isPositive();
+    ParleyClient.assertRefused(
+        Status.Code.FAILED_PRECONDITION, "at most %d days".formatted(days), () -> sheet(days + 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 31", "40, 40"})
+  @Sampled
+  void aSheetFromBeforeARuleIsDeletedQuietlyAfterItsDaysOr31(int ruleDays, int days) {
+    connect();
+    long sheet = sheet(366);
+    cluster
+        .groupClient(1, "Bearer " + store.signIn("bob"))
+        .call(getAnswerSheetMethod(), "user: 'bob' choices: 0 index: " + sheet);
+    store.setTime(START_MS + days * DAY_MS - Duration.ofHours(27).toMillis());
+    connect();
+    set("days: " + ruleDays);
+
+    passHours(26);
+    assertThat(deleted()).isEmpty();
+    passHours(3);
+
+    assertThat(deleted()).containsExactly(sheet);
+    assertThat(LongStream.rangeClosed(sheet, store.index()).mapToObj(store::command))
+        .as("commands that notify")
+        .doesNotHaveAnyElementsOfTypes(Command.SheetStep.class, Command.EndPoll.class);
   }
 
   @Test

@@ -1,0 +1,153 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import parley.acceptance.cluster.ServiceProcess;
+import parley.common.config.ProcessKind;
+import parley.proto.v1.AnswerSheetRequest;
+import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.ListSheetAnswersRequest;
+import parley.proto.v1.ListSheetAnswersResponse;
+import parley.proto.v1.ParleyGrpc.ParleyBlockingStub;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Sheet;
+import parley.proto.v1.SignInRequest;
+
+/** No place on a sign-up sheet is lost or given twice, although the primary is killed. */
+interface LastPlaces extends Scenario {
+  int RACERS = 200;
+  int PLACES = 20;
+
+  @Test
+  default void exactlyTheAcknowledgedMembersHoldThePlaces() throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(RACERS);
+    try (PlainParley one = new PlainParley(hosts().frontend(1));
+        PlainParley two = new PlainParley(hosts().frontend(2));
+        PlainParley three = new PlainParley(hosts().frontend(3))) {
+      List<PlainParley> all = List.of(one, two, three);
+      List<Racer> racers =
+          IntStream.range(0, RACERS)
+              .parallel()
+              .mapToObj(i -> Racer.signUp("racer" + i, all.get(i % all.size())))
+              .toList();
+      Racer author = racers.get(0);
+      Race race = new Race(author.postSheet());
+      ServiceProcess primary =
+          hosts().running(ProcessKind.TIMELINE_SERVICE, hosts().awaitPrimary());
+
+      List<Future<Optional<String>>> results =
+          racers.stream().map(racer -> threads.submit(() -> race.run(racer))).toList();
+      PATIENCE.await("places change hands", () -> race.grants.get() > PLACES);
+      hosts().kill(primary);
+      race.isLastLap = true;
+
+      List<String> acknowledged = new ArrayList<>();
+      for (Future<Optional<String>> result : results) {
+        result.get().ifPresent(acknowledged::add);
+      }
+      assertThat(acknowledged).hasSize(PLACES);
+      PATIENCE.await("all hosts serve", hosts()::serving);
+      hosts().awaitLevel();
+      var names =
+          ListSheetAnswersRequest.newBuilder()
+              .setUser(author.name())
+              .setIndex(race.sheet)
+              .setPageSize(RACERS)
+              .build();
+      for (PlainParley host : all) {
+        assertThat(host.call(author.token()).listSheetAnswers(names).getAnswersList())
+            .map(ListSheetAnswersResponse.Answer::getUser)
+            .containsExactlyInAnyOrderElementsOf(acknowledged);
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /**
+   * All places would be gone before a kill could land. So only the first ten winners keep theirs.
+   * Until the kill, the others give theirs back, and everybody tries again.
+   */
+  final class Race {
+    private final long sheet;
+    private final AtomicInteger grants = new AtomicInteger();
+    private volatile boolean isLastLap;
+
+    private Race(long sheet) {
+      this.sheet = sheet;
+    }
+
+    /** Returns the racer's name if the last response has granted a place. */
+    private Optional<String> run(Racer racer) {
+      var empty = AnswerSheetRequest.newBuilder().setUser(racer.name()).setIndex(sheet).build();
+      while (true) {
+        Optional<Poll> won = racer.tryAnswer(empty.toBuilder().addChoices(0).build());
+        if (won.isPresent()) {
+          assertThat(won.get().getOptions(0).getVoteCount()).isBetween(1, PLACES);
+          if (grants.incrementAndGet() <= PLACES / 2 || isLastLap) {
+            return Optional.of(racer.name());
+          }
+          racer
+              .call()
+              .answerSheet(
+                  empty.toBuilder().setReplaces(won.get().getSheet().getOwnAnswer()).build());
+        } else if (isLastLap) {
+          return Optional.empty();
+        }
+      }
+    }
+  }
+
+  /** A member who stays at one host, and whose client never retries. */
+  record Racer(String name, String token, PlainParley host) {
+    private static Racer signUp(String name, PlainParley host) {
+      String password = "violet kettle march";
+      host.call()
+          .createUser(CreateUserRequest.newBuilder().setName(name).setPassword(password).build());
+      var signIn = SignInRequest.newBuilder().setName(name).setPassword(password).build();
+      return new Racer(name, host.call().signIn(signIn).getToken(), host);
+    }
+
+    private ParleyBlockingStub call() {
+      return host.call(token);
+    }
+
+    private long postSheet() {
+      var post =
+          CreatePostRequest.newBuilder()
+              .setAuthor(name)
+              .setText("Who takes the bus?")
+              .setRequestId("bus");
+      post.getPollBuilder()
+          .addOptions("Yes")
+          .addOptions("No")
+          .setDurationSeconds(30 * 86_400)
+          .getSheetBuilder()
+          .setNames(Sheet.Names.AUTHOR)
+          .addPlaces(PLACES)
+          .addPlaces(0);
+      return call().createPost(post.build()).getIndex();
+    }
+
+    /** Returns nothing if the option is full. Any other error fails the test. */
+    private Optional<Poll> tryAnswer(AnswerSheetRequest request) {
+      try {
+        return Optional.of(call().answerSheet(request));
+      } catch (StatusRuntimeException e) {
+        assertThat(e).hasMessageContaining("no free place");
+        return Optional.empty();
+      }
+    }
+  }
+}

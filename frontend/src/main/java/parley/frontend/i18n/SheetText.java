@@ -1,0 +1,92 @@
+package parley.frontend.i18n;
+
+import com.google.protobuf.Timestamp;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Post;
+import parley.proto.v1.Sheet;
+
+/** Describes a sign-up sheet in plain text, for apps, notifications and archives. Stateless. */
+public final class SheetText {
+  private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
+
+  private SheetText() {}
+
+  /** Returns the text of any post as its author wrote it, without a sheet's notice. */
+  public static String written(Post post) {
+    String text = post.getText();
+    int notice =
+        post.getPoll().hasSheet()
+            ? text.lastIndexOf("\n\n" + post.getPoll().getSheet().getNotice())
+            : -1;
+    return notice < 0 ? text : text.substring(0, notice);
+  }
+
+  /** Returns the same text, followed by a sheet's {@link #details}. */
+  public static String withDetails(Post post, Language language) {
+    return details(post.getPoll(), language).stream()
+        .map(line -> "\n" + line)
+        .collect(Collectors.joining("", written(post), ""));
+  }
+
+  /** Returns a line each for the time, the location and the places, as far as a poll has them. */
+  public static List<String> details(Poll poll, Language language) {
+    List<String> lines = new ArrayList<>();
+    Sheet.Event event = poll.getSheet().getEvent();
+    if (event.hasStartTime()) {
+      lines.add(Text.of("When: {time} ({zone})", time(event, language), zone(event)).in(language));
+    }
+    if (!event.getLocation().isEmpty()) {
+      lines.add(Text.of("Where: {location}", event.getLocation()).in(language));
+    }
+    String places =
+        poll.getOptionsList().stream()
+            .filter(option -> option.getPlaces() > 0)
+            .map(option -> option.getText() + " (" + option.getPlaces() + ")")
+            .collect(Collectors.joining(" · "));
+    if (!places.isEmpty()) {
+      lines.add(Text.of("Limited places: {options}", places).in(language));
+    }
+    return lines;
+  }
+
+  private static String time(Sheet.Event event, Language language) {
+    Locale locale = Locale.forLanguageTag(language.tag());
+    var withDay =
+        DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
+            .withLocale(locale);
+    LocalDateTime start = local(event.getStartTime(), event);
+    if (!event.hasEndTime()) {
+      return withDay.format(start);
+    }
+    LocalDateTime end = local(event.getEndTime(), event);
+    var sameDay = DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT).withLocale(locale);
+    return withDay.format(start)
+        + " – "
+        + end.format(end.toLocalDate().equals(start.toLocalDate()) ? sameDay : withDay);
+  }
+
+  /** Converts a time into the event's {@link #zone}. */
+  public static LocalDateTime local(Timestamp time, Sheet.Event event) {
+    return LocalDateTime.ofInstant(Instant.ofEpochSecond(time.getSeconds()), zone(event));
+  }
+
+  /** Returns the author's zone, or UTC. A host with a newer JDK may have stored an unknown one. */
+  public static ZoneId zone(Sheet.Event event) {
+    return ZoneId.of(ZONES.contains(event.getTimeZone()) ? event.getTimeZone() : "UTC");
+  }
+
+  /** Words a deletion. It can name only the author, because the post is erased. */
+  public static Text deleted(String author) {
+    return Text.of("A sign-up by {name} that you answered was deleted", author);
+  }
+}

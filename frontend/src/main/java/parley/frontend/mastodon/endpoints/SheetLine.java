@@ -1,0 +1,91 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.protobuf.Timestamp;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.SheetText;
+import parley.frontend.i18n.Text;
+import parley.proto.v1.NewSheet;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Sheet;
+
+/**
+ * The line of a {@link RedraftText} that keeps a sign-up sheet from becoming an anonymous poll.
+ * Example: {@code [parley:sign-up readers; places 3 0; from 2027-01-23T10:00 Europe/Berlin; at
+ * Gym]}.
+ */
+final class SheetLine {
+  static final String START = "[parley:sign-up ";
+
+  private static final Pattern FORM =
+      Pattern.compile(
+          Pattern.quote(START)
+              + "(?<names>author|readers)(?:; places(?<places>(?: [0-9]{1,9}){1,99}))?"
+              + "(?:; from (?<start>\\S++)(?: to (?<end>\\S++))? (?<zone>[\\w/+-]++))?"
+              + "(?:; at (?<location>.+))?]",
+          Pattern.DOTALL);
+  private static final Text MALFORMED =
+      Text.of(
+          "The sign-up’s line in brackets isn’t valid. Correct it, or delete it to post an"
+              + " anonymous poll.");
+
+  private SheetLine() {}
+
+  static String of(Poll poll) {
+    StringBuilder line = new StringBuilder(START);
+    line.append(poll.getSheet().getNames().name().toLowerCase(Locale.ROOT));
+    if (poll.getOptionsList().stream().anyMatch(option -> option.getPlaces() > 0)) {
+      line.append("; places");
+      poll.getOptionsList().forEach(option -> line.append(' ').append(option.getPlaces()));
+    }
+    Sheet.Event event = poll.getSheet().getEvent();
+    if (event.hasStartTime()) {
+      line.append("; from ").append(SheetText.local(event.getStartTime(), event));
+      if (event.hasEndTime()) {
+        line.append(" to ").append(SheetText.local(event.getEndTime(), event));
+      }
+      line.append(' ').append(SheetText.zone(event));
+    }
+    if (!event.getLocation().isEmpty()) {
+      line.append("; at ").append(event.getLocation());
+    }
+    return line.append(']').toString();
+  }
+
+  static NewSheet parse(String line) {
+    Matcher form = FORM.matcher(line);
+    if (!form.matches()) {
+      throw AppErrors.impossible(MALFORMED);
+    }
+    NewSheet.Builder sheet = NewSheet.newBuilder();
+    sheet.setNames(Sheet.Names.valueOf(form.group("names").toUpperCase(Locale.ROOT)));
+    Splitter.on(' ')
+        .omitEmptyStrings()
+        .split(Strings.nullToEmpty(form.group("places")))
+        .forEach(places -> sheet.addPlaces(Integer.parseInt(places)));
+    var event = sheet.getEventBuilder().setLocation(Strings.nullToEmpty(form.group("location")));
+    if (form.group("start") != null) {
+      event.setStartTime(time(form, "start")).setTimeZone(form.group("zone"));
+    }
+    if (form.group("end") != null) {
+      event.setEndTime(time(form, "end"));
+    }
+    return sheet.build();
+  }
+
+  private static Timestamp time(Matcher form, String part) {
+    try {
+      var time = LocalDateTime.parse(form.group(part)).atZone(ZoneId.of(form.group("zone")));
+      return Timestamp.newBuilder().setSeconds(time.toEpochSecond()).build();
+    } catch (DateTimeException e) {
+      throw AppErrors.impossible(MALFORMED);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package parley.frontend.v1.posts;
+
+import java.util.List;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PostPlace;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.log.Poll;
+import parley.proto.store.PollResults;
+import parley.proto.v1.ErrorReason;
+
+/** A poll or a sign-up sheet as its caller reads it, with all votes up to {@code checkedIndex}. */
+record Tally(
+    PostPlace post, Command.Post content, Poll poll, PollResults results, long checkedIndex) {
+  /** The index may be that of a boost. */
+  static Tally read(Call call, long index) {
+    ApiError noPoll = CallError.nothingAt(ErrorReason.POLL_NOT_FOUND, "poll", index);
+    if (!call.knows(EntryCodec.POLL_FORMAT)) {
+      throw noPoll;
+    }
+    long asOf = call.asOf();
+    Lookup.Found found = call.ask(new Lookup().command(index).poll(index));
+    PostPlace place = found.post(index);
+    if (place.isNone()) {
+      throw CallError.noPost("index", index);
+    }
+    if (!(found.commands().get(index) instanceof Command.Post post)) {
+      return read(call, place.index());
+    }
+    return Poll.in(post)
+        .filter(poll -> found.reply().getPollsMap().containsKey(index))
+        .map(poll -> new Tally(place, post, poll, found.reply().getPollsMap().get(index), asOf))
+        .orElseThrow(() -> noPoll);
+  }
+
+  /** Reads the results after all acknowledged writes. */
+  static parley.proto.v1.Poll current(Call call, long index, String viewer) {
+    call.sync();
+    return read(call, index).encode(call, viewer);
+  }
+
+  parley.proto.v1.Poll encode(Call call, String viewer) {
+    return PollMapping.withResults(
+        PollMapping.encode(poll, More.decode(content.more()).language()),
+        results,
+        call.caller().proves(viewer),
+        call.services().time().nowMs());
+  }
+
+  static ApiError ended() {
+    return new ApiError(ErrorReason.POLL_ENDED, "the poll has ended");
+  }
+
+  boolean hasEnded(Call call) {
+    return results.getClosed() || poll.hasEnded(call.services().time().nowMs());
+  }
+
+  void requireOpen(Call call) {
+    if (hasEnded(call)) {
+      throw ended();
+    }
+  }
+
+  void checkChoices(List<Integer> choices) {
+    if (!poll.allows(choices)) {
+      throw new InvalidInput(
+          "choices",
+          ErrorReason.INVALID_CHOICE,
+          "the choices '{}' don't fit this poll: choose {} from 0 to {}",
+          choices,
+          poll.multiple() ? "different options" : "one option",
+          poll.options().size() - 1);
+    }
+  }
+
+  /** Sends a vote or an answer, and fails if the poll has ended or is gone for the caller. */
+  CommandResult submit(Call call, Command vote) {
+    return call.submit(Write.of(vote).in(post.group()).sizedBy("choices"))
+        .failWith(ended(), Outcome.POLL_ENDED)
+        .failWith(
+            CallError.noPost("index", post.index()),
+            Outcome.NO_SUCH_POST,
+            Outcome.INVALID_USER,
+            Outcome.NO_SUCH_GROUP,
+            Outcome.NOT_IN_GROUP);
+  }
+}

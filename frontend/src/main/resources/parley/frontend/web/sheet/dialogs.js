@@ -1,0 +1,139 @@
+/** The dialogs of a sign-up sheet: its names, and what its author can do. */
+import { save } from '../document/download.js';
+import { ask, form, h, openDialog, say } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { avatar, introduce, nameLink } from '../people.js';
+import { until } from '../text.js';
+import { eventFields } from './event.js';
+import { csvOf } from './files.js';
+
+/** @typedef {import('./state.js').SheetState} SheetState */
+/** @typedef {import('./state.js').Answer} Answer */
+
+const PAGE_SIZE = 50;
+const CSV_PAGE_SIZE = 1_000;
+
+/** @param {Answer[]} answers */
+const people = answers =>
+  h('ul', {}, ...answers.map(({ user }) => h('li', { 'data-user': user }, avatar(user), nameLink(user))));
+
+/**
+ * Creates a button that shows its error in the dialog, which covers the page's messages.
+ *
+ * @param {string} action
+ * @param {string} label
+ * @param {() => Promise<unknown>} act
+ */
+function dialogButton(action, label, act) {
+  const element = form([], label, act);
+  const button = element.querySelector('button');
+  button.className = '';
+  button.dataset.action = action;
+  return element;
+}
+
+/**
+ * Loads the first page of names, and creates a list that can load the others.
+ *
+ * @param {SheetState} state
+ * @param {boolean} unanswered
+ * @param {(answers: Answer[]) => Node[]} render
+ */
+async function pagedNames(state, unanswered, render) {
+  /** @type {Map<string, Answer>} */
+  const byUser = new Map();
+  const list = h('div', { class: 'sheet-names', tabindex: '-1' });
+  const more = dialogButton('more-names', t('Show more'), () => load().then(() => more.hidden && list.focus()));
+  /** @type {string | undefined} */
+  let pageToken;
+  async function load() {
+    pageToken = await state.loadNames(byUser, { unanswered, pageSize: PAGE_SIZE, pageToken });
+    await introduce([...byUser.keys()].slice(-PAGE_SIZE));
+    list.replaceChildren(...render([...byUser.values()]));
+    more.hidden = !pageToken;
+  }
+  await load();
+  return byUser.size ? [list, more] : undefined;
+}
+
+/** @param {string} title @param {unknown} content @param {unknown} action */
+function openNames(title, content, action) {
+  const close = h('form', { method: 'dialog' }, h('button', { 'data-action': 'close' }, t('Close')));
+  const { dialog } = openDialog(
+    title,
+    h('h2', {}, title),
+    content,
+    h('div', { class: 'buttons sheet-end' }, action, close),
+  );
+  dialog.addEventListener(
+    'click',
+    (/** @type {{target: Element}} */ { target }) => target.closest('a') && dialog.close(),
+  );
+  return dialog;
+}
+
+/** Returns all answers as CSV. @param {SheetState} state */
+export async function loadCsv(state) {
+  const byUser = new Map();
+  /** @type {string | undefined} */
+  let pageToken;
+  do {
+    pageToken = await state.loadNames(byUser, { pageSize: CSV_PAGE_SIZE, pageToken });
+  } while (pageToken);
+  return csvOf(state.poll.options, [...byUser.values()]);
+}
+
+/** Shows who has chosen each option. @param {SheetState} state @param {boolean} isAuthor */
+export async function showAnswers(state, isAuthor) {
+  const names = await pagedNames(state, false, answers =>
+    state.poll.options.flatMap(({ text }, position) => {
+      const holders = answers.filter(answer => answer.choices?.includes(position));
+      return holders.length ? [h('h3', {}, h('bdi', {}, text)), people(holders)] : [];
+    }),
+  );
+  const download = async () => save(new File([await loadCsv(state)], 'answers.csv', { type: 'text/csv' }));
+  const csv = isAuthor && names && dialogButton('save-csv', t('Save as CSV'), download);
+  openNames(t('sheet|Answers'), names ?? h('p', {}, t('There are no names to show.')), csv);
+}
+
+/** Shows the author which members of the group have not answered. @param {SheetState} state */
+export async function showUnanswered(state) {
+  const names = await pagedNames(state, true, answers => [people(answers)]);
+  async function remind() {
+    await state.remind();
+    dialog.close();
+    say(t('Reminder sent'));
+  }
+  const { nextReminderTime } = state.poll.sheet;
+  const action = nextReminderTime
+    ? h('small', {}, t('Next possible reminder: {time}', { time: until(nextReminderTime) }))
+    : dialogButton('remind', t('Send a reminder'), remind);
+  const content = names ?? h('p', {}, t('Everyone has answered.'));
+  const dialog = openNames(t('Who hasn’t answered?'), content, names && state.isOpen && action);
+}
+
+/** @param {SheetState} state */
+export function changeEvent(state) {
+  const fields = eventFields(state.poll.sheet.event);
+  let replaces = state.poll.sheet.revision ?? 0;
+  async function send() {
+    if (fields.problem()) {
+      throw new Error(fields.problem());
+    }
+    await state.update({ event: fields.read(), replaces }).catch(error => {
+      if (error.reason !== 'EDIT_CONFLICT') {
+        throw error;
+      }
+      replaces = state.poll.sheet.revision ?? 0;
+      throw new Error(t('This post was edited in the meantime. Save again to replace that version with yours.'));
+    });
+  }
+  const effect = h('p', { class: 'muted' }, t('A change notifies everyone who has answered.'));
+  return ask(t('Time and place'), [fields.element, effect], t('Save'), send, 'primary');
+}
+
+/** @param {SheetState} state */
+export function endEarly(state) {
+  const effect = h('p', {}, t('Nobody can give or change an answer after that. It can’t be undone.'));
+  return ask(t('End this sign-up?'), [effect], t('End now'), () => state.update({ end: true }));
+}

@@ -1,0 +1,81 @@
+/** Shows and edits the time and place of a sign-up sheet, in the browser's time zone. */
+import { field, h, icon } from '../dom.js';
+import { locale, t } from '../i18n/translate.js';
+import { inputTime } from '../text.js';
+
+/** @typedef {{startTime?: string, endTime?: string, location?: string, timeZone?: string}} SheetEvent */
+
+const LOCATION_CHARACTERS_MAX = 200;
+const TIME_RANGE = { min: '1970-01-02T00:00', max: '9998-12-31T23:59' };
+
+/** @param {string} startTime */
+function timeText(startTime, endTime = startTime) {
+  const start = new Date(startTime);
+  const year = start.getFullYear() === new Date().getFullYear() ? undefined : 'numeric';
+  /** @type {Intl.DateTimeFormatOptions} */
+  const parts = { weekday: 'short', day: 'numeric', month: 'short', year, hour: 'numeric', minute: '2-digit' };
+  return new Intl.DateTimeFormat(locale, parts).formatRange(start, new Date(endTime));
+}
+
+/** @param {SheetEvent} [event] */
+export const eventLines = ({ startTime, endTime, location } = {}) =>
+  [
+    startTime && h('p', {}, icon('clock'), h('time', { datetime: startTime }, timeText(startTime, endTime))),
+    location && h('p', {}, icon('pin'), h('bdi', {}, location)),
+  ].filter(Boolean);
+
+/** @param {string} name @param {string} [time] */
+function timeField(name, time) {
+  const shown = time ? inputTime(time) : '';
+  let wasValid = true;
+  // Browsers report no input while a time is incomplete.
+  const onblur = () => input.validity.valid === wasValid || input.dispatchEvent(new Event('input', { bubbles: true }));
+  const input = h('input', { type: 'datetime-local', name, value: shown, ...TIME_RANGE, onblur });
+  // The field has no seconds, and one hour a year is ambiguous, so an untouched field keeps its time.
+  const read = () => (input.value === shown ? time : (new Date(input.value).toJSON() ?? undefined));
+  function isValid() {
+    wasValid = input.validity.valid;
+    return wasValid;
+  }
+  return { input, read, isValid };
+}
+
+/** Creates the fields of an event. Their `problem` returns what the author must change, if anything. @param {SheetEvent} [event] */
+export function eventFields(event = {}) {
+  const start = timeField('startTime', event.startTime);
+  const end = timeField('endTime', event.endTime);
+  const place = h('input', {
+    name: 'location',
+    value: event.location,
+    maxlength: LOCATION_CHARACTERS_MAX,
+    dir: 'auto',
+  });
+
+  /** @returns {SheetEvent} */
+  function read() {
+    const startTime = start.read();
+    // Another zone alone would count as a change, and notify everybody.
+    const timeZone =
+      startTime === event.startTime ? event.timeZone : new Intl.DateTimeFormat().resolvedOptions().timeZone;
+    return { startTime, endTime: end.read(), location: place.value, timeZone };
+  }
+
+  function problem() {
+    if (!(start.isValid() && end.isValid())) {
+      return t('Enter a full date and time, or leave the field empty.');
+    }
+    const { startTime = '', endTime } = read();
+    return !endTime || Date.parse(startTime) < Date.parse(endTime) ? '' : t('Enter a start that is before the end.');
+  }
+
+  const fields = [
+    field(t('event|Start'), start.input),
+    field(t('event|End'), end.input),
+    field(t('event|Place'), place),
+  ];
+  return {
+    element: h('fieldset', { class: 'event-fields', 'aria-label': t('Time and place') }, fields),
+    read,
+    problem,
+  };
+}

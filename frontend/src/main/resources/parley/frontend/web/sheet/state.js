@@ -1,0 +1,156 @@
+/** Loads a sign-up sheet, and sends the reader's changes. They bypass the outbox, because a place cannot wait. */
+import { call, path, query, Refused } from '../net.js';
+import { me } from '../session.js';
+
+/** @typedef {import('./event.js').SheetEvent} SheetEvent */
+
+/**
+ * @typedef {object} Sheet
+ * @property {string} names
+ * @property {SheetEvent} [event]
+ * @property {number} [revision]
+ * @property {string} [ownAnswer]
+ * @property {string} [nextReminderTime]
+ * @property {boolean} [isFinal]
+ */
+
+/** @typedef {import('../poll/ballot.js').Poll & {sheet: Sheet}} Poll */
+/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string}} Answer */
+
+/** One reader's state of one sheet. */
+export class SheetState {
+  #address;
+  #reader = me();
+  #running = 0;
+  /** Requests are numbered, so that a slow response cannot replace that of a later request. */
+  #lastSent = 0;
+  #lastAccepted = 0;
+  /** @type {{choices: number[], replaces?: string} | undefined} an unsent selection, and the answer that it began with */
+  #draft;
+
+  /** Whether the post was deleted, or the reader has lost access to it. */
+  isGone = false;
+  isSending = false;
+  /** Called when a change begins or ends. */
+  onchange = () => {};
+
+  /** @param {string} index @param {Poll} poll */
+  constructor(index, poll) {
+    this.#address = path`/v1/posts/${index}`;
+    this.poll = poll;
+  }
+
+  get isOpen() {
+    return !(this.poll.ended || this.isGone);
+  }
+
+  get held() {
+    return this.poll.ownChoices ?? [];
+  }
+
+  get isChanged() {
+    return this.selected.join() !== this.held.join();
+  }
+
+  /** The positions of the checked options, in ascending order. */
+  get selected() {
+    return this.isOpen && this.#draft ? this.#draft.choices : this.held;
+  }
+
+  set selected(choices) {
+    this.#draft = { replaces: this.poll.sheet.ownAnswer, ...this.#draft, choices };
+    this.#dropUnchangedDraft();
+  }
+
+  /** Loads the counts if they can still change. After a failure, the last ones remain. */
+  async refresh() {
+    if (!(this.#running || this.poll.sheet.isFinal || this.isGone)) {
+      await this.#load();
+    }
+  }
+
+  /** Replaces the reader's answer. @param {number[]} choices none to withdraw it */
+  answer(choices) {
+    const replaces = this.#draft ? this.#draft.replaces : this.poll.sheet.ownAnswer;
+    this.selected = choices;
+    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { choices, replaces });
+  }
+
+  /** @param {{end: true} | {event: SheetEvent, replaces: number}} change */
+  update(change) {
+    return this.#write('PATCH', '/sheet', { user: this.#reader, ...change });
+  }
+
+  remind() {
+    return this.#write('POST', '/sheet/reminders', { user: this.#reader }).catch(error => {
+      // An earlier attempt may have sent the reminder, although its response was lost.
+      if (!(error.unsure && error.reason === 'REMINDED_RECENTLY')) {
+        throw error;
+      }
+    });
+  }
+
+  /**
+   * Adds a page of names to a map, in which a changed answer replaces the earlier one. Skips empty pages.
+   *
+   * @param {Map<string, Answer>} byUser
+   * @param {{pageSize: number, pageToken?: string, unanswered?: boolean}} request
+   * @returns {Promise<string | undefined>} the token of the next page
+   */
+  async loadNames(byUser, request) {
+    const suffix = `/sheet/answers${query({ user: this.#reader, ...request })}`;
+    const { answers = [], nextPageToken: pageToken } = await this.#call('GET', suffix);
+    for (const answer of answers) {
+      byUser.set(answer.user, answer);
+    }
+    return pageToken && !answers.length ? this.loadNames(byUser, { ...request, pageToken }) : pageToken;
+  }
+
+  /** After a refusal, shows the sheet as it is now. @param {string} method @param {string} suffix @param {object} body */
+  async #write(method, suffix, body) {
+    this.isSending = true;
+    this.onchange();
+    try {
+      await this.#fetch(method, suffix, body);
+    } catch (error) {
+      if (error instanceof Refused) {
+        await this.#load();
+        this.#draft = undefined;
+      }
+      throw error;
+    } finally {
+      this.isSending = false;
+      this.onchange();
+    }
+  }
+
+  #load() {
+    return this.#fetch('GET', `/poll${query({ viewer: this.#reader })}`).catch(error => {
+      this.isGone ||= error.status === 404; // the page's header shows connection problems
+    });
+  }
+
+  /** @param {string} method @param {string} suffix @param {object} [body] */
+  async #fetch(method, suffix, body) {
+    const number = ++this.#lastSent;
+    this.#running++;
+    const poll = await this.#call(method, suffix, body).finally(() => this.#running--);
+    if (number > this.#lastAccepted) {
+      this.#lastAccepted = number;
+      this.poll = poll;
+      this.#dropUnchangedDraft();
+    }
+  }
+
+  /** @param {string} method @param {string} suffix @param {object} [body] */
+  #call(method, suffix, body) {
+    const isWanted = () => me() === this.#reader;
+    return call(method, this.#address + suffix, { body, limited: method === 'PUT', isWanted });
+  }
+
+  #dropUnchangedDraft() {
+    if (!this.isChanged) {
+      this.#draft = undefined;
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package parley.frontend.mastodon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.frontend.fake.Browser.fields;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePushService;
+
+/** Apps show a sign-up sheet as a poll, answer it, and keep it through an edit or a redraft. */
+class SheetsInAppsTest extends MastodonTest {
+  private static final String POLL =
+      """
+      'poll': {'options': ['Drive', 'No'], 'durationSeconds': 3600, 'sheet': {
+        'names': 'READERS', 'places': [1, 0], 'event': {'location': '<Gym>; [2]', 'timeZone': 'Europe/Berlin',
+          'startTime': '2027-01-23T09:00:00Z', 'endTime': '2027-01-23T11:30:00Z'}}}
+      """;
+  private static final String LINE =
+      "[parley:sign-up readers; places 1 0; from 2027-01-23T10:00 to 2027-01-23T12:30"
+          + " Europe/Berlin; at <Gym>; [2]]";
+
+  @AutoClose private static final FakePushService SERVICE = FakePushService.inMemory();
+
+  SheetsInAppsTest() {
+    super(SERVICE.cluster());
+  }
+
+  @BeforeEach
+  void createTeam() {
+    cluster.store().setTime(1_800_000_000_000L);
+    cluster.store().createGroup("team", "alice", "bob");
+  }
+
+  private String create(String text, String rest) throws Exception {
+    String post = "{'text': '%s', 'requestId': '1', %s}".formatted(text, rest);
+    return fields(v1Json(alice, "POST /v1/users/alice/posts", post), "index");
+  }
+
+  private HttpResponse<String> draft(String text, String query) throws Exception {
+    return as(
+        alice,
+        "POST /api/v1/statuses" + query,
+        "status",
+        text,
+        "poll[options][]",
+        "Drive",
+        "poll[options][]",
+        "No",
+        "poll[expires_in]",
+        "3600");
+  }
+
+  private HttpResponse<String> vote(String token, String id, String choice) throws Exception {
+    return as(token, "POST /api/v1/polls/%s/votes".formatted(id), "choices[]", choice);
+  }
+
+  private String sheetOf(String id) throws Exception {
+    return fields(json(alice, "GET /v1/posts/%s/poll".formatted(id)), "sheet", "options");
+  }
+
+  @Test
+  void theContentHasWhatAPollLacksInThePostsLanguage() throws Exception {
+    String id = create("Spiel", "'language': 'de', " + POLL);
+    String link = "/posts/%s/sheet".formatted(id);
+
+    assertThat(fields(json(bob, "GET /api/v1/statuses/" + id), "content"))
+        .containsSubsequence(
+            "<p>Spiel</p><p>Wann: Samstag, 23. Januar 2027",
+            "10:00 – 12:30 (Europe/Berlin)",
+            "Wo: &lt;Gym&gt;",
+            "Plätze: Drive (1)<br />",
+            link)
+        .containsOnlyOnce("Nicht anonym");
+    assertThat(as("", "GET " + link).headers().firstValue("location")).contains("/posts/" + id);
+  }
+
+  @Test
+  void aRefusedAnswerSaysWhatToDo() throws Exception {
+    String id = create("Match", POLL);
+
+    assertThat(fields(vote(bob, id, "0"), "voters_count", "own_votes")).isEqualTo("1 [0]");
+    assertThat(refusal(vote(alice, id, "0")))
+        .isEqualTo("422 No place is free there any more. Choose another option.");
+    assertThat(refusal(vote(bob, id, "1"))).startsWith("422 You have already answered. To change");
+  }
+
+  @Test
+  void anEditKeepsTheLargestSheet() throws Exception {
+    List<String> slots = IntStream.range(0, 30).mapToObj(i -> "Slot " + i).toList();
+    String text = "x".repeat(4_094);
+    String id =
+        create(
+            text,
+            "'poll': {'options': ['%s'], 'durationSeconds': 31536000, 'sheet': {'names': 'AUTHOR'}}"
+                .formatted(String.join("','", slots)));
+    String poll = vote(alice, id, "29").body();
+    String source = fields(json(alice, "GET /api/v1/statuses/%s/source".formatted(id)), "text");
+    List<String> form =
+        new ArrayList<>(List.of("status", source + " y", "poll[expires_in]", "31536000"));
+    slots.forEach(slot -> Collections.addAll(form, "poll[options][]", slot));
+
+    JsonElement edited = json(alice, "PUT /api/v1/statuses/" + id, form.toArray(String[]::new));
+
+    assertThat(fields(edited, "text", "poll")).isEqualTo(text + " y " + poll);
+    assertThat(fields(edited, "content")).containsOnlyOnce("Not anonymous: the author");
+  }
+
+  @Test
+  void aRedraftIsTheSameSheet() throws Exception {
+    String id = create("Match", POLL);
+    String before = sheetOf(id);
+    String text = fields(json(alice, "DELETE /api/v1/statuses/" + id), "text");
+
+    assertThat(text).isEqualTo("Match\n" + LINE);
+    assertThat(sheetOf(fields(draft(text, ""), "id"))).isEqualTo(before);
+    for (String each : List.of(text, "Match\n[parley:sign-up author]")) {
+      assertThat(fields(draft(each, "?scheduled_at=2027-01-20T12:00:00Z"), "params.text"))
+          .isEqualTo(each);
+    }
+  }
+
+  @Test
+  void aMistypedLinePostsNothing() throws Exception {
+    for (String part : List.of("readers", "1 0", "12:30", "Berlin")) {
+      assertThat(refusal(draft("Match\n" + LINE.replace(part, "x"), "")))
+          .startsWith("422 The sign-up’s line");
+    }
+    assertThat(cluster.store().posts("alice")).isEmpty();
+  }
+
+  @Test
+  void filtersMatchTheLocationButNotTheNotice() throws Exception {
+    for (String phrase : List.of("anonymous", "gym")) {
+      json(bob, "POST /api/v1/filters", "phrase", phrase, "context[]", "home");
+    }
+    assertThat(fields(json(bob, "GET /api/v1/statuses/" + create("Match", POLL)), "filtered"))
+        .contains("gym")
+        .doesNotContain("anonymous");
+  }
+
+  @Test
+  void streamsAndSubscriptionsToMentionsGetAllThreeNotifications() throws Exception {
+    FakePhone phone = SERVICE.phone();
+    json(
+        bob,
+        "POST /api/v1/push/subscription",
+        "subscription[endpoint]",
+        phone.endpoint(),
+        "subscription[keys][p256dh]",
+        phone.p256dh(),
+        "subscription[keys][auth]",
+        phone.auth(),
+        "data[alerts][mention]",
+        "1");
+    String id = fields(draft("@team Match\n" + LINE, ""), "id");
+    try (BufferedReader events = listen(bob, "user/notification")) {
+      v1Json(alice, "POST /v1/posts/%s/sheet/reminders".formatted(id), "{'user': 'alice'}");
+      assertThat(notified(events, phone, 1)).isEqualTo("mention private @team Match");
+
+      vote(bob, id, "0");
+      json(alice, "PUT /api/v1/statuses/" + id, "status", "@team Match indoors");
+      assertThat(notified(events, phone, 2)).isEqualTo("update private @team Match indoors");
+
+      json(alice, "DELETE /api/v1/statuses/" + id);
+      assertThat(notified(events, phone, 3))
+          .isEqualTo("mention direct A sign-up by alice that you answered was deleted");
+    }
+  }
+
+  private String notified(BufferedReader events, FakePhone phone, int number) throws Exception {
+    FakePhone.Ring ring = phone.runUntilRung(number).get(number - 1);
+    JsonElement found = json(bob, "GET /api/v1/notifications/" + ring.id());
+    assertThat(fields(JsonParser.parseString(next(events, "notification")), "id", "type"))
+        .isEqualTo(ring.id() + " " + ring.text("notification_type"));
+    return fields(found, "type", "status.visibility", "status.text");
+  }
+}

@@ -1,0 +1,159 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import ICAL from 'ical.js';
+import { Browser } from '../browser.js';
+
+const SHEET = { names: 'AUTHOR', notice: 'Nicht anonym.' };
+const OPEN = {
+  options: [{ text: 'Yes' }, { text: 'I drive', places: 3 }],
+  endTime: '2026-01-08T00:00:00Z',
+  sheet: SHEET,
+};
+const POST = { index: '7', author: 'coach', createTime: '2026-01-01T00:00:00Z', poll: OPEN };
+const START = '2026-01-10T13:00:00Z';
+
+const answered = (choice, ownAnswer) => ({
+  ...OPEN,
+  voterCount: 1,
+  ownChoices: [choice],
+  sheet: { ...SHEET, ownAnswer },
+});
+
+async function open(poll) {
+  const browser = new Browser();
+  const tab = browser.open();
+  const { SheetState } = await tab.load('sheet/state.js');
+  return { browser, tab, state: new SheetState('7', poll) };
+}
+
+async function show(poll) {
+  const browser = new Browser();
+  const tab = browser.open();
+  const form = (await tab.load('sheet/view.js')).sheetOf({ ...POST, poll });
+  form.getBoundingClientRect = () => ({ top: 100, bottom: 300 });
+  tab.window.document.body.append(form);
+  return { browser, form };
+}
+
+async function calendar(text, sheet = { event: { startTime: START } }) {
+  const { calendarOf } = await new Browser().open().load('sheet/files.js');
+  const file = calendarOf({ ...POST, text: `${text}\n\n${SHEET.notice}` }, sheet);
+  const events = new ICAL.Component(ICAL.parse(file)).getAllSubcomponents('vevent');
+  assert.equal(events.length, 1);
+  return { file, event: new ICAL.Event(events[0]) };
+}
+
+test('a slow refresh does not bring back a withdrawn answer', async () => {
+  const { browser, state } = await open(answered(1, '9'));
+  state.refresh();
+  const slow = browser.take();
+  state.answer([]);
+  const withdrawal = browser.take();
+  assert.deepEqual(withdrawal.body, { choices: [], replaces: '9' });
+  await withdrawal.answer(OPEN);
+  await slow.answer(answered(1, '9'));
+  assert.equal(state.held.length, 0);
+});
+
+test('a selection does not replace an answer that another device gave meanwhile', async () => {
+  const { browser, state } = await open(OPEN);
+  state.selected = [0];
+  state.refresh();
+  await browser.take().answer(answered(1, '9'));
+  const refused = assert.rejects(state.answer(state.selected), /changed elsewhere/);
+  const request = browser.take();
+  assert.deepEqual(request.body, { choices: [0] });
+  await request.answer({ reason: 'ANSWER_CONFLICT' }, 412);
+  await browser.take().answer(answered(1, '9'));
+  await refused;
+  assert.deepEqual(state.selected, [1]);
+  state.answer([0]);
+  assert.equal(browser.take().body.replaces, '9');
+});
+
+test('a reminder whose response was lost succeeds, and a second one does not', async () => {
+  const { browser, state } = await open(OPEN);
+  async function refuse() {
+    await browser.take().answer({ reason: 'REMINDED_RECENTLY' }, 412);
+    await browser.take().answer(OPEN);
+  }
+  const first = state.remind();
+  await browser.take().fail();
+  await browser.advance(100);
+  await Promise.all([first, refuse()]);
+  await Promise.all([assert.rejects(state.remind(), /one reminder a day/), refuse()]);
+});
+
+test('a reader learns who sees the names, and only a holder can choose a full option', async () => {
+  const options = [OPEN.options[0], { ...OPEN.options[1], voteCount: 3 }];
+  const { browser, form } = await show({ ...OPEN, options, voterCount: 3 });
+  assert.match(form.textContent, /the author of this post sees your name.*I drive.*3 of 3/);
+  assert.ok(form.querySelector('[data-action=names]').hidden);
+  assert.ok(form.querySelector('[value="1"]').disabled);
+  await browser.advance(2_000);
+  await browser.take().answer({ ...answered(1, '9'), options });
+  assert.ok(!form.querySelector('[value="1"]').disabled);
+});
+
+test('counts are refreshed after the end, until the sheet is final', async () => {
+  const { browser, form } = await show({ ...OPEN, ended: true, voterCount: 3 });
+  await browser.advance(6_000);
+  await browser.take().answer({ ...OPEN, ended: true, voterCount: 2, sheet: { ...SHEET, isFinal: true } });
+  assert.match(form.textContent, /2 answers. The sign-up has ended/);
+  await browser.assertSilent(10_000);
+});
+
+test('the outbox recognizes a sheet although its text has gained the notice', async () => {
+  const { browser, tab } = await open(OPEN);
+  const outbox = await tab.load('outbox.js');
+  await browser.advance(0);
+  outbox.send({ text: 'Who?', poll: { options: ['Yes', 'No'], sheet: { names: 'AUTHOR' } } });
+  outbox.recognize([{ ...browser.take().body, ...POST, author: 'ann', text: `Who?\n\n${SHEET.notice}` }]);
+  assert.equal(outbox.unsent().length, 0);
+});
+
+test('the CSV file has the last answer of each user from all pages', async () => {
+  const { browser, tab, state } = await open(OPEN);
+  const file = (await tab.load('sheet/dialogs.js')).loadCsv(state);
+  await browser.take().answer({ answers: [{ user: 'bob', choices: [0] }], nextPageToken: '1' });
+  await browser.take().answer({ nextPageToken: '2' });
+  const last = browser.take();
+  assert.equal(last.url.searchParams.get('pageToken'), '2');
+  const time = new Date(2026, 0, 2, 9, 30).toISOString();
+  await last.answer({ answers: [{ user: 'bob', displayName: 'Bob "B", Jr', choices: [1], time }] });
+  assert.deepEqual((await file).split('\r\n').slice(1), ['"Bob ""B"", Jr","bob","I drive",2026-01-02 09:30', '']);
+});
+
+test('names and options stay text in a spreadsheet', async () => {
+  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const row = text => csvOf([{ text }], [{ user: text, choices: [0] }]).split('\r\n')[1];
+  for (const text of ['=1+1', '+1', '-x', '@SUM(A1)', '\t=1', '\uFF1D1', '007', '16:00']) {
+    assert.equal(row(text), `"'${text}",`.repeat(3));
+  }
+  assert.equal(row('a;=1'), `"a;'=1",`.repeat(3));
+});
+
+test('another parser reads the calendar file, whatever its texts contain', async () => {
+  const title = `Match; away, C:\\new ${'⚽ مباراة 🚗'.repeat(20)}`;
+  const text = `${title}\nEND:VEVENT\nBEGIN:VEVENT`;
+  const written = { startTime: START, endTime: '2026-01-10T15:30:00Z', location: 'Park, gate 2; north' };
+  const { file, event } = await calendar(text, { event: written });
+  assert.deepEqual([event.summary, event.description], [title, text]);
+  assert.deepEqual({ startTime: `${event.startDate}`, endTime: `${event.endDate}`, location: event.location }, written);
+  for (const line of file.split('\r\n')) {
+    assert.ok(Buffer.byteLength(line) <= 75 && !/[\n\p{Cs}]/u.test(line), line);
+  }
+});
+
+test('the calendar file names no account', async () => {
+  const text = '@bob Match\nAsk \uFF20bob@one.test, bob@mail.test or http://one.test/@bob/5';
+  const { file, event } = await calendar(text, { event: { startTime: START, location: 'Garden of @bob' } });
+  assert.equal(event.summary, 'Match');
+  assert.doesNotMatch(file, /bob|coach|ann/);
+});
+
+test('a changed event replaces the earlier one in a calendar', async () => {
+  const { event: first } = await calendar('Match');
+  const { event: moved } = await calendar('Moved', { event: { startTime: '2026-01-11T13:00:00Z' }, revision: 2 });
+  assert.deepEqual([moved.uid, first.sequence, moved.sequence], [first.uid, 0, 2]);
+});

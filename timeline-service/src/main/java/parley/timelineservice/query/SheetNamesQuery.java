@@ -1,0 +1,149 @@
+package parley.timelineservice.query;
+
+import com.google.common.primitives.Ints;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.log.Poll;
+import parley.log.PostingKind;
+import parley.proto.store.SheetReply;
+import parley.proto.store.SheetRequest;
+import parley.timelineservice.state.Sheets;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
+/** Lists who has answered a sign-up sheet, or who has not. For one thread and one request. */
+record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility visibility) {
+  SheetReply answer() {
+    for (TimelineReads.IndexedEntry post :
+        reads.commands(new TreeSet<>(List.of(request.getIndex())))) {
+      if (mayReadNames(post)) {
+        GroupRef group = post.entry().group().at(post.index());
+        return request.getPart() == SheetRequest.Part.ANSWERS ? answered(group) : unanswered(group);
+      }
+    }
+    return SheetReply.newBuilder().setForbidden(true).build();
+  }
+
+  private boolean mayReadNames(TimelineReads.IndexedEntry post) {
+    int caller = visibility.callerId();
+    Command command = post.entry().command();
+    boolean isAuthor = reads.graph().id(command.user()) == caller;
+    return caller != SocialGraph.UNKNOWN
+        && visibility.standing(caller).isMember()
+        && visibility.mayRead(post.index(), post.entry())
+        && Poll.in(command)
+            .flatMap(Poll::sheet)
+            .filter(
+                sheet ->
+                    isAuthor
+                        || (sheet.getNamesShared()
+                            && request.getPart() == SheetRequest.Part.ANSWERS))
+            .isPresent();
+  }
+
+  private SheetReply answered(GroupRef group) {
+    long post = request.getIndex();
+    List<Sheets.Held> answers = sheets().answers(post, request.getFrom(), request.getLimit());
+    List<Long> indexes = answers.stream().map(Sheets.Held::index).toList();
+    if (isClosed()) {
+      IndexRange range =
+          new IndexRange(post, reads.appliedIndex(), true).after(request.getFrom() - 1);
+      indexes =
+          range.isEmpty()
+              ? List.of()
+              : range.list(reads, PostingKind.VOTES.key(post), request.getLimit());
+      answers =
+          reads.commands(new TreeSet<>(indexes)).stream()
+              .map(it -> new Sheets.Held(it.index(), (Command.Answer) it.entry().command()))
+              .toList();
+    }
+    SheetReply.Builder page = pageOver(indexes);
+    for (Sheets.Held held : answers) {
+      Command.Answer answer = held.answer();
+      row(group, answer.name())
+          .ifPresent(
+              row -> page.addRows(row.addAllChoices(answer.choices()).setTimeMs(answer.timeMs())));
+    }
+    return page.build();
+  }
+
+  private SheetReply unanswered(GroupRef group) {
+    if (group.isNone() || group.isFollowers()) {
+      return SheetReply.getDefaultInstance();
+    }
+    List<Long> members =
+        reads
+            .graph()
+            .groups()
+            .users(group.id(), GroupRole.MEMBER, Ints.saturatedCast(request.getFrom()))
+            .limit(request.getLimit())
+            .asLongStream()
+            .boxed()
+            .toList();
+    long post = request.getIndex();
+    List<Long> silent =
+        members.stream()
+            .filter(
+                member ->
+                    member != visibility.callerId()
+                        && sheets().answerOf(name(member), post).isEmpty())
+            .toList();
+    SheetReply.Builder page = pageOver(members);
+    for (long member : isClosed() ? withoutStoredAnswer(silent) : silent) {
+      row(group, name(member)).ifPresent(page::addRows);
+    }
+    return page.build();
+  }
+
+  private List<Long> withoutStoredAnswer(List<Long> members) {
+    long post = request.getIndex();
+    long[] keys =
+        members.stream().mapToLong(id -> PostingKind.MY_VOTES.mine(id.intValue(), post)).toArray();
+    List<List<Long>> answers =
+        new IndexRange(post, reads.appliedIndex(), false).lists(reads, keys, 1);
+    return IntStream.range(0, keys.length)
+        .filter(i -> answers.get(i).isEmpty())
+        .mapToObj(members::get)
+        .toList();
+  }
+
+  private String name(long user) {
+    return reads.graph().name((int) user);
+  }
+
+  /** Call this after reading the memory, which a release may have begun to empty. */
+  private boolean isClosed() {
+    return new PollQuery(reads, visibility, reads.appliedIndex())
+        .closing(request.getIndex())
+        .isPresent();
+  }
+
+  private SheetReply.Builder pageOver(List<Long> positions) {
+    int size = positions.size();
+    return SheetReply.newBuilder()
+        .setNext(size == request.getLimit() ? positions.get(size - 1) + 1 : 0);
+  }
+
+  private Optional<SheetReply.Row.Builder> row(GroupRef group, String user) {
+    int id = reads.graph().id(user);
+    if (id == SocialGraph.UNKNOWN || !visibility.mayRead(group.scope(), user)) {
+      return Optional.empty();
+    }
+    String displayName = reads.graph().packedAccount(id).profile().displayName();
+    return Optional.of(
+        SheetReply.Row.newBuilder()
+            .setUser(user)
+            .setDisplayName(EntryCodec.unlessErased(displayName)));
+  }
+
+  private Sheets sheets() {
+    return reads.graph().community().sheets();
+  }
+}

@@ -1,0 +1,199 @@
+package parley.timelineservice.state;
+
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import parley.log.Command;
+import parley.log.Command.SheetStep;
+import parley.log.Command.SheetStep.Kind;
+import parley.log.GroupRef;
+import parley.log.Poll;
+
+/**
+ * The answers and steps in force of all sign-up sheets. A sheet is here from its first answer or
+ * reminder until its release. The replica's loop changes them, and any thread may read them
+ * meanwhile. Each read is atomic.
+ */
+public final class Sheets {
+  /** An answer and its index. */
+  public record Held(long index, Command.Answer answer) {}
+
+  /** A step and its index. */
+  public record Taken(long index, SheetStep step) {}
+
+  /**
+   * One sheet at one moment.
+   *
+   * @param totals for each option, without trailing zeros
+   * @param own the answer of the user whom the read has named
+   * @param steps the last one of each kind
+   */
+  public record Snapshot(
+      String author,
+      GroupRef group,
+      List<Integer> totals,
+      int voters,
+      Optional<Held> own,
+      Map<Kind, Taken> steps) {
+    private static final Snapshot NONE =
+        new Snapshot("", GroupRef.NONE, List.of(), 0, Optional.empty(), Map.of());
+
+    public boolean exists() {
+      return !author.isEmpty();
+    }
+
+    public boolean isClosed() {
+      return steps.containsKey(Kind.CLOSE);
+    }
+
+    /** Returns the index of the last step of a kind; 0 for none. */
+    public long indexOf(Kind kind) {
+      return steps.containsKey(kind) ? steps.get(kind).index() : 0;
+    }
+
+    public Optional<SheetStep> last(Kind kind) {
+      return Optional.ofNullable(steps.get(kind)).map(Taken::step);
+    }
+
+    int heldByOthers(int option) {
+      boolean isOwn = own.filter(it -> it.answer().choices().contains(option)).isPresent();
+      return (option < totals.size() ? totals.get(option) : 0) - (isOwn ? 1 : 0);
+    }
+  }
+
+  private static final class Sheet {
+    final String author;
+    final GroupRef group;
+    final NavigableMap<Long, Held> answers = new TreeMap<>();
+    final int[] totals = new int[Poll.SHEET_OPTIONS_MAX];
+    final Map<Kind, Taken> steps = new EnumMap<>(Kind.class);
+
+    Sheet(String author, GroupRef group) {
+      this.author = author;
+      this.group = group;
+    }
+  }
+
+  private final NavigableMap<Long, Sheet> byPost = new TreeMap<>();
+
+  /** Each user's answers, by the index of their post. */
+  private final Map<String, Map<Long, Held>> byUser = new TreeMap<>();
+
+  Sheets() {}
+
+  /** Reads the sheet of a post, with the answer of a user, whose name may be empty. */
+  public synchronized Snapshot at(long post, String user) {
+    Sheet sheet = byPost.get(post);
+    if (sheet == null) {
+      return Snapshot.NONE;
+    }
+    int options = sheet.totals.length;
+    while (options > 0 && sheet.totals[options - 1] == 0) {
+      options--;
+    }
+    return new Snapshot(
+        sheet.author,
+        sheet.group,
+        Arrays.stream(sheet.totals, 0, options).boxed().toList(),
+        sheet.answers.size(),
+        answerOf(user, post),
+        new EnumMap<>(sheet.steps));
+  }
+
+  public synchronized Optional<Held> answerOf(String user, long post) {
+    return Optional.ofNullable(byUser.getOrDefault(user, Map.of()).get(post));
+  }
+
+  /** Returns the first answers on a sheet from an index on. */
+  public synchronized List<Held> answers(long post, long fromIndex, int limit) {
+    Sheet sheet = byPost.get(post);
+    return sheet == null
+        ? List.of()
+        : keys(sheet.answers, fromIndex).limit(limit).map(sheet.answers::get).toList();
+  }
+
+  /** Returns the first posts with a sheet from an index on. */
+  public synchronized List<Long> posts(long fromIndex, int limit) {
+    return keys(byPost, fromIndex).limit(limit).toList();
+  }
+
+  /** A stream of a tail map would first count all its entries. */
+  private static Stream<Long> keys(NavigableMap<Long, ?> map, long from) {
+    return Stream.iterate(map.ceilingKey(from), Objects::nonNull, map::higherKey);
+  }
+
+  synchronized boolean isEmpty() {
+    return byPost.isEmpty();
+  }
+
+  synchronized int answerCount(String user) {
+    return byUser.getOrDefault(user, Map.of()).size();
+  }
+
+  /** Returns the sheets that a user has answered. */
+  synchronized List<Snapshot> answeredBy(String user) {
+    return byUser.getOrDefault(user, Map.of()).keySet().stream()
+        .map(post -> at(post, user))
+        .toList();
+  }
+
+  /** Returns the indexes of a sheet's entries in force. */
+  synchronized List<Long> entriesOf(long post) {
+    Sheet sheet = byPost.get(post);
+    return sheet == null
+        ? List.of()
+        : Stream.concat(
+                sheet.answers.keySet().stream(), sheet.steps.values().stream().map(Taken::index))
+            .toList();
+  }
+
+  /** Replaces the user's answer at once, so that no reader counts both. Returns what ends it. */
+  synchronized Runnable begin(long index, GroupRef group, Command.Answer answer) {
+    long post = answer.index();
+    answerOf(answer.name(), post).ifPresent(this::end);
+    Sheet sheet = byPost.computeIfAbsent(post, first -> new Sheet(answer.author(), group));
+    Held held = new Held(index, answer);
+    sheet.answers.put(index, held);
+    answer.choices().forEach(option -> sheet.totals[option]++);
+    byUser.computeIfAbsent(answer.name(), first -> new TreeMap<>()).put(post, held);
+    return () -> end(held);
+  }
+
+  synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
+    Taken taken = new Taken(index, step);
+    byPost
+        .computeIfAbsent(step.index(), first -> new Sheet(step.author(), group))
+        .steps
+        .put(step.kind(), taken);
+    return () -> end(taken);
+  }
+
+  private synchronized void end(Held held) {
+    Command.Answer answer = held.answer();
+    Sheet sheet = byPost.get(answer.index());
+    if (sheet.answers.remove(held.index(), held)) {
+      answer.choices().forEach(option -> sheet.totals[option]--);
+      byUser.get(answer.name()).remove(answer.index());
+      byUser.remove(answer.name(), Map.of());
+      dropIfEmpty(answer.index());
+    }
+  }
+
+  private synchronized void end(Taken taken) {
+    byPost.get(taken.step().index()).steps.remove(taken.step().kind(), taken);
+    dropIfEmpty(taken.step().index());
+  }
+
+  private void dropIfEmpty(long post) {
+    Sheet sheet = byPost.get(post);
+    if (sheet.answers.isEmpty() && sheet.steps.isEmpty()) {
+      byPost.remove(post);
+    }
+  }
+}
