@@ -1008,7 +1008,7 @@ public sealed interface Command {
   record SheetStep(
       String author,
       long index,
-      Kind kind,
+      SheetStep.Kind kind,
       long replaces,
       long round,
       long next,
@@ -1035,7 +1035,7 @@ public sealed interface Command {
     }
 
     /** Creates a step that notifies nobody. */
-    public SheetStep(String author, long index, Kind kind, long replaces, long round) {
+    public SheetStep(String author, long index, SheetStep.Kind kind, long replaces, long round) {
       this(author, index, kind, replaces, round, 0, List.of(), List.of(), 0, 0);
     }
 

@@ -24,10 +24,10 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
-import parley.frontend.fake.ParleyClient.WatchStream;
 
 /** A sheet's reminders, changes and deletion reach each user whom they concern, once. */
 class SheetNotificationsTest {
