@@ -3,7 +3,7 @@ import { save } from '../document/download.js';
 import { ask, form, h, openDialog, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { avatar, introduce, nameLink } from '../people.js';
-import { until } from '../text.js';
+import { formatNumber, until } from '../text.js';
 import { eventFields } from './event.js';
 import { csvOf } from './files.js';
 
@@ -86,9 +86,11 @@ export async function loadCsv(state) {
 /** Shows who has chosen each option. @param {SheetState} state @param {boolean} isAuthor */
 export async function showAnswers(state, isAuthor) {
   const names = await pagedNames(state, false, answers =>
-    state.poll.options.flatMap(({ text }, position) => {
+    state.poll.options.flatMap(({ text, voteCount = 0 }, position) => {
       const holders = answers.filter(answer => answer.choices?.includes(position));
-      return holders.length ? [h('h3', {}, h('bdi', {}, text)), people(holders)] : [];
+      // Names load in the order of answering, so the count shows that some are still missing.
+      const count = Math.max(voteCount, holders.length);
+      return count ? [h('h3', {}, h('bdi', {}, text), ` · ${formatNumber(count)}`), people(holders)] : [];
     }),
   );
   const download = async () => save(new File([await loadCsv(state)], 'answers.csv', { type: 'text/csv' }));

@@ -164,7 +164,12 @@ function answerForm(state, post) {
   /** @param {number[]} choices */
   async function send(choices) {
     if (!state.isSending) {
-      await state.answer(choices).catch(error => say(error.message));
+      const warn = (/** @type {Event} */ event) => event.preventDefault();
+      addEventListener('beforeunload', warn);
+      await state
+        .answer(choices)
+        .catch(error => say(error.reason === 'POLL_ENDED' ? t('The sign-up has ended.') : error.message));
+      removeEventListener('beforeunload', warn);
     }
   }
 
