@@ -22,7 +22,6 @@ import { call, isCut, path, query } from './net.js';
 import { isForeign, PRIVATE, privateKey } from './private.js';
 import { bus, me, tell } from './session.js';
 import { keys, onElsewhere, recall, remember } from './storage.js';
-import { textOf } from './text.js';
 
 const LEASE_MS = 40_000;
 const SETTLED_MS = 2_000;
@@ -153,7 +152,8 @@ export function recognize(posts) {
         post.author === entry.author &&
         (post.group ?? '') === (entry.group ?? '') &&
         Date.parse(post.authorTime) === entry.time &&
-        (textOf(post) ?? '') === entry.text,
+        // The host appends a notice to the text of a sign-up sheet.
+        (post.poll?.sheet ? post.text.startsWith(entry.text) : (post.text ?? '') === entry.text),
     );
     if (post) {
       confirm(entry, post);
