@@ -47,6 +47,7 @@
     <test.reports>${project.build.directory}/reports/${test.suite}</test.reports>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
 
     <zookeeper.version>3.10.0</zookeeper.version>
     <curator.version>5.9.0</curator.version>
@@ -512,7 +513,6 @@
             <!-- One cluster at a time: a second one starves the first. -->
             <forkCount>1</forkCount>
             <argLine>${test.jvm}</argLine>
-            <runOrder>alphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
