@@ -22,8 +22,10 @@ import parley.frontend.replicas.OwnHost;
 /** A frontend in a process of its own, with as little memory as a test gives it. */
 public final class FrontendProcess implements AutoCloseable {
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
+  private static final int HISTOGRAMS_MAX = 50;
 
   private final Process process;
+  private final BufferedReader out;
   private final int port;
   private final int webPort;
 
@@ -48,7 +50,7 @@ public final class FrontendProcess implements AutoCloseable {
             FrontendProcess.class.getName()));
     store.addresses().forEach((host, address) -> command.add(Integer.toString(address.getPort())));
     process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    BufferedReader out =
+    out =
         new BufferedReader(
             new InputStreamReader(process.getInputStream(), StandardCharsets.US_ASCII));
     port = Integer.parseInt(out.readLine());
@@ -95,6 +97,25 @@ public final class FrontendProcess implements AutoCloseable {
 
   /** Returns the size of all objects that survive a full garbage collection. */
   public long liveHeapBytes() throws IOException {
+    for (int attempt = 0; attempt < HISTOGRAMS_MAX; attempt++) {
+      long bytes = histogramBytes();
+      if (!skippedCollection()) {
+        return bytes;
+      }
+    }
+    throw new IOException("The JVM skipped " + HISTOGRAMS_MAX + " garbage collections in a row");
+  }
+
+  /** While a thread is inside zlib, the JVM only prints a warning, and counts the garbage too. */
+  private boolean skippedCollection() throws IOException {
+    boolean skipped = false;
+    while (out.ready()) {
+      skipped |= out.readLine().contains("GC locker is held");
+    }
+    return skipped;
+  }
+
+  private long histogramBytes() throws IOException {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try (BufferedReader histogram =
         new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.class_histogram")
