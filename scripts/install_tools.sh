@@ -15,7 +15,7 @@ fi
 
 missing=() # by their Debian names
 need() {
-  command -v "$1" >/dev/null || missing+=("$2")
+  command -v "$1" >/dev/null || [[ $1 == *.so && -e $1 ]] || missing+=("$2")
 }
 
 if [[ -n ${JAVA_HOME:-} && ! -x $JAVA_HOME/bin/javac ]]; then
