@@ -15,9 +15,10 @@ export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 # Each compilation loads Error Prone anew, which would fill a small code cache. Syntax trees live long, so they are copied only once.
-# With less inlining, the optimizing compiler needs half the work. A later JDK may lack any of these options.
+# With less inlining, the optimizing compiler needs half the work. Type inference throws many exceptions from deep stacks.
+# A later JDK may lack any of these options.
 export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=256m -XX:+UseTransparentHugePages -Xlog:pagesize=off \
-  -XX:+UseParallelGC -Xms1500m -XX:MetaspaceSize=256m -XX:+AlwaysTenure \
+  -XX:+UseParallelGC -Xms1500m -XX:MetaspaceSize=256m -XX:+AlwaysTenure -XX:MaxJavaStackTraceDepth=24 \
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
@@ -92,7 +93,7 @@ else
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others)
 endif
 
-exhaustive: ## Run the rest of the deterministic tests: whole matrices, long searches, large inputs and the architecture rules
+exhaustive: ## Run the rest of the deterministic tests: whole matrices, all scenarios, long searches, large inputs and the architecture rules
 	@scripts/install_tools.sh test
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others SUITE=$@)
 
@@ -103,7 +104,7 @@ verify:
 # Maven would test one module after another. The frontend's tests take as long as all others together, so they run beside those.
 SUITE := test
 SELECT_test := -Dtest.tags='none() | sampled' -Dtest.sample
-SELECT_exhaustive := -Dtest.tags='exhaustive | sampled'
+SELECT_exhaustive := -Dtest.tags='sampled | (exhaustive & !system)'
 define test-part
 	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) -Dtest.processes=0.5C $(SELECT_$(SUITE)) $(1) | $(BY_MODULE)
 endef

@@ -42,7 +42,7 @@
     </test.jvm>
     <test.processes>2</test.processes>
     <!-- All deterministic tests. The make targets select their own: design/contributors/testing.md. -->
-    <test.tags>none() | sampled | exhaustive</test.tags>
+    <test.tags>none() | sampled | (exhaustive &amp; !system)</test.tags>
     <test.suite>test</test.suite>
     <test.reports>${project.build.directory}/reports/${test.suite}</test.reports>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->

@@ -29,7 +29,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /**
  * The architecture rule for tests: each has at most one tag, and no test of {@code make test} or
  * {@code make exhaustive} reaches a {@link Hazard}, directly or through the test code of any
- * module.
+ * module. {@link Sampled} and {@code system} override a class's tag {@code exhaustive}.
  *
  * <p>Each module's architecture test applies it:
  *
@@ -120,6 +120,9 @@ public final class Determinism {
     Set<String> tags = new TreeSet<>(tagsOf(test));
     for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
       tags.addAll(tagsOf(outer));
+    }
+    if (tags.contains("sampled") || tags.contains("system")) {
+      tags.remove("exhaustive");
     }
     if (tags.size() > 1 || !(EXEMPT.containsAll(tags) || CHECKED.containsAll(tags))) {
       return Optional.of(

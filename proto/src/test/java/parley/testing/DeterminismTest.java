@@ -213,6 +213,28 @@ class DeterminismTest {
         .containsExactly("Slow.matrix: CLOCK", "Slow.search: CLOCK");
   }
 
+  @Tag("exhaustive")
+  abstract static class Scenarios {
+    @Test
+    @Sampled
+    void mainPath() {
+      RealClock.read();
+    }
+
+    @Test
+    @Tag("system")
+    void inRealTime() {
+      RealClock.read();
+    }
+  }
+
+  @Test
+  void anExhaustiveClassMayHaveSamplesAndSystemTests() {
+    assertThat(check(new Determinism(), Scenarios.class))
+        .map(line -> line.split(" in ")[0])
+        .containsExactly("Scenarios.mainPath: CLOCK");
+  }
+
   abstract static class Mistagged {
     @Test
     @Tag("system")

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Keeps a slow parameterized test from slowing {@code make test}, which runs only some of its
- * cases. {@code make exhaustive} and {@code make test ONLY=…} run all of them.
+ * Selects the sample that {@code make test} runs: some cases of a slow parameterized test, or a
+ * test of a class that is tagged {@code exhaustive}. {@code make exhaustive} and {@code make test
+ * ONLY=…} run everything.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,8 +40,10 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.StreamPostsResponse;
+import parley.testing.Sampled;
 
 /** Nothing behind the index at which a caller's access ends reaches that caller. */
+@Tag("exhaustive")
 class AccessEndsTest {
   private static final String MEMBERS_ONLY = "only members can read here: sign in";
 
@@ -104,6 +107,7 @@ class AccessEndsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void streamsEndInTheMiddleOfAFlood(Way way) {
     close();
     ParleyClient carol = cluster.parleyClient(1, carolsToken);

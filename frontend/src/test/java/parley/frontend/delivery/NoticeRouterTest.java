@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -19,8 +20,10 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Sam is a stranger to a crowd of streams. Ann follows Bob, who may boost Sam's post. */
+@Tag("exhaustive")
 class NoticeRouterTest extends MastodonTest {
   private static final String WATCH =
       "user: '%s' with_boosts: true fewer_notices: true with_inbox: true with_announcements: true"
@@ -44,6 +47,7 @@ class NoticeRouterTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void aStrangersEditAndDeletionReachOnlyThoseWhoCanShowThePost() {
     store.react("bob", BOOST, post);
     store.follow("user0", "sam");

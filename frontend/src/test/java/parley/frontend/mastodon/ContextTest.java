@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.More;
+import parley.testing.Sampled;
 
 /** Apps cannot page through a context, so it has a whole thread or talk, or leads to the rest. */
+@Tag("exhaustive")
 class ContextTest extends MastodonTest {
   private static final String LONG = "x".repeat(3_800);
 
@@ -37,6 +39,7 @@ class ContextTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void longRepliesAllCome() throws Exception {
     List<Long> replies = replies(120, "bob", LONG, post);
     assertThat(context(post)).isEqualTo(new Context(List.of(), replies));
@@ -93,7 +96,6 @@ class ContextTest extends MastodonTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void aThreadThatCannotFitComesInShortContextsThatLeadToEachOther() throws Exception {
     List<Long> replies = replies(4_100, "bob", "Me", post);
 

@@ -11,16 +11,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.log.Command;
 import parley.log.Standing;
+import parley.testing.Sampled;
 
 /**
  * Alice manages the closed group class5b and the open group chess. Bob is in class5b, and Carol in
  * neither.
  */
+@Tag("exhaustive")
 class GroupsInAppsTest extends MastodonTest {
   private static final String POST = "POST /api/v1/statuses";
   private static final String HOME = "GET /api/v1/timelines/home";
@@ -67,6 +70,7 @@ class GroupsInAppsTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void groupIsAnAccountThatEverybodyFinds() throws Exception {
     post(alice, "@class5b Hi");
     newUser("classy");

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,11 +32,13 @@ import parley.log.Standing;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /**
  * A live post equals the fetched one, for each kind of post and on each interface. Streams and
  * pages have separate encoders. Alice posts, and Bob reads.
  */
+@Tag("exhaustive")
 class LivePostsTest extends MastodonTest {
   enum Audience {
     EVERYBODY,
@@ -87,6 +90,7 @@ class LivePostsTest extends MastodonTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void overGrpcHttpAndInApps(Audience audience) throws Exception {
     store.createGroup("choir", "alice", "bob");
     if (audience == Audience.FOLLOWERS) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,8 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.TestWebSocket;
+import parley.testing.Sampled;
 
 /** Apps made for Mastodon find all that they need in the answers to their requests. */
+@Tag("exhaustive")
 class MastodonApiTest extends MastodonTest {
   private static final String ACCOUNT =
       """
@@ -53,6 +56,7 @@ class MastodonApiTest extends MastodonTest {
 
   /** Typed apps refuse whole pages over one field that is missing. */
   @Test
+  @Sampled
   void aPostHasEveryField() throws Exception {
     JsonObject status =
         json(alice, "POST /api/v1/statuses", "status", "1 < 2\n3").getAsJsonObject();

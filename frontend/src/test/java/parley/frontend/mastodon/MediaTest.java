@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import parley.proto.v1.ErrorReason;
 import parley.testing.Sampled;
 
 /** Apps upload pictures and clips, and show them in posts and as avatars. */
+@Tag("exhaustive")
 class MediaTest extends MastodonTest {
   private static final String LINE = "\r\n";
   private static final String BOUNDARY = "--------------------------9051914041544843365972754266";
@@ -130,6 +132,7 @@ class MediaTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void aPictureIsUploadedDescribedAndPosted() throws Exception {
     byte[] photo = Photos.jpeg(1_000, 500);
     JsonObject first = upload(new Form().field("description", "A night").file("file", photo));

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.Standing;
+import parley.testing.Sampled;
 
 /** Alice and Bob are pupils, Tina teaches, and Ann and Olga administer. */
+@Tag("exhaustive")
 class MessageRulesTest extends MastodonTest {
   private final FakeStore store = cluster.store();
   private final String tina = newUser("tina");
@@ -52,6 +55,7 @@ class MessageRulesTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void eachMessageIsJudgedByThePresentPeople() throws Exception {
     setRule("WITH_STAFF");
     limitBob(true);

@@ -10,14 +10,17 @@ import java.io.BufferedReader;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Apps read and write messages as direct statuses, and no answer to one becomes a post. */
+@Tag("exhaustive")
 class MessagesTest extends MastodonTest {
   private static final String WRITE = "POST /api/v1/statuses";
   private static final String TALKS = "GET /api/v1/conversations";
@@ -48,6 +51,7 @@ class MessagesTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void aMessageHasItsPeopleBeforeItsText() throws Exception {
     long picture = cluster.store().addPicture("alice", "A map");
     JsonElement sent =

@@ -12,6 +12,7 @@ import java.io.BufferedReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
@@ -19,8 +20,10 @@ import parley.log.CommunitySettings.Joiners;
 import parley.log.Standing;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Members block and report each other in apps, and the administrator Carol acts there. */
+@Tag("exhaustive")
 class ModerationTest extends MastodonTest {
   private static final String REPORT = "POST /api/v1/reports?account_id=2";
   private static final String NOTIFICATIONS = "GET /api/v1/notifications";
@@ -35,6 +38,7 @@ class ModerationTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void aBlockHidesTwoUsersFromEachOther() throws Exception {
     json(alice, "POST /api/v1/accounts/2/follow");
     json(bob, "POST /api/v1/accounts/1/follow");

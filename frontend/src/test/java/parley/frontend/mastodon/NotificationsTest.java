@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
@@ -69,6 +70,7 @@ class NotificationsTest extends MastodonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void pagesContinueAcrossMutedNotificationsInBothDirections() throws Exception {
     String bot = newFan();
     store.commit(new Command.Mute("alice", bot, false));

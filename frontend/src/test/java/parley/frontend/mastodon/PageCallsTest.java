@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeStore;
+import parley.testing.Sampled;
 
 /** A page takes one call to a replica, also with replies, quotes, boosts and deleted posts. */
 class PageCallsTest extends MastodonTest {
@@ -53,6 +54,7 @@ class PageCallsTest extends MastodonTest {
         "/api/v1/accounts/1/following",
         "/v1/users/alice/home?withParents=true&pageSize=3"
       })
+  @Sampled
   void pageTakesOneCall(String path) throws Exception {
     String request =
         "GET " + ids.keySet().stream().reduce(path, (text, key) -> text.replace(key, ids.get(key)));

@@ -8,14 +8,17 @@ import java.io.BufferedReader;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.Simulation;
+import parley.testing.Sampled;
 
 /** Apps choose which notifications come, keep notes, and set defaults for posts. */
+@Tag("exhaustive")
 class PersonalSettingsTest extends MastodonTest {
   private static final String NOTIFICATIONS = "GET /api/v1/notifications";
   private static final String STATUSES = "POST /api/v1/statuses";
@@ -71,6 +74,7 @@ class PersonalSettingsTest extends MastodonTest {
     "notifications, blur, 3, 3",
     "home, hide, 3, 3"
   })
+  @Sampled
   void filtersForNotificationsKeepPhonesQuiet(String context, String action, int listed, int pushes)
       throws Exception {
     json(

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,8 +24,10 @@ import parley.log.More;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.log.Standing;
+import parley.testing.Sampled;
 
 /** Alice limits who replies and quotes, and Ann administers. */
+@Tag("exhaustive")
 class PostPoliciesTest extends MastodonTest {
   private static final String CREATE = "POST /api/v1/statuses";
   private static final String STATUS = " /api/v1/statuses/";
@@ -68,6 +71,7 @@ class PostPoliciesTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void onlyThoseWhomTheFirstPostMentionsNowReplyAtAnyDepth() throws Exception {
     String first =
         fields(

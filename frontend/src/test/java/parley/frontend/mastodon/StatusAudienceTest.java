@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +17,10 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
+import parley.testing.Sampled;
 
 /** No status gets more readers than its fields, or its author's default, allow. */
+@Tag("exhaustive")
 class StatusAudienceTest extends MastodonTest {
   private static final String UPDATE = "PATCH /api/v1/accounts/update_credentials";
   private static final String POST = "POST /api/v1/statuses";
@@ -49,6 +52,7 @@ class StatusAudienceTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void theDefaultAppliesToAStatusWithoutVisibility() throws Exception {
     lockWithDefault();
     assertThat(fields(json(alice, "GET /api/v1/preferences"), "posting:default:visibility"))

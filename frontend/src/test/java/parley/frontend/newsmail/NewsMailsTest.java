@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,8 +37,10 @@ import parley.log.Standing;
 import parley.proto.records.StoredEmail;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.TalkMessage;
+import parley.testing.Sampled;
 
 /** Members get one mail for what they have not read, and can unsubscribe with its link. */
+@Tag("exhaustive")
 class NewsMailsTest {
   private static final int DELAY_SECONDS = 5;
   private static final String BOBS_LINK = "/mail/unsubscribe/bob/secret";
@@ -131,6 +134,7 @@ class NewsMailsTest {
   }
 
   @Test
+  @Sampled
   void oneMailListsEverythingAndQuotesOnlyAnnouncements() {
     long mention = mention("cy", "bob");
     long question = store.post("bob", "anybody?");

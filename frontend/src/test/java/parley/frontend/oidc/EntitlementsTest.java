@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,13 +18,16 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
+@Tag("exhaustive")
 class EntitlementsTest extends SignOnFixture {
   private static final String ADMINISTRATORS = "oidc.administrators=groups=admins";
   private static final String STAFF = "oidc.staff=groups=teachers";
   private static final String GROUPS = "oidc.groups=groups=altos:choir,tenors:choir";
 
   @Test
+  @Sampled
   void claimPromotesAndDemotesOnlyLinkedAccounts() throws Exception {
     startWithHead(ADMINISTRATORS);
     String ann = join("ann", "admins");

@@ -30,6 +30,7 @@ import parley.proto.v1.Invitation;
 import parley.proto.v1.ParleyGrpc;
 import parley.testing.Sampled;
 
+@Tag("exhaustive")
 class LeaverChecksTest extends SignOnFixture {
   @ParameterizedTest
   @CsvSource({"disabled, 1", "disabled, 2", "regrouped, 1", "regrouped, 2"})
@@ -114,7 +115,6 @@ class LeaverChecksTest extends SignOnFixture {
   }
 
   @Test
-  @Tag("exhaustive")
   void tooManyAccountsTakeTurnsAndTheStatusSaysSo() {
     start();
     long nextPhase = store.timeMs() / MINUTE.toMillis() + 1;

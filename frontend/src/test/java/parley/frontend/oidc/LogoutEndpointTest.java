@@ -20,7 +20,9 @@ import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.RecordKind;
+import parley.testing.Sampled;
 
+@Tag("exhaustive")
 class LogoutEndpointTest extends SignOnFixture {
   private String page;
   private String session;
@@ -42,6 +44,7 @@ class LogoutEndpointTest extends SignOnFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void sessionLogoutEndsOnlyThatPageAndChecksTheAccount(boolean hasSubject) throws Exception {
     var watch = client(page).watch("ann", "");
     logOut(2, hasSubject ? Map.of("sid", session, "sub", "ann") : Map.of("sid", session));
@@ -103,7 +106,6 @@ class LogoutEndpointTest extends SignOnFixture {
   }
 
   @Test
-  @Tag("exhaustive")
   void everyNewLogoutCountsEvenIfTheProvidersClockRunsBackwards() throws Exception {
     for (int behindS = 1; behindS <= 64; behindS++) {
       app = store.signIn("ann");

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,8 +20,10 @@ import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** What a refusal or a missing claim takes away, and what a later sign-in restores. */
+@Tag("exhaustive")
 class RefusalsTest extends SignOnFixture {
   private static final String MEMBERS = "oidc.members=groups=staff";
   private static final String ADMINISTRATORS = "oidc.administrators=groups=it";
@@ -28,6 +31,7 @@ class RefusalsTest extends SignOnFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {ADMINISTRATORS, ""})
+  @Sampled
   void disabledAdministratorIsOnHoldUntilSheReturns(String setting) throws Exception {
     start(setting);
     openSchool();

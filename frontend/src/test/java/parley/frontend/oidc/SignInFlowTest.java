@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,8 +53,10 @@ import parley.log.Standing;
 import parley.log.TokenRights;
 import parley.proto.signon.FindRequest;
 import parley.proto.signon.LinkedAccountsGrpc;
+import parley.testing.Sampled;
 
 /** Single sign-on for the web UI and for apps, in a closed community that needs invitations. */
+@Tag("exhaustive")
 class SignInFlowTest {
   private static final String START = "/oidc/start";
   private static final String BACK = "https://app.example/back";
@@ -105,6 +108,7 @@ class SignInFlowTest {
   }
 
   @Test
+  @Sampled
   void aNewPersonChoosesANameAndLaterNeedsNoForm() throws Exception {
     assertThat(ann.signOn().attribute("name=\"username\" value")).isEqualTo("ann");
     String first = ann.submit("annie", "").token();

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,8 +24,10 @@ import parley.log.Identity;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Malformed requests, unusual providers, and sign-ins that overlap with leaving. */
+@Tag("exhaustive")
 class SignOnEdgeCasesTest extends SignOnFixture {
   private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -35,6 +38,7 @@ class SignOnEdgeCasesTest extends SignOnFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled
   void leaverCannotReturnWithAnOpenForm(boolean isDisabled) throws Exception {
     start("oidc.members=groups=staff", "oidc.check.seconds=60");
     Visitor open = visitor("ann").signOn();

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,10 +50,12 @@ import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /**
  * A member gets all her data, nobody else does, and a partial archive never passes for a whole one.
  */
+@Tag("exhaustive")
 class ArchiveTest {
   private static final String END_OF_DIRECTORY = "PK\5\6";
 
@@ -135,6 +138,7 @@ class ArchiveTest {
   }
 
   @Test
+  @Sampled
   void hasTheHeaderTheFieldsAndHiddenConversations() throws Exception {
     Browser browser = cluster.browser(1);
     HttpRequest upload =

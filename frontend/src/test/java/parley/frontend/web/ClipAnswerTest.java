@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Arrays;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
@@ -22,8 +23,10 @@ import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
+import parley.testing.Sampled;
 
 /** Players download a clip from a host that did not convert it. */
+@Tag("exhaustive")
 class ClipAnswerTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final String token = "Bearer " + cluster.store().signUp("ann");
@@ -47,6 +50,7 @@ class ClipAnswerTest {
   }
 
   @Test
+  @Sampled
   void aClipOfSeveralChunksIsUploadedOverHttpAndServedWholeOrInRanges() throws Exception {
     int bytes = 2 * CHUNK_BYTES + 1_000;
     byte[] file = video(bytes);

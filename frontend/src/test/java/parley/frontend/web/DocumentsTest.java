@@ -42,8 +42,10 @@ import parley.log.Standing;
 import parley.proto.v1.DocumentPiece;
 import parley.proto.v1.DownloadDocumentRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Only those who may read a post get its documents, unchanged, and only as downloads. */
+@Tag("exhaustive")
 class DocumentsTest {
   private static final String PDF = "%PDF-1.7 <html><script>alert(1)</script>";
   private static final String ZIP = "PK\3\4 sheet";
@@ -138,6 +140,7 @@ class DocumentsTest {
   }
 
   @Test
+  @Sampled
   void aPostWithoutTextServesItsDocumentsAsDownloadsUntilItIsDeleted() throws Exception {
     String post = post(document("a.pdf", PDF), document("b.XLSX", ZIP));
     assertThat(readers(post)).hasSize(6);

@@ -719,7 +719,7 @@ class SecrecyTest {
 
   @ParameterizedTest
   @EnumSource
-  @Sampled
+  @Tag("exhaustive")
   void aQuoteTellsNothingOfAPostThatItsReaderHasLost(Fate fate) {
     start(Secret.MESSAGES);
     long quoted = with.commitQuotedSecret();

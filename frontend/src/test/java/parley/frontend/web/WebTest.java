@@ -32,9 +32,11 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
 import parley.frontend.resources.WebSources;
+import parley.testing.Sampled;
 
 /** The page's files, and {@code parley.v1} in JSON. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("exhaustive")
 class WebTest {
   private static final String BROWSERS_ACCEPT =
       "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,*/*;q=0.8";
@@ -58,6 +60,7 @@ class WebTest {
         "/community",
         "/invite/3f9a"
       })
+  @Sampled
   void thePageStandsAtItsAddresses(String path) throws Exception {
     HttpResponse<String> page = browser.get(path);
     assertThat(page.statusCode()).isEqualTo(200);

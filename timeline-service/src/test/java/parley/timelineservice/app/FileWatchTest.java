@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.common.config.RepairNotes;
 import parley.coordinator.supervision.StartFailure;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Epoch;
@@ -32,6 +34,7 @@ import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.tables.DatabaseFile;
 
 /** A host whose files vanish under it keeps its process, and saves all that it has acknowledged. */
+@Tag("exhaustive")
 class FileWatchTest {
 
   private static final long INCARNATION = 7;
@@ -68,6 +71,7 @@ class FileWatchTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void singleHostContinuesWithEveryAcknowledgedSlot(Loss loss) throws Exception {
     OperatorKey key = OperatorKey.renew(host, "127.0.0.1:3055");
     start(Optional.empty());

@@ -19,6 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import parley.timelineservice.store.tables.StateCheck;
 import parley.timelineservice.store.wal.WriteAheadLog;
 
 /** A changed row in any table is found, at a start or in the background, and repaired. */
+@Tag("exhaustive")
 class StorageRepairTest {
 
   private static final long NEW_INCARNATION = 99;
@@ -108,6 +110,7 @@ class StorageRepairTest {
   }
 
   @Test
+  @Sampled
   void everyTableIsCovered() throws SQLException {
     try (Connection connection = file().open();
         ResultSet tables = connection.createStatement().executeQuery("SHOW TABLES")) {

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
@@ -27,6 +28,7 @@ import parley.log.RecordKind;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
+import parley.testing.Sampled;
 import parley.timelineservice.query.GroupLog;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph;
@@ -37,6 +39,7 @@ import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.testing.TalkLog;
 
 /** Which texts a backup has, also if people edit while it is written. */
+@Tag("exhaustive")
 class BackupFileTest {
 
   @TempDir Path folder;
@@ -92,6 +95,7 @@ class BackupFileTest {
   }
 
   @Test
+  @Sampled
   void backupThatIsWrittenDuringEditsHasEveryPost() throws IOException {
     BackupFile backup;
     try (TestReplica replica = new TestReplica(source)) {

@@ -45,6 +45,7 @@ import parley.proto.store.LogSlots;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Epoch;
@@ -60,6 +61,7 @@ import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TestLog;
 
 /** The commands as operators call them. */
+@Tag("exhaustive")
 class BackupMainTest {
 
   @TempDir Path folder;
@@ -110,6 +112,7 @@ class BackupMainTest {
   }
 
   @Test
+  @Sampled
   void whatIsLeftOfAClusterIsTheBeginningOfAnotherOnAllHostsIfSomebodySaysSo() throws IOException {
     survivor();
     CommandRun asked = onHost(1, "recover", file.toString());

@@ -58,6 +58,7 @@ import parley.timelineservice.state.Visibility;
 import parley.timelineservice.store.TestReplica;
 
 /** A backup is the state of one index, whichever values of erasable.txt change meanwhile. */
+@Tag("exhaustive")
 class BackupSnapshotTest {
   private static final BackupHeader NEW = BackupHeader.newBuilder().setConsistent(true).build();
   private static final BackupHeader OLD = BackupHeader.getDefaultInstance();
@@ -251,7 +252,6 @@ class BackupSnapshotTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void tornOldBackupServesNoZerosWidensNoAudienceAndFailsNoLaterBackup() throws IOException {
     List<Case> cases = setValues(1);
     backup.write(OLD, tear(cases));

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
@@ -32,11 +33,13 @@ import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.proto.records.StoredPost;
 import parley.proto.store.Clip;
+import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.store.TestReplica;
 
 /** With a real log, and a time that passes as the test says. */
+@Tag("exhaustive")
 class PictureKeeperTest {
 
   private static final long MONDAY_MS = 1_893_456_000_000L;
@@ -144,6 +147,7 @@ class PictureKeeperTest {
   }
 
   @Test
+  @Sampled
   void scheduledPostKeepsItsFilesUntilItIsCancelled() throws Exception {
     folder.write(name(CAT), CAT);
     folder.write(name(DOG), DOG);

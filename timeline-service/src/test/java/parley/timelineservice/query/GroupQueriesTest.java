@@ -46,6 +46,7 @@ import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;
 
 /** Queries on real storage that begins with {@link GroupLog}. */
+@Tag("exhaustive")
 class GroupQueriesTest {
   private static final long BOBS_NOTICES = PostingKind.NOTICES.key(1);
   private static final long ANNS_NOTICES = PostingKind.NOTICES.key(0);
@@ -154,7 +155,6 @@ class GroupQueriesTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void replicaThatCopiesTheErasedLogAgrees() {
     replica.awaitNoFileHas("erased ");
     try (TestReplica copy = new TestReplica(folder.resolve("copy"))) {
@@ -164,6 +164,7 @@ class GroupQueriesTest {
   }
 
   @Test
+  @Sampled
   void homeHasGroupsButProfilesListsAndThePublicTimelineDoNot() {
     assertThat(texts(history("bob").setWithOwn(true)))
         .containsExactly("public #trip", "secret #trip", "secret reply", "secret news");
@@ -351,7 +352,6 @@ class GroupQueriesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("exhaustive")
   void searchFindsOwnGroupsAndSpendsNothingOfItsBoundOnOthers(boolean isIndexed)
       throws IOException {
     replica.raiseFormat();

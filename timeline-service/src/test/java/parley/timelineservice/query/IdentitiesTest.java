@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import parley.log.Standing;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.UsersRequest;
+import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.store.TestReplica;
@@ -30,6 +32,7 @@ import parley.timelineservice.store.TestReplica;
 /**
  * An identity has at most one account, on every replica, and only an operator or a link unlinks it.
  */
+@Tag("exhaustive")
 class IdentitiesTest {
   private static final Identity FIRST = Identity.of("https://id.example.org", "1");
   private static final Identity SECOND = Identity.of("https://id.example.org", "2");
@@ -80,6 +83,7 @@ class IdentitiesTest {
   }
 
   @Test
+  @Sampled
   void oneIdentityTwiceInOneSlotMakesOneAccount() {
     assertThat(
             replica

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -22,10 +23,12 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
 import parley.proto.v1.CreatePostRequest;
+import parley.testing.Sampled;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Which posts, replies and reactions frontends find at a replica; ann follows bob and cy. */
+@Tag("exhaustive")
 class PostQueriesTest {
 
   @TempDir Path folder;
@@ -95,6 +98,7 @@ class PostQueriesTest {
   }
 
   @Test
+  @Sampled
   void timelineHasThePostsOfFriendsFromTheBeginningOrSinceTheFollow() {
     long early = post("dan");
     long bobs = post("bob");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -27,11 +28,13 @@ import parley.log.Standing;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
+import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.store.TestReplica;
 
 /** Records are written conditionally, limited, private, durable and erased. */
+@Tag("exhaustive")
 class RecordsTest {
   private static final String HOST = "(host)";
 
@@ -83,6 +86,7 @@ class RecordsTest {
   }
 
   @Test
+  @Sampled
   void onlyHostsListTheOwnersOfAnyKey() {
     expect(Outcome.DONE, note(-5, "first", NEW));
     expect(Outcome.DONE, note(7, "second", NEW));

@@ -18,6 +18,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Threads cross deleted replies, also on a host that copies the log after the texts are erased. */
+@Tag("exhaustive")
 class ThreadQueryTest {
   @TempDir Path folder;
   private TestReplica replica;

@@ -43,6 +43,7 @@ import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Votes and their results, on real storage. */
+@Tag("exhaustive")
 class VotesTest {
   private static final long END_MS = 1_000;
   private static final int REACTION_KEYS = 131_072;
@@ -129,6 +130,7 @@ class VotesTest {
   }
 
   @Test
+  @Sampled
   void userVotesOnceInEachPoll() {
     Command delayed = vote("bob", 1);
     assertThat(commit(vote("bob", 0, 2), delayed, vote("cy", 2)))

@@ -27,6 +27,7 @@ import parley.common.config.OperatorKey;
 import parley.common.terminal.Printable;
 import parley.log.Entry;
 import parley.log.RecordKind;
+import parley.testing.Sampled;
 import parley.timelineservice.query.GroupLog;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.CommandRun;
@@ -34,6 +35,7 @@ import parley.timelineservice.testing.TalkLog;
 import parley.timelineservice.testing.TestLog;
 
 /** The tool as people call it. */
+@Tag("exhaustive")
 class SqlMainTest {
 
   private static final String NEWEST = "SELECT idx, text FROM posts('ann') ORDER BY idx DESC";
@@ -82,6 +84,7 @@ class SqlMainTest {
   }
 
   @Test
+  @Sampled
   void stoppedReplicaShowsEverythingThatItHoldsAsCommitted() {
     CommandRun run = run(NEWEST);
     assertThat(run.err()).isEmpty();

@@ -40,6 +40,7 @@ import parley.timelineservice.state.TimelineReads.Run;
 import parley.timelineservice.state.TimelineReads.Selection;
 
 /** From an edit on, a replica answers as if the post had always had its new text. */
+@Tag("exhaustive")
 class EditedPostsTest {
 
   private static final int POSTINGS = 40;
@@ -92,7 +93,6 @@ class EditedPostsTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void hostsShowWhatAModelShowsAndKeepNoOtherText() throws IOException {
     Random random = new Random(1);
     MemoryTimeline model = new MemoryTimeline();
@@ -170,6 +170,7 @@ class EditedPostsTest {
   }
 
   @Test
+  @Sampled
   void listOfOnlyEditedPostsHasFullPages() {
     List<Long> posts = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -220,7 +221,6 @@ class EditedPostsTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void editsNeverMakeABatchOrARunTooLongForAMessage() {
     int posts = 50;
     String text = "x".repeat(100_000);
@@ -245,7 +245,6 @@ class EditedPostsTest {
 
   /** The host has copied long texts for the last posts. Then the first posts get long ones. */
   @Test
-  @Tag("exhaustive")
   void copyOfACopyDoesNotGrowAgain() {
     int half = 20;
     String text = "x".repeat(200_000);

@@ -11,8 +11,10 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
@@ -28,6 +30,7 @@ import parley.timelineservice.store.tables.DatabaseFile;
  * Single writes are durable or refused as the core expects. {@link StorageScript} compares whole
  * disks after many writes.
  */
+@Tag("exhaustive")
 class ReplicaStorageTest {
 
   private static final Epoch E1 = new Epoch(1, 1, 11);
@@ -56,6 +59,7 @@ class ReplicaStorageTest {
   }
 
   @Test
+  @Sampled
   void newFolderIsEmptyAndKeepsTheIncarnationDrawnForIt() {
     assertThat(after())
         .isEqualTo(new DurableState(11, false, 0, false, Map.of(), Epoch.NONE, 0, 0, List.of()));

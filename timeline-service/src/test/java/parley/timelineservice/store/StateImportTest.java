@@ -28,6 +28,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.testing.Release;
+import parley.testing.Sampled;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Epoch;
@@ -41,6 +42,7 @@ import parley.timelineservice.store.tables.ReplicaDatabase;
 import parley.timelineservice.store.tables.StateImport;
 
 /** A state copy is whole or absent, and holds only what was applied (R19). */
+@Tag("exhaustive")
 class StateImportTest {
   private static final long NEWCOMER = 99;
 
@@ -48,6 +50,7 @@ class StateImportTest {
   @TempDir Path target;
 
   @Test
+  @Sampled
   void copyOfDataWithRowsInEveryTableAnswersAsTheOriginal() throws Exception {
     Path original = releasedData();
     try (ReplicaStorage from = ReplicaStorage.open(original, () -> 1)) {
@@ -62,7 +65,6 @@ class StateImportTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void sourceReusesItsSpaceBeforeAndAfterACopy() throws IOException {
     try (TestReplica from = withUsers()) {
       assertThat(growthByTransactions(from)).isLessThan(200_000);

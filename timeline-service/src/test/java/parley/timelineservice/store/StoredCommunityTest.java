@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.Standing;
+import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.SocialGraph;
@@ -32,6 +34,7 @@ import parley.timelineservice.store.postings.PostingIndexTest;
 import parley.timelineservice.store.tables.DatabaseFile;
 
 /** A start finds the community as it was. */
+@Tag("exhaustive")
 class StoredCommunityTest {
 
   @TempDir Path folder;
@@ -57,6 +60,7 @@ class StoredCommunityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"crash", "stop", "lost posting index"})
+  @Sampled
   void closedCommunityIsTheSameAfter(String event) throws IOException {
     List<Object> before;
     try (TestReplica replica = open()) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import parley.timelineservice.state.TimelineReads.Selection;
 import parley.timelineservice.state.TimelineReads.Slot;
 
 /** What readers get, compared with one list searched from end to end. */
+@Tag("exhaustive")
 class StoredTimelineTest {
 
   @TempDir Path folder;

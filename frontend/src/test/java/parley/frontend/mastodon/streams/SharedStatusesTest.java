@@ -10,6 +10,7 @@ import java.io.BufferedReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,8 +25,10 @@ import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.store.StoreGrpc;
+import parley.testing.Sampled;
 
 /** Live streams share the work for a post, yet each gets what its user would read alone. */
+@Tag("exhaustive")
 class SharedStatusesTest extends MastodonTest {
   private static final int READERS = 6;
 
@@ -67,6 +70,7 @@ class SharedStatusesTest extends MastodonTest {
   }
 
   @Test
+  @Sampled
   void oneReadServesAllFollowers() throws Exception {
     openStreams();
     store.reply("alice", "The frontend resolves the name @bob once", question, "bob");

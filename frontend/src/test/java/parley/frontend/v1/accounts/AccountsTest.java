@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +34,10 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SignInResponse;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** A name with a password is its owner's, at all frontends and through both interfaces. */
+@Tag("exhaustive")
 class AccountsTest {
   private static final AtomicLong REQUEST_IDS = new AtomicLong();
 
@@ -94,6 +97,7 @@ class AccountsTest {
   }
 
   @Test
+  @Sampled
   void onlyWhoIsSignedInActsInAProtectedName() {
     ParleyClient ann = signedIn(2);
     long post = ann.post("ann", "first", "1").getIndex();

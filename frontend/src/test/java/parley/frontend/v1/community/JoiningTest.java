@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -53,8 +54,10 @@ import parley.proto.v1.ListInvitationsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInResponse;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** People get in by a link or by approval, and strangers learn no name on the way. */
+@Tag("exhaustive")
 class JoiningTest {
   private static final long NOW_MS = 1_800_000_000_000L;
   private static final String ENDED = "This link no longer works.";
@@ -100,6 +103,7 @@ class JoiningTest {
   }
 
   @Test
+  @Sampled
   void linksLetPeopleInUntilTheyAreUsedUpOrWithdrawn() {
     AddInvitationsResponse made = ann.call(getAddInvitationsMethod(), "links: 3");
     assertThat(made.getCodesList())

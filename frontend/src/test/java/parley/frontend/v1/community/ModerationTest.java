@@ -27,6 +27,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,8 +48,10 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 import parley.proto.v1.Report;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** Members report, administrators act on it, and the log of deeds shows what they did. */
+@Tag("exhaustive")
 class ModerationTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -72,6 +75,7 @@ class ModerationTest {
   }
 
   @Test
+  @Sampled
   void aReportOutlastsThePostUntilItIsClosed() {
     WatchStream watch = ann.watch("user: 'ann' with_inbox: true");
     long post = store.post("bob", "An insult");

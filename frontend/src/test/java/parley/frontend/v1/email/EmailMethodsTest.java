@@ -39,6 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,8 +60,10 @@ import parley.log.Standing;
 import parley.proto.records.StoredEmail;
 import parley.proto.v1.Community;
 import parley.proto.v1.Email;
+import parley.testing.Sampled;
 
 /** Members verify addresses and reset passwords. Host 1 sends the mails, and clients use host 2. */
+@Tag("exhaustive")
 class EmailMethodsTest {
   private static final String HOME = "home@example.org";
   private static final String WORK = "work@example.org";
@@ -188,6 +191,7 @@ class EmailMethodsTest {
   }
 
   @Test
+  @Sampled
   void addressCountsOnlyAfterItsCodeWhichWorksOnce() {
     String code = sendCode("ann", HOME);
     assertThat(call("ann", getGetEmailMethod(), "").getPendingAddress()).isEqualTo(HOME);

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,8 +30,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SecondFactors;
 import parley.proto.v1.SignInResponse;
+import parley.testing.Sampled;
 
 /** One-time codes and recovery codes work once, and guessing them is limited. */
+@Tag("exhaustive")
 class OneTimeCodesTest extends FactorsFixture {
   private final String tokenFromBefore = store.signIn("ann");
   private final FakeAuthenticator app = FakeAuthenticator.setUp(store, ann, "ann");
@@ -64,6 +67,7 @@ class OneTimeCodesTest extends FactorsFixture {
   }
 
   @Test
+  @Sampled
   void passwordAloneGivesOnlyATicketThatEndsWithTimeAndWithThePassword() {
     ErrorInfo required = assertFails(SECOND_FACTOR_REQUIRED, () -> signIn(host1, WITH_PASSWORD));
     assertThat(required.getMetadataMap()).containsEntry("methods", "authenticator recovery_code");

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +27,10 @@ import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SecondFactors;
+import parley.testing.Sampled;
 
 /** A passkey signs in once for each challenge, only on the community's page, and at any host. */
+@Tag("exhaustive")
 class PasskeysTest extends FactorsFixture {
   private final FakePasskey phone = new FakePasskey();
 
@@ -46,6 +49,7 @@ class PasskeysTest extends FactorsFixture {
   }
 
   @Test
+  @Sampled
   void bothCeremoniesOutlastTheHostAtWhichTheyBegin() {
     String token = "Bearer " + store.signIn("ann");
     String creation =

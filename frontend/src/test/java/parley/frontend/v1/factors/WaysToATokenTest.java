@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeAuthenticator;
@@ -43,12 +44,14 @@ import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /**
  * Lists every way to a token, and tries each with Ann's password but without her second factor. A
  * new way fails {@link #theListIsComplete} until it is listed, and should get a test here.
  */
 @AnalyzeClasses(packages = "parley.frontend", importOptions = DoNotIncludeTests.class)
+@Tag("exhaustive")
 class WaysToATokenTest {
   private static final String[] FORM = {"content-type", "application/x-www-form-urlencoded"};
   private static final String CREDENTIALS = "username=ann&password=" + encode(PASSWORD, UTF_8);
@@ -128,6 +131,7 @@ class WaysToATokenTest {
   }
 
   @Test
+  @Sampled
   void signInOfTheLibraryAndTheCommandLine() {
     assertNoSignIn();
     assertFails(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,8 +40,10 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 import parley.proto.v1.ReadReceipts;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** Marks, corrections, read receipts and past announcements, in the community and in a group. */
+@Tag("exhaustive")
 class AnnouncementsTest {
   enum Audience {
     COMMUNITY,
@@ -126,6 +129,7 @@ class AnnouncementsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sampled
   void postIsMarkedInPagesAndStreamsAlsoAfterAnEdit(Audience to) {
     store.follow("bea", "ann");
     WatchStream live = bea.watch("");

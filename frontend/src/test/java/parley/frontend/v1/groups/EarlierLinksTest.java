@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,8 +20,10 @@ import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Invitation;
 import parley.proto.v1.ParleyGrpc;
+import parley.testing.Sampled;
 
 /** Two administrators mail links to one address. Weber manages all groups, which are closed. */
+@Tag("exhaustive")
 class EarlierLinksTest {
   private static final List<String> GROUPS = List.of("class1a", "class5b", "choir");
 
@@ -39,6 +42,7 @@ class EarlierLinksTest {
   }
 
   @Test
+  @Sampled
   void theNewestLinkUsesAllEarlierOnes() {
     String first = invite(weber, "'class5b'");
     String second = invite(office, "'choir'");

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakePhone;
@@ -34,8 +35,10 @@ import parley.log.Standing;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** Notifications, unread counts, announcements and push follow a user's present role in a group. */
+@Tag("exhaustive")
 class GroupNotificationsTest {
   private static final String ALL = "with_announcements: true with_post_alerts: true";
 
@@ -99,6 +102,7 @@ class GroupNotificationsTest {
   }
 
   @Test
+  @Sampled
   void repliesMentionsAndLikesNotifyUntilTheRemoval() {
     FakePhone phone = phone(bea);
     FakePhone outsider = phone(cy);

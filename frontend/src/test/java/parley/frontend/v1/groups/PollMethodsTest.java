@@ -35,8 +35,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** Each reader of a poll has one vote until its end, in public and in groups. */
+@Tag("exhaustive")
 class PollMethodsTest {
   private static final long START_MS = 1_800_000_000_000L;
   private static final String POLL =
@@ -117,6 +119,7 @@ class PollMethodsTest {
   }
 
   @Test
+  @Sampled
   void aVoteCountsAtOnceAtEveryHostAndCannotBeChanged() {
     long post = ask("multiple: true");
 
@@ -178,7 +181,6 @@ class PollMethodsTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void aDelayedVoteIsCheckedAgainIfTheLogHasForgottenKeys() throws Exception {
     long post = ask("");
     Command first = new Command.Vote("bob", "ann", post, List.of(2), endMs(post), post, START_MS);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -33,11 +34,13 @@ import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.Post;
 import parley.proto.v1.ScheduledPost;
 import parley.proto.v1.ScheduledPost.Failure;
+import parley.testing.Sampled;
 
 /**
  * A scheduled post appears once for its audience, or its author learns why not. Polls report their
  * ends.
  */
+@Tag("exhaustive")
 class ScheduledPostsTest {
   private static final long START_S = 1_800_000_000L;
   private static final String POLL = "poll { options: ['Mon', 'Tue'] duration_seconds: 3600 }";
@@ -107,6 +110,7 @@ class ScheduledPostsTest {
   }
 
   @Test
+  @Sampled
   void postsAppearAtTheirTimesUnlessMovedOrCancelled() {
     long first = schedule("first", 1);
     assertThat(schedule("first", 1)).as("a retry").isEqualTo(first);

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,8 +29,10 @@ import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
+import parley.testing.Sampled;
 
 /** A sheet's reminders, changes and deletion reach each user whom they concern, once. */
+@Tag("exhaustive")
 class SheetNotificationsTest {
   private static final long START_S = 1_800_000_000L;
   private static final String SATURDAY = "start_time { seconds: %d }".formatted(START_S + 500_000);
@@ -104,6 +107,7 @@ class SheetNotificationsTest {
   }
 
   @Test
+  @Sampled
   void remindersAndChangesVanishWithTheirPost() {
     WatchStream inbox = cy.watch("with_inbox: true with_sheets: true");
     cause(Kind.SHEET_REMINDER, Kind.SHEET_CHANGED);

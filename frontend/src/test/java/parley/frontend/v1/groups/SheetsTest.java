@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,8 +35,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** A sign-up sheet gives each place once, and shows names only to those whom its author chose. */
+@Tag("exhaustive")
 class SheetsTest {
   private static final long START_MS = 1_800_000_000_000L;
   private static final String SHEET =
@@ -103,6 +106,7 @@ class SheetsTest {
   }
 
   @Test
+  @Sampled
   void aRefusedChangeKeepsTheOldPlaceAndAWithdrawalFreesIt() {
     answer(bob, 0);
     answer(cy, 1);

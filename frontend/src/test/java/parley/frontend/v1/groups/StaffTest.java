@@ -30,6 +30,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
@@ -44,8 +45,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.InvitationLink;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** The office administers, weber is staff and manages class5b, and ben is a parent in it. */
+@Tag("exhaustive")
 class StaffTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -76,6 +79,7 @@ class StaffTest {
   }
 
   @Test
+  @Sampled
   void staffShowsInProfilesAndPagesUntilItIsRevoked() {
     openSchoolWithStaff();
     weber.post("hello");

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.common.config.ClipSettings;
 import parley.frontend.error.ApiError;
@@ -43,8 +44,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** Clips from their upload to their posts. Ann uploads at host 1, and asks at host 2. */
+@Tag("exhaustive")
 class ClipUploadTest {
   private static final int MB = 1 << 20;
   private static final long NOW_MS = 1_893_456_000_000L;
@@ -122,6 +125,7 @@ class ClipUploadTest {
   }
 
   @Test
+  @Sampled
   void anyHostReportsTheProgressAndAReadyClipIsOnAllHosts() throws IOException {
     startHolding();
     long first = upload(5 * MB);

@@ -30,8 +30,10 @@ import parley.log.Command;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.testing.Sampled;
 
 /** CreatePost: one post, once, however often it is asked for. */
+@Tag("exhaustive")
 class PostMethodsTest {
   /** One user posts more here than a share, also while no post can be committed. */
   @AutoClose private final FakeCluster cluster = FakeCluster.with("sharePosts", 10_000);
@@ -49,6 +51,7 @@ class PostMethodsTest {
   }
 
   @Test
+  @Sampled
   void aPostIsAnsweredWithItsPlace() {
     store.post("bob", "before");
     String time = "author_time { seconds: -1 nanos: 5 }";
@@ -100,7 +103,6 @@ class PostMethodsTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void postsBeyondTheBoundAreRefusedAndAllOthersAreMade() throws Exception {
     store.hold();
     List<ListenableFuture<Post>> calls = new ArrayList<>();

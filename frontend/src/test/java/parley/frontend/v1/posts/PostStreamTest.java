@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -20,8 +21,10 @@ import parley.frontend.fake.ParleyClient.PostingStream;
 import parley.frontend.replicas.ResentPosts;
 import parley.log.Command;
 import parley.proto.v1.StreamPostsResponse.Acknowledgement;
+import parley.testing.Sampled;
 
 /** StreamPosts: posts in order, each acknowledged, none twice, across broken streams. */
+@Tag("exhaustive")
 class PostStreamTest {
   private static final long WRITER = 0xabcdef0123456789L;
 
@@ -58,6 +61,7 @@ class PostStreamTest {
   }
 
   @Test
+  @Sampled
   void postsAreAcknowledgedInOrderWithTheirPlaces() {
     store.post("ann", "before");
     PostingStream stream = client.posting("ann", WRITER);

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.AccessToken;
 import parley.frontend.fake.FakeAuthenticator;
@@ -47,11 +48,13 @@ import parley.log.CommunitySettings.Joiners;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.v1.TalkMessage;
+import parley.testing.Sampled;
 
 /**
  * Phones ring for what their users would read, whatever push services answer and whichever host
  * sends. The cluster's time stands still unless a test moves it.
  */
+@Tag("exhaustive")
 class PushSenderTest {
   private static final long START_MS = DAYS.toMillis(20_000);
   private static final String ALL = "alerts: ['mention', 'favourite', 'reblog', 'follow']";
@@ -151,6 +154,7 @@ class PushSenderTest {
   }
 
   @Test
+  @Sampled
   void phonesOfStaffAreSilentWhileASecondFactorIsMissingAndRingForItsRemoval() {
     Device bob = device("bob", ALL);
     Device carol = device("carol", ALL);

@@ -54,8 +54,10 @@ import parley.log.Standing;
 import parley.proto.v1.ListPendingDeletionsResponse;
 import parley.proto.v1.PendingDeletion;
 import parley.proto.v1.Retention.Suspension;
+import parley.testing.Sampled;
 
 /** Deletions wait seven days of ticks, and can be undone until then. */
+@Tag("exhaustive")
 class PendingDeletionTest {
   private static final int WEEK_TICKS = 7 * 24 * 6;
 
@@ -154,7 +156,6 @@ class PendingDeletionTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void erasesAfterSevenDaysAndAuditsEachStep() {
     delete(admin, "bob", true);
     delete(ann, "class5b", true);
@@ -183,6 +184,7 @@ class PendingDeletionTest {
   }
 
   @Test
+  @Sampled
   void anAccountLosesAccessAtOnceAndItsPostsStay() {
     ParleyClient bob = client("bob");
     ParleyClient.WatchStream stream = bob.watch("user: 'bob'");

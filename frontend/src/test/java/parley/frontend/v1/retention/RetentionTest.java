@@ -51,6 +51,7 @@ import parley.proto.v1.RetentionPreview;
 import parley.testing.Sampled;
 
 /** Retention deletes what is old, and never early. Days pass in simulated time. */
+@Tag("exhaustive")
 class RetentionTest {
 
   private static final long START_MS = 1_800_000_000_000L;
@@ -140,6 +141,7 @@ class RetentionTest {
   }
 
   @Test
+  @Sampled
   void aRuleShowsTotalsWaitsADayAndThenDeletesQuietly() throws Exception {
     connect();
     long old = post();
@@ -255,7 +257,6 @@ class RetentionTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void shorteningWaitsAndCanBeWithdrawnButLengtheningAppliesAtOnce() {
     post();
     jump(20);
@@ -378,7 +379,6 @@ class RetentionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {400, -400})
-  @Tag("exhaustive")
   void aJumpSuspendsRetentionAndNeverAgesAPost(int days) {
     long before = post();
     connect();

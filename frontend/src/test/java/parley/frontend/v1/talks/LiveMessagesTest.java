@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -29,8 +30,10 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.WatchHomeTimelineResponse;
+import parley.testing.Sampled;
 
 /** WatchHomeTimeline brings the messages of a user's talks once, and to nobody else. */
+@Tag("exhaustive")
 class LiveMessagesTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -96,6 +99,7 @@ class LiveMessagesTest {
   }
 
   @Test
+  @Sampled
   void aMessageComesToItsPeopleAsItsAuthorHasSentIt() {
     WatchStream anns = watch(ann, "");
     WatchStream bobs = watch(at(2, bob), "");

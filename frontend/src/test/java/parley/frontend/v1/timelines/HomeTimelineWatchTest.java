@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
@@ -24,8 +25,10 @@ import parley.proto.hw2.Message;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
+import parley.testing.Sampled;
 
 /** WatchHomeTimeline: from a cursor on, everything once, in order, at any frontend. */
+@Tag("exhaustive")
 class HomeTimelineWatchTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -58,6 +61,7 @@ class HomeTimelineWatchTest {
   }
 
   @Test
+  @Sampled
   void withoutACursorOnlyWhatIsPostedFromNowOnComes() {
     store.post("ann", "before");
     WatchStream watch = open(client, "reader", "");

@@ -21,8 +21,10 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsResponse;
 import parley.proto.v1.User;
+import parley.testing.Sampled;
 
 /** Searches find posts and people as people type them, and nothing private. */
+@Tag("exhaustive")
 class SearchMethodsTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -74,6 +76,7 @@ class SearchMethodsTest {
     "Straße, strasse",
     "Hausaufgaben, aufgaben"
   })
+  @Sampled
   void aPostIsFoundInAnotherSpelling(String text, String query) {
     long post = store.post("bob", text + " #tea");
     store.post("bob", "other #tea");
@@ -83,7 +86,6 @@ class SearchMethodsTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void aPostOfAnyAgeIsFound() {
     long old = store.post("bob", "needle");
     IntStream.range(0, 100_001).forEach(i -> store.post("bob", "hay"));

@@ -26,6 +26,7 @@ import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.NIOFSDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import parley.testing.Sampled;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
+@Tag("exhaustive")
 class SearchIndexerTest {
   private static final List<String> WORDS =
       List.of("the", "a", "white", "rabbit", "café", "Hausaufgaben", "東京都", "😀", "#tea");

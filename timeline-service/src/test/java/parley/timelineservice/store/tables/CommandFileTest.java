@@ -35,6 +35,7 @@ import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.faults.LossyDisk;
 
 /** Commands are found without SQL, whatever happens to the file, and erasure leaves no checksum. */
+@Tag("exhaustive")
 class CommandFileTest {
   private static final int HEADER_BYTES = 20;
   private static final int RECORD_BYTES = 12;
@@ -69,6 +70,7 @@ class CommandFileTest {
   }
 
   @Test
+  @Sampled
   void commandsAreReadWithoutSqlAlsoBesideEntriesWithoutEffect() throws Exception {
     write(new TestReplica(folder), EntryCodec.FORMAT);
     assertThat(queriesAfterRestart()).isZero();
@@ -246,7 +248,6 @@ class CommandFileTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void checksumNeverOutlivesItsTextAfterAPowerCut() {
     Map<String, byte[]> files;
     try (LossyDisk disk = LossyDisk.mount(folder.resolve("first"), Map.of())) {

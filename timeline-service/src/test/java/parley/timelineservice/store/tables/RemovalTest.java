@@ -48,6 +48,7 @@ import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.postings.PostingIndex;
 
 /** What is removed is gone from all that a replica tells, and from its disk. */
+@Tag("exhaustive")
 class RemovalTest {
 
   /** More than are erased at once. */
@@ -120,7 +121,6 @@ class RemovalTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void newcomerThatStartsAgainInTheMiddleOfCopyingCountsAsAllOthersDo() {
     // The others' logs have lost this post's text; its removal comes in a later slot.
     replica.commit(new Command.RemovedPost("ann", Command.PostKey.NONE), post("ann", "there"));
@@ -134,6 +134,7 @@ class RemovalTest {
   }
 
   @Test
+  @Sampled
   void removedPostIsGoneWithAllItsCopies() throws IOException {
     replica.commit(
         post("ann", "first"), post("ann", "second"), post("ann", "secret"), post("ann", "last"));

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.SignUpPart;
+import parley.testing.Sampled;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
 
 /** The profile and the password of a sign-up share an entry, and each is erased by itself. */
+@Tag("exhaustive")
 class SignUpErasureTest {
   @TempDir Path folder;
   @AutoClose private TestReplica replica;
@@ -40,6 +43,7 @@ class SignUpErasureTest {
 
   @ParameterizedTest
   @CsvSource({"new", "''"})
+  @Sampled
   void replacedPartIsErasedAndTheOtherStays(String replacement) throws IOException {
     replica.raiseFormat();
     replica.commitProven(password("ann", replacement), profile("bob", replacement));
