@@ -62,6 +62,7 @@ class UpgradeIT {
   private static final String WITHOUT_STAFF = "0.4";
   private static final String WITHOUT_QUOTES = "1.0";
   private static final String WITHOUT_CLIPS = "1.1";
+  private static final String WITHOUT_SHEETS = "1.2";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -198,6 +199,12 @@ class UpgradeIT {
   @Tag("operations")
   void formatsForClipsAndReplyPoliciesWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_CLIPS));
+  }
+
+  @Test
+  @Tag("operations")
+  void formatsForScopesAndSheetsWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_SHEETS));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
