@@ -73,7 +73,13 @@ public final class LiveStream {
     final AtomicLong repeated = new AtomicLong();
 
     public final AtomicLong edits = new AtomicLong();
-    volatile long lastOpenedNanos;
+
+    /** The number of the newest acknowledged post. */
+    volatile int posted;
+
+    /** When a stream last opened, or received a post from before it opened. */
+    volatile long lastCaughtUpNanos;
+
     volatile String lastError = "none";
   }
 
@@ -89,6 +95,7 @@ public final class LiveStream {
   private int timeouts;
   private String cursor = "";
   private int newestPost;
+  private int postedAtOpening;
 
   /**
    * @param hosts in the order in which they are tried
@@ -153,6 +160,9 @@ public final class LiveStream {
     if (number <= newestPost) {
       counts.repeated.incrementAndGet();
     } else {
+      if (number <= postedAtOpening) {
+        counts.lastCaughtUpNanos = System.nanoTime();
+      }
       counts.skipped.addAndGet(number - newestPost - 1);
       counts.reached.addAndGet(number - newestPost);
       newestPost = number;
@@ -274,7 +284,8 @@ public final class LiveStream {
         timeouts = 0;
         pipeline.addFirst(new ReadTimeoutHandler(kind.silenceS));
         deadline.cancel(false);
-        counts.lastOpenedNanos = System.nanoTime();
+        postedAtOpening = counts.posted;
+        counts.lastCaughtUpNanos = System.nanoTime();
         counts.opened.incrementAndGet();
       }
     }

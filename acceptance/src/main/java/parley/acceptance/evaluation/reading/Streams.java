@@ -242,7 +242,7 @@ public final class Streams implements AutoCloseable {
             },
             counts.opened::get);
     awaitPosts();
-    note("after the kill: all are back, s", (counts.lastOpenedNanos - start) / 1e9);
+    note("after the kill: all have caught up, s", (counts.lastCaughtUpNanos - start) / 1e9);
     note("failed attempts to connect", counts.failedAttempts.get());
     note("longest time to post meanwhile, s", Table.worst(postSeconds));
     note("posts of a bystander, median, s", Table.median(otherSeconds));
@@ -258,6 +258,7 @@ public final class Streams implements AutoCloseable {
 
   private void post() {
     newestIndex = post(AUTHOR, LiveStream.text(++posts));
+    counts.posted = posts;
   }
 
   private long post(String user, String text) {
