@@ -7,7 +7,7 @@ HOME_BUILT := target/parley
 ACCEPTANCE = $(JAVA) -XX:+UseSerialGC -cp "target/acceptance/lib/*"
 # Without a locale, as on a new Debian, Java would print "?" for signs such as "≤".
 UTF8_OUTPUT := -Dstdout.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8
-LAB = $(ACCEPTANCE) $(UTF8_OUTPUT) -Xmx1g -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
+LAB = $(ACCEPTANCE) $(UTF8_OUTPUT) -Xmx1g $(LAB_OPTIONS) -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
 TRACE := acceptance/src/main/resources/parley/acceptance/load/college-messages.txt.gz
 VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom.xml)
 # Where ip and iptables are: su leaves root without it.
@@ -131,10 +131,15 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
-evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities
+# The clients of this experiment share the cores with hosts that are short of them, so they do without the optimizing compiler.
+ifeq ($(EXPERIMENTS),online)
+evaluation: LAB_OPTIONS = -XX:TieredStopAtLevel=1 -Xms1g
+endif
+evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, online, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities; EXPERIMENTS=online measures live streams for CELLS=web,https,one-address,apps,library (or web-frontends, web-others), with REPETITIONS=6 frontend kills after SECONDS=30
 	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(EXPERIMENTS))$(findstring pages,$(or $(EXPERIMENTS),pages)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(EXPERIMENTS)),scripts/install_tools.sh opening)
+	@$(if $(findstring online,$(EXPERIMENTS)),scripts/install_tools.sh online)
 	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system, operations, model, faults, plots, evaluation or opening, also checks
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations, model, faults, plots, evaluation, online or opening, also checks
 # the tools of that make target or experiment. For root it installs missing packages, and says so. It tells other users what to type. Tests
 # that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
@@ -99,6 +99,7 @@ if [[ $target == opening ]]; then
   need_on_debian /usr/bin/chromium chromium
   need openssl openssl
 fi
+[[ $target != online ]] || need openssl openssl
 if [[ $target == model ]]; then
   need spin spin
   need gcc gcc

@@ -13,6 +13,7 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.evaluation.million.Million;
+import parley.acceptance.evaluation.million.Online;
 import parley.acceptance.evaluation.page.PageLoad;
 import parley.acceptance.evaluation.reading.Reading;
 import parley.acceptance.evaluation.reading.Streams;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
       "  reading    pages per second, against PostgreSQL, and at an observer",
       "  pages      the main rows of reading, at one size",
       "  streams    15,000 live streams at one frontend, which is then killed",
+      "  online     how late posts reach 15,000 streams, with a kill every 30 s",
       "  opening    how fast the web UI opens on a phone's link",
       "  million    a million members, against a hundredth of them",
       "  requests   the CPU time of common requests, in turn with the baseline",
@@ -56,9 +58,13 @@ final class EvaluationMain implements Callable<Integer> {
   private static final String OPENING = "opening";
   private static final String MILLION = "million";
   private static final String REQUESTS = "requests";
+  private static final String ONLINE = "online";
   private static final String FAULTS = "faults";
   private static final int MILLION_PEOPLE = 1_000_000;
   private static final int REQUESTS_PEOPLE = 100_000;
+  private static final int ONLINE_PEOPLE = 100_000;
+  private static final double ONLINE_QUIET_S = 30;
+  private static final int ONLINE_KILLS = 6;
   private static final long REPLAYED_BEFORE_KILL = 30_000;
 
   private static final ProgressWait PATIENCE =
@@ -92,7 +98,9 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--seconds",
       defaultValue = "6",
       paramLabel = "N",
-      description = "How long a single measurement takes, more or less (${DEFAULT-VALUE}).")
+      description =
+          "How long a single measurement takes, more or less (${DEFAULT-VALUE}). For online, the"
+              + " time before the first kill (30).")
   private double seconds;
 
   @Option(
@@ -108,15 +116,15 @@ final class EvaluationMain implements Callable<Integer> {
       paramLabel = "N",
       description =
           "How many people read (12,000, or a tenth of --posts if that is less). A frontend caches"
-              + " 10,000. For million and requests, the members (1,000,000 and 100,000).")
+              + " 10,000. The members for million (1,000,000), requests and online (100,000).")
   private Integer people;
 
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary, posting, cold, million, requests"
-              + " and the faults clients-* also measure.")
+          "Another built Parley, which reading, pages, ordinary, posting, cold, million, requests,"
+              + " online and the faults clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -126,7 +134,7 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--communities",
       defaultValue = "target/communities",
       paramLabel = "DIR",
-      description = "Where million and requests keep their data (${DEFAULT-VALUE}).")
+      description = "Where million, requests and online keep their data (${DEFAULT-VALUE}).")
   private Path communities;
 
   @Mixin private FaultCosts faults;
@@ -187,6 +195,7 @@ final class EvaluationMain implements Callable<Integer> {
     names.add(OPENING);
     names.add(MILLION);
     names.add(REQUESTS);
+    names.add(ONLINE);
     names.add(FAULTS);
     if (!names.containsAll(chosen)
         || chosen.contains("growth") && largest < Writes.SMALLEST
@@ -202,6 +211,9 @@ final class EvaluationMain implements Callable<Integer> {
     }
     if (chosen.contains(MILLION)) {
       millionPlan(MILLION_PEOPLE, cells());
+    }
+    if (chosen.contains(ONLINE)) {
+      onlinePlan();
     }
     if (chosen.contains(REQUESTS)) {
       millionPlan(REQUESTS_PEOPLE, List.of());
@@ -220,6 +232,10 @@ final class EvaluationMain implements Callable<Integer> {
       }
       if (name.equals(MILLION)) {
         good &= million(report);
+        continue;
+      }
+      if (name.equals(ONLINE)) {
+        good &= online(report);
         continue;
       }
       if (name.equals(REQUESTS)) {
@@ -279,6 +295,30 @@ final class EvaluationMain implements Callable<Integer> {
       report.add(
           MILLION + "-baseline",
           millionPlan(MILLION_PEOPLE, cells()).run(baseline, report.progress()).table());
+    }
+    return result.isComplete();
+  }
+
+  private Online onlinePlan() {
+    Optional<Integer> kills = spec.findOption("--repetitions").getValue();
+    try {
+      return new Online(
+          communities,
+          people == null ? ONLINE_PEOPLE : people,
+          cells(),
+          spec.commandLine().getParseResult().matchedOptionValue("--seconds", ONLINE_QUIET_S),
+          kills.orElse(ONLINE_KILLS));
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether all rows were measured and right. Those of the baseline need not be. */
+  private boolean online(Report report) throws IOException, InterruptedException {
+    Million.Result result = onlinePlan().run(home, report.progress());
+    report.add(ONLINE, result.table());
+    if (baseline != null) {
+      report.add(ONLINE + "-baseline", onlinePlan().run(baseline, report.progress()).table());
     }
     return result.isComplete();
   }

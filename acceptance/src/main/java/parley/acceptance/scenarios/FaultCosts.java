@@ -51,14 +51,14 @@ public final class FaultCosts {
       defaultValue = "*",
       paramLabel = "CELL",
       description =
-          "Only these faults, named as in --list; STOP* means all that begin so. For million and"
-              + " requests, only these rows.")
+          "Only these faults, named as in --list; STOP* means all that begin so. For million,"
+              + " requests and online, only these rows.")
   private List<String> chosen;
 
   @Option(
       names = "--repetitions",
       paramLabel = "N",
-      description = "Of each fault (10; for clients-* 1).")
+      description = "Of each fault (10; for clients-* 1). For online, the frontend kills (6).")
   private Optional<Integer> repetitions = Optional.empty();
 
   @Option(

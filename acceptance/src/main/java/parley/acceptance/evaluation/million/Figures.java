@@ -5,8 +5,10 @@ import com.google.common.collect.ListMultimap;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.Table;
 
@@ -77,6 +79,18 @@ final class Figures {
           areNumbers(small) && areNumbers(large)
               ? Table.median(numbers(large)) / Table.median(numbers(small))
               : "");
+    }
+    return table;
+  }
+
+  /** Returns a table with a column for each of the named results. */
+  static Table sideBySide(Map<String, Figures> columns) {
+    Table table = new Table(Stream.concat(Stream.of(""), columns.keySet().stream()).toArray());
+    Set<String> names = new LinkedHashSet<>();
+    columns.values().forEach(column -> names.addAll(column.values.keySet()));
+    for (String name : names) {
+      Stream<Object> cells = columns.values().stream().map(column -> cell(column.values.get(name)));
+      table.row(Stream.concat(Stream.of(name), cells).toArray());
     }
     return table;
   }

@@ -1,0 +1,57 @@
+package parley.acceptance.online;
+
+import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.LocalCluster;
+import parley.client.ServerAddress;
+
+/** Decides which frontend a client's connection reaches. Thread-safe. */
+public final class Frontends {
+  /** About what clients wait for a real {@code service.address} after a frontend is killed. */
+  private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final LocalCluster hosts;
+  private final boolean shareAddress;
+  private int formerHolder = 1;
+  private int holder = 1;
+  private long movedNanos = System.nanoTime();
+
+  private Frontends(LocalCluster hosts, boolean shareAddress) {
+    this.hosts = hosts;
+    this.shareAddress = shareAddress;
+  }
+
+  /** Lets clients choose among the hosts. */
+  public static Frontends separate(LocalCluster hosts) {
+    return new Frontends(hosts, false);
+  }
+
+  /** Models a service address, which leads all clients to one host at a time, first to host 1. */
+  public static Frontends atOneAddress(LocalCluster hosts) {
+    return new Frontends(hosts, true);
+  }
+
+  /** Notes that a frontend was killed. If its host held the address, the next host takes it. */
+  public synchronized void killed(int host) {
+    if (host == holder) {
+      formerHolder = holder;
+      holder = holder % LocalCluster.COUNT + 1;
+      movedNanos = System.nanoTime() + MOVE_NANOS;
+    }
+  }
+
+  /** Returns the host that a client reaches when it tries the chosen one. */
+  synchronized int reach(int chosen) {
+    if (!shareAddress) {
+      return chosen;
+    }
+    return System.nanoTime() - movedNanos < 0 ? formerHolder : holder;
+  }
+
+  boolean shareAddress() {
+    return shareAddress;
+  }
+
+  ServerAddress web(int host) {
+    return hosts.web(host);
+  }
+}

@@ -1,0 +1,43 @@
+package parley.acceptance.online;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import parley.acceptance.cluster.LocalCluster;
+
+/** The failover rules of the web UI's {@code net.js} in release 1.3, for one tab. Thread-safe. */
+final class HostOrder {
+  static final int ANSWER_S = 8;
+
+  private final List<Integer> hosts = new ArrayList<>();
+  private final Random random;
+
+  /** Begins with the host that served the page. The others follow in a random order. */
+  HostOrder(int origin, long seed) {
+    // Random's first values hardly differ between consecutive seeds.
+    random = new Random(new SplittableRandom(seed).nextLong());
+    IntStream.rangeClosed(1, LocalCluster.COUNT).filter(host -> host != origin).forEach(hosts::add);
+    Collections.shuffle(hosts, random);
+    hosts.add(0, origin);
+  }
+
+  synchronized int current() {
+    return hosts.get(0);
+  }
+
+  /** Switches to the next host, unless another call has done so already. */
+  synchronized void leave(int host) {
+    if (host == current()) {
+      Collections.rotate(hosts, -1);
+    }
+  }
+
+  /** Draws the pause after a failed attempt. Attempts are numbered from 0. */
+  long pauseMs(int attempt) {
+    double ms = Math.min(15_000, 100 * Math.pow(2, Math.max(0, attempt - LocalCluster.COUNT + 1)));
+    return (long) (ms * (0.5 + random.nextDouble()));
+  }
+}

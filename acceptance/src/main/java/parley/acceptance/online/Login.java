@@ -1,0 +1,4 @@
+package parley.acceptance.online;
+
+/** A signed-in member. */
+public record Login(String name, String token) {}

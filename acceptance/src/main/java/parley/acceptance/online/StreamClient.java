@@ -1,0 +1,150 @@
+package parley.acceptance.online;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import parley.acceptance.cluster.LocalCluster;
+
+/** Keeps one member's stream open, and tries the next host after a failure. On the loop only. */
+abstract class StreamClient implements Connection.Listener {
+  /** Sums over a crowd. Any thread may read them. */
+  static final class Totals {
+    final AtomicLong open = new AtomicLong();
+
+    /** The open streams that have all their first events. */
+    final AtomicLong complete = new AtomicLong();
+
+    final AtomicLong broken = new AtomicLong();
+
+    /** The reasons of attempts that opened no stream. */
+    final Multiset<String> failures = ConcurrentHashMultiset.create();
+  }
+
+  final int number;
+  final Login login;
+  final Dialer dialer;
+  final DeliveryLog log;
+  final int firstHost;
+
+  /** Null between attempts. */
+  Connection connection;
+
+  private final Totals totals;
+  private final HostOrder order;
+  private int host;
+  private int attempt;
+  private boolean isWanted;
+  private boolean isOpen;
+  private boolean isComplete;
+  private long deadlineNanos;
+  private long closedNanos;
+  private long longestOutageNanos;
+
+  StreamClient(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals) {
+    this.number = number;
+    this.login = login;
+    this.dialer = dialer;
+    this.log = log;
+    this.totals = totals;
+    firstHost = 1 + number % LocalCluster.COUNT;
+    order = new HostOrder(firstHost, number);
+  }
+
+  /** Prepares a new attempt, and sets its timeout. */
+  abstract void onAttempt();
+
+  void onTimeout() {
+    connection.close("timeout");
+  }
+
+  final void start() {
+    isWanted = true;
+    closedNanos = System.nanoTime();
+    connect();
+  }
+
+  final void stop() {
+    isWanted = false;
+    if (connection != null) {
+      connection.close("stopped");
+    }
+  }
+
+  private void connect() {
+    if (isWanted && connection == null) {
+      host = dialer.frontends().reach(order.current());
+      onAttempt();
+      connection = dialer.connect(number, host, this);
+    }
+  }
+
+  final void setTimeout(int seconds) {
+    deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  final void checkTimeout(long nowNanos) {
+    if (connection != null && nowNanos - deadlineNanos > 0) {
+      onTimeout();
+    }
+  }
+
+  final void markOpen() {
+    if (!isOpen) {
+      isOpen = true;
+      attempt = 0;
+      longestOutageNanos = Math.max(longestOutageNanos, System.nanoTime() - closedNanos);
+      totals.open.incrementAndGet();
+    }
+  }
+
+  final void markComplete() {
+    if (!isComplete) {
+      isComplete = true;
+      totals.complete.incrementAndGet();
+    }
+  }
+
+  final int host() {
+    return host;
+  }
+
+  final boolean isOpenAt(int wanted) {
+    return isOpen && host == wanted;
+  }
+
+  /** Returns the longest outage since the last call, including one that still lasts. */
+  final long takeOutageNanos() {
+    long longest = Math.max(longestOutageNanos, isOpen ? 0 : System.nanoTime() - closedNanos);
+    longestOutageNanos = 0;
+    return longest;
+  }
+
+  @Override
+  public void onResponseEnd() {
+    connection.close("end of the response");
+  }
+
+  @Override
+  public final void onClosed(String reason) {
+    connection = null;
+    if (isWanted) {
+      if (isOpen) {
+        totals.broken.incrementAndGet();
+      } else {
+        totals.failures.add(reason);
+      }
+      order.leave(order.current());
+      dialer.loop().schedule(this::connect, order.pauseMs(attempt++), TimeUnit.MILLISECONDS);
+    }
+    if (isOpen) {
+      isOpen = false;
+      closedNanos = System.nanoTime();
+      totals.open.decrementAndGet();
+    }
+    if (isComplete) {
+      isComplete = false;
+      totals.complete.decrementAndGet();
+    }
+  }
+}

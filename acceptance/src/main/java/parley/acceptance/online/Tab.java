@@ -1,0 +1,143 @@
+package parley.acceptance.online;
+
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.Map;
+import parley.acceptance.cluster.LocalCluster;
+
+/**
+ * The stream of a visible browser tab, as {@code net.js} and {@code inbox.js} of release 1.3 hold
+ * it. It is complete when the inbox count has arrived.
+ *
+ * <p>Any host but the one that served the page is another origin, so the browser first sends a CORS
+ * preflight. It caches the answer by URL, and the URL contains the cursor.
+ */
+final class Tab extends StreamClient {
+  private static final int BUSY_ANSWER_S = 60;
+  private static final int SILENCE_S = 15;
+  private static final String ID = "id: ";
+  private static final String EVENTS =
+      "/home/events?withOwn=true&withBoosts=true&fewerReplies=true&withInbox=true&withMessages=true"
+          + "&withFilters=true&withPostAlerts=true&withReportResults=true&withTimedEvents=true"
+          + "&withAnnouncements=true&countAnnouncements=true&fewerNotices=true&withSheets=true";
+  private static final Map<String, String> BROWSER_HEADERS =
+      Map.of(
+          "user-agent", "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0",
+          "accept-encoding", "gzip, deflate, br, zstd",
+          "accept-language", "en-US,en;q=0.5",
+          "cache-control", "no-cache",
+          "pragma", "no-cache",
+          "sec-fetch-dest", "empty",
+          "sec-fetch-mode", "cors");
+
+  /** By host: the cursor of the latest successful preflight. */
+  private final String[] preflighted = new String[LocalCluster.COUNT + 1];
+
+  private String cursor = "";
+  private String unread = "";
+  private int timeouts;
+  private boolean isInPreflight;
+  private boolean isAnswered;
+
+  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals) {
+    super(number, login, dialer, log, totals);
+  }
+
+  @Override
+  void onAttempt() {
+    unread = "";
+    isAnswered = false;
+    setTimeout(timeouts < 2 ? HostOrder.ANSWER_S : BUSY_ANSWER_S);
+  }
+
+  @Override
+  void onTimeout() {
+    if (!isAnswered) {
+      timeouts++;
+    }
+    super.onTimeout();
+  }
+
+  @Override
+  public void onConnected() {
+    request();
+  }
+
+  private void request() {
+    boolean isCrossOrigin = host() != firstHost && !dialer.frontends().shareAddress();
+    isInPreflight = isCrossOrigin && !cursor.equals(preflighted[host()]);
+    Map<String, String> headers = new HashMap<>(BROWSER_HEADERS);
+    headers.put("sec-fetch-site", isCrossOrigin ? "same-site" : "same-origin");
+    if (isCrossOrigin) {
+      headers.put("origin", dialer.origin(firstHost));
+    }
+    if (isInPreflight) {
+      headers.put("accept", "*/*");
+      headers.put("access-control-request-method", "GET");
+      headers.put("access-control-request-headers", "authorization,parley-features");
+    } else {
+      headers.put("accept", "text/event-stream");
+      headers.put("authorization", "Bearer " + login.token());
+      headers.put("parley-features", "groups");
+    }
+    connection.send(
+        isInPreflight ? "OPTIONS" : "GET",
+        "/v1/users/" + login.name() + EVENTS + (cursor.isEmpty() ? "" : "&cursor=" + cursor),
+        headers);
+  }
+
+  @Override
+  public void onStatus(int status) {
+    if (status / 100 != 2) {
+      connection.close("status " + status);
+      if (status == HttpURLConnection.HTTP_BAD_REQUEST) {
+        stop(); // The web UI drops its cursor, so the posts after it never arrive.
+      }
+    } else if (!isInPreflight) {
+      isAnswered = true;
+      setTimeout(SILENCE_S);
+    }
+  }
+
+  @Override
+  public void onResponseEnd() {
+    if (isInPreflight) {
+      preflighted[host()] = cursor;
+      request();
+    } else {
+      super.onResponseEnd();
+    }
+  }
+
+  @Override
+  public void onData(String data) {
+    if (!isAnswered) {
+      return;
+    }
+    setTimeout(SILENCE_S);
+    String text = unread.isEmpty() ? data : unread + data;
+    int start = 0;
+    for (int end = text.indexOf("\n\n");
+        end >= 0 && connection != null;
+        end = text.indexOf("\n\n", start)) {
+      onEvent(text.substring(start, end + 2));
+      start = end + 2;
+    }
+    unread = text.substring(start);
+  }
+
+  private void onEvent(String event) {
+    if (event.startsWith("event: lost\n")) {
+      stop();
+    } else if (event.contains("data: ")) {
+      timeouts = 0;
+      markOpen();
+      if (event.startsWith(ID)) {
+        cursor = event.substring(ID.length(), event.indexOf('\n'));
+        log.received(number, event);
+      } else if (event.startsWith("event: inbox\n")) {
+        markComplete();
+      }
+    }
+  }
+}
