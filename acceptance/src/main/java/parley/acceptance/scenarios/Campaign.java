@@ -23,6 +23,7 @@ import parley.acceptance.load.Load;
 import parley.acceptance.load.UserPlans;
 import parley.acceptance.objects.ObjectLoad;
 import parley.acceptance.objects.Workload;
+import parley.acceptance.online.StreamLoad;
 
 /**
  * Injects random faults under a mixed load, and judges the history. If a victim is not back when
@@ -67,6 +68,7 @@ final class Campaign {
     List<String> violations = new ArrayList<>();
     try (ProcessCounter processCounter = new ProcessCounter(hosts, COUNT_EVERY);
         ObjectLoad objects = new ObjectLoad(hosts, seed);
+        StreamLoad streams = new StreamLoad(hosts);
         Load load = Load.start("c", hosts, UserPlans.mixed("c", random), historyFile)) {
       RandomFaults plans = new RandomFaults(random, hosts.wires().isPresent(), spared);
       long start = System.nanoTime();
@@ -89,6 +91,8 @@ final class Campaign {
       progress.say("letting all users end");
       violations.addAll(objects.finish());
       progress.say("checked the histories of objects in %,d HTTP requests", objects.requests());
+      violations.addAll(streams.finish(PATIENCE));
+      progress.say("%s", streams.summary());
       violations.addAll(load.finish(PATIENCE));
       violations.addAll(processCounter.violations());
     }
@@ -98,7 +102,9 @@ final class Campaign {
           violations.addAll(watched.violations());
         });
     progress.say("judging the history");
-    Findings findings = judge.judge(historyFile, Workload::hasUser);
+    Findings findings =
+        judge.judge(
+            historyFile, author -> Workload.hasUser(author) || author.equals(StreamLoad.AUTHOR));
     System.out.println(costs);
     System.out.printf(
         "%d faults, of which %d found nothing to hit, and %d had not healed when the next was"

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
       "altered or out of order, a stream to a living frontend breaks, or the library tells a user"
           + " of",
       "an error, or the history of a profile, a setting or a sign-in is not linearizable.",
+      "Also reports the latest delivery to 300 web UI streams, which must get each post once.",
       "Then, for a fifth of that time, sends random and nearly right bytes to each door of",
       "three new hosts. Fails if a process ends, a log has a stack trace, or others are not served."
     },
