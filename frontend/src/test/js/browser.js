@@ -37,8 +37,8 @@ class Request {
   #stream;
 
   /** @param {string} address @param {RequestInit} options */
-  constructor(address, { method = 'GET', headers = {}, body, signal }) {
-    Object.assign(this, { method, headers, signal, url: new URL(address), key: headers['Idempotency-Key'] });
+  constructor(address, { method = 'GET', headers = {}, body, signal, cache }) {
+    Object.assign(this, { method, headers, signal, cache, url: new URL(address), key: headers['Idempotency-Key'] });
     this.body = body && JSON.parse(body);
     this.response = new Promise((resolve, reject) => {
       this.#resolve = resolve;
@@ -99,6 +99,7 @@ class Tab {
       setTimeout,
       setInterval: whileOpen(clock.setInterval),
       clearTimeout: clock.clearTimeout,
+      clearInterval: clock.clearInterval,
       AbortSignal: {
         timeout(ms) {
           const controller = new AbortController();

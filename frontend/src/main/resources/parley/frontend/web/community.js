@@ -3,9 +3,8 @@ import { h } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { linked } from './links.js';
 import { call } from './net.js';
+import { everyMinute } from './refresh/schedule.js';
 import { bus, hasEnded, me, tell, token } from './session.js';
-
-const REFRESH_MS = 60_000;
 
 /** The standings of a user whose token works. */
 const STANDINGS = ['MEMBER', 'WAITING', 'ADMINISTRATOR'];
@@ -141,9 +140,7 @@ bus.addEventListener('session', () => {
 for (const refusal of ['unproven', 'denied']) {
   bus.addEventListener(refusal, () => answered === asked && refreshCommunity());
 }
-bus.addEventListener('inbox', () => administers() && refreshCommunity()); // the notification may be about a request
+bus.addEventListener('inboxChanged', () => administers() && refreshCommunity()); // the notification may be about a request
 bus.addEventListener('community', () => isClosed() && me() && !token() && tell('unproven'));
 
-const refreshIfSeen = () => document.hidden || answered < asked || refreshCommunity();
-document.addEventListener('visibilitychange', refreshIfSeen);
-setInterval(refreshIfSeen, REFRESH_MS);
+everyMinute(() => answered < asked || refreshCommunity());

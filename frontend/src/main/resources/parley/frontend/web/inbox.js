@@ -6,8 +6,10 @@
  * Messages from before that cursor may not have come, so their views read them again.
  * `groupPost` has a new post of a group, `withdrawn` a deletion, and `groupsChanged` means that a role has changed.
  * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
+ * `inbox` comes with each report of the unread numbers, also after a reconnection. `inboxChanged` follows if they differ.
  */
 import { call, hasGroups, path, watch } from './net.js';
+import { noteCursor } from './refresh/schedule.js';
 import { bus, me, tell, token } from './session.js';
 import { recall } from './storage.js';
 
@@ -29,8 +31,12 @@ let stop = () => {};
 let onGroups = () => {};
 
 function receive(news) {
+  const before = JSON.stringify(inbox);
   inbox = { ...news, unread: news.unread - (news.repeatedJoins ?? 0) };
   tell('inbox');
+  if (JSON.stringify(inbox) !== before) {
+    tell('inboxChanged');
+  }
 }
 
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */
@@ -39,7 +45,10 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
   const withHiddenGroups = hasGroups; // older hosts refuse this parameter
   onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });
   const take = ({ id, data }) => {
-    cursor = id ?? cursor;
+    if (id) {
+      cursor = id;
+      noteCursor(id);
+    }
     if (data.groupsChanged) {
       tell('groupsChanged');
     }

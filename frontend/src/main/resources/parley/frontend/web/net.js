@@ -208,7 +208,8 @@ export async function call(
           ...(key && { 'Idempotency-Key': key }),
         }),
         body: body && JSON.stringify(body),
-        cache: 'no-store',
+        // With 'no-store', Chrome repeats the CORS preflight for each call. The responses forbid caching anyway.
+        cache: base === location.origin || read ? 'no-store' : 'default',
         signal,
       });
       if (response.ok) {

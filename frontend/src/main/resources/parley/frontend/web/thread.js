@@ -9,6 +9,7 @@ import { threadRule } from './policy/thread.js';
 import { meetPosts, postElement } from './post/post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
+import { keepFresh } from './refresh/schedule.js';
 import { bus, me } from './session.js';
 import { exactly } from './text.js';
 import { unsentList } from './unsent.js';
@@ -127,13 +128,14 @@ export async function threadView({ index }) {
   let asking = false;
   let asked = Date.now();
 
-  /** Loads new replies, which wait until the reader wants them, and new numbers. */
+  /** Loads new replies, which wait until the reader wants them, and new numbers. Resolves with true if replies have come. */
   async function refresh() {
     if (asking || document.hidden || !element.isConnected) {
       return;
     }
     asking = true;
     const before = replies.indexes;
+    const waited = waiting.length;
     try {
       const page = await load(index, undefined, Math.min(before.length + (next ? 1 : PAGE_SIZE), PAGE_SIZE_MAX));
       // Replies after the loaded ones are not new while another page follows.
@@ -143,10 +145,11 @@ export async function threadView({ index }) {
       rule.follow(page);
       drawReactions(element);
       draw();
+      return waiting.length > waited;
     } catch (error) {
       if (error.status === 404) {
         showMissing(article);
-        clearInterval(timer);
+        endRefreshing();
       } // otherwise the next attempt tells more
     } finally {
       asking = false;
@@ -154,13 +157,8 @@ export async function threadView({ index }) {
     }
   }
 
-  const timer = setInterval(() => {
-    if (Date.now() - asked >= POLL_MS * Math.ceil(replies.indexes.length / REPLIES_PER_POLL || 1)) {
-      refresh();
-    }
-  }, POLL_MS / 10);
   const listeners = {
-    inbox: () => Date.now() - asked > POLL_MS / 5 && refresh(), // the notification may be about a reply
+    inboxChanged: () => Date.now() - asked > POLL_MS / 5 && refresh(), // the notification may be about a reply
     outbox: () => outbox.draw(),
     refused: rule.refresh,
     connection: () => outbox.draw(),
@@ -206,6 +204,8 @@ export async function threadView({ index }) {
     replies.element,
     more,
   );
+  const pauseMs = () => POLL_MS * Math.ceil(replies.indexes.length / REPLIES_PER_POLL || 1);
+  const endRefreshing = keepFresh({ element }, pauseMs, refresh);
   replies.append(first.replies);
   rule.draw();
   draw();
@@ -220,7 +220,7 @@ export async function threadView({ index }) {
       }
     },
     end: () => {
-      clearInterval(timer);
+      endRefreshing();
       Object.entries(listeners).forEach(([type, listener]) => bus.removeEventListener(type, listener));
     },
   };

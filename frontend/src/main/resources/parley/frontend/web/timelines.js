@@ -9,7 +9,9 @@ import { rich, t } from './i18n/translate.js';
 import { call, inTurn, path, query } from './net.js';
 import { nameLabel, peopleFeed, personRow } from './people.js';
 import { isFilteredOut } from './personal/matches.js';
-import { meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
+import { meetPosts, postElement, postsFrom, refreshNumbers } from './post/post.js';
+import { drawReactions } from './reactions.js';
+import { keepFresh } from './refresh/schedule.js';
 import { hear, me } from './session.js';
 import { mayPostToEveryone } from './staff/rights.js';
 import { ConversationFeed } from './timeline/conversation-feed.js';
@@ -43,17 +45,24 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
     !(context === 'PUBLIC' && (detail.unlisted || detail.followersOf || !mayPostToEveryone())) &&
     feed.add([detail]);
   const removed = ({ detail }) => feed.remove(detail.author, detail.index);
+  const showsNewest = () => feed.range?.before > newest;
+  /** Resolves with whether there are new posts. At the top of the feed, the same call reloads the shown ones. */
   const poll = inTurn(async () => {
-    if (newest !== undefined) {
-      const after = newest;
-      const page = await load({ after, size: 50 }).catch(() => ({ items: [] })); // the next poll asks again
-      feed.arrive(page.items.toReversed(), page.next ? after : undefined);
+    if (newest === undefined) {
+      return false;
     }
+    const known = newest;
+    const after = showsNewest() ? Math.min(feed.range.after, known) : known;
+    const { items, next } = await load({ after, size: 50 }).catch(() => ({ items: [] })); // the next poll asks again
+    const added = items.filter(post => placeOf(post) > known);
+    feed.arrive(added.toReversed(), next && added.length === items.length ? known : undefined);
+    drawReactions(feed.element);
+    return added.length > 0;
   });
   const groupPost = ({ detail }) => detail.group === group && feed.element.isConnected && poll();
   const endListening = hear({ posted, removed, ...(group && { groupPost, withdrawn: removed }) });
-  const endPolls = whileSeen(feed, POLL_MS, poll);
-  const endNumbers = refreshNumbers(feed, source);
+  const endPolls = keepFresh(feed, () => POLL_MS, poll);
+  const endNumbers = refreshNumbers(feed, range => showsNewest() || source(range));
   return {
     feed,
     // A filter may hide the newest posts. They count as read at the top of the feed.

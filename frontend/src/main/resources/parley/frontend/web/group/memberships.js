@@ -4,6 +4,7 @@
  */
 import { toneOf } from '../avatar/letters.js';
 import { call, inTurn, path, query, Refused, setHasGroups } from '../net.js';
+import { everyMinute } from '../refresh/schedule.js';
 import { hear, me, tell, token } from '../session.js';
 
 /**
@@ -27,7 +28,6 @@ import { hear, me, tell, token } from '../session.js';
  * @property {boolean} [onlyManager]
  */
 
-const REFRESH_MS = 60_000;
 /** All members get a post at the same moment, so each waits for a random part of this before asking for the count. */
 const SPREAD_MS = 3_000;
 
@@ -195,7 +195,6 @@ hear({
   groupPost: refreshSoon,
   listening: refreshSoon, // a change may have come just before the stream began
   withdrawn: () => [...groups.values()].some(group => group.unreadCount) && refreshSoon(),
-  inbox: () => [...groups.values()].some(isManager) && refreshSoon(), // the notification may be about a request
+  inboxChanged: () => [...groups.values()].some(isManager) && refreshSoon(), // the notification may be about a request
 });
-document.addEventListener('visibilitychange', refreshIfSeen);
-setInterval(refreshIfSeen, REFRESH_MS);
+everyMinute(refreshGroups);

@@ -3,8 +3,9 @@ import { h, icon } from '../dom.js';
 import { steadily } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { call, inTurn, path, query } from '../net.js';
-import { meetPosts, postElement, whileSeen } from '../post/post.js';
+import { meetPosts, postElement } from '../post/post.js';
 import { drawReactions } from '../reactions.js';
+import { keepFresh } from '../refresh/schedule.js';
 import { hear, me } from '../session.js';
 import { replacePins } from './button.js';
 
@@ -66,7 +67,7 @@ export function withPins({ feed, end }, owner) {
   /** @param {{detail: string}} event */
   const pins = ({ detail }) => detail === owner && refresh();
   const endListening = hear({ pins, removed, withdrawn: removed });
-  const endRefreshing = whileSeen(feed, REFRESH_MS, refresh);
+  const endRefreshing = keepFresh(feed, () => REFRESH_MS, refresh);
   return {
     feed,
     ready: Promise.all([feed.ready, refresh()]),

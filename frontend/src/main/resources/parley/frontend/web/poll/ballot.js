@@ -42,6 +42,7 @@ export class Ballot {
    */
   constructor(index, poll) {
     this.#address = path`/v1/posts/${index}/poll`;
+    this.index = index;
     this.poll = poll;
   }
 

@@ -5,16 +5,14 @@ import { me, tell, token } from '../session.js';
 import { load } from '../shell/modules.js';
 import { exactly, formatNumber } from '../text.js';
 import { Ballot } from './ballot.js';
+import { followPoll } from './refresh.js';
 
 /** @typedef {import('./ballot.js').Poll} Poll */
 
-const REFRESH_MS = 2_000;
 const relativeTime = new Intl.RelativeTimeFormat(locale);
 
 /** @type {WeakMap<object, Ballot>} by post, because edits and scrolling replace a post's elements */
 const ballots = new WeakMap();
-/** @type {WeakMap<Element, () => Promise<void>>} by form. Each runs while its form is on the screen */
-export const refreshers = new WeakMap();
 
 /** Loaded with the first sign-up sheet. @type {typeof import('../sheet/view.js') | undefined} */
 let sheets;
@@ -161,7 +159,7 @@ function votingForm(ballot, language) {
     h('fieldset', { 'aria-label': t('Poll') }, ...rows.map(row => row.element)),
     h('div', { class: 'poll-summary' }, summary, button, reveal),
   );
-  refreshers.set(form, () => ballot.refresh().then(draw));
+  followPoll(form, ballot, draw);
   draw();
   return form;
 }
@@ -189,12 +187,3 @@ export function pollOf(post) {
   );
   return h('ul', { class: 'poll', 'aria-label': t('Poll') }, rows);
 }
-
-setInterval(() => {
-  for (const form of document.hidden ? [] : document.querySelectorAll('form.poll')) {
-    const { top, bottom } = form.getBoundingClientRect();
-    if (bottom > 0 && top < innerHeight) {
-      refreshers.get(form)?.();
-    }
-  }
-}, REFRESH_MS);

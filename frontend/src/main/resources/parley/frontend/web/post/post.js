@@ -14,9 +14,11 @@ import { filterWarnings, isFilteredOut } from '../personal/matches.js';
 import { pictureGrid } from '../pictures.js';
 import { learnPins } from '../pin/button.js';
 import { openIfAllowed } from '../policy/rules.js';
+import { comparePolls } from '../poll/refresh.js';
 import { loadSheets, pollOf } from '../poll/view.js';
 import { previewCard } from '../preview/card.js';
 import { drawReactions, learn, reactionsTo } from '../reactions.js';
+import { keepFresh } from '../refresh/schedule.js';
 import { me, tell } from '../session.js';
 import { load } from '../shell/modules.js';
 import { exactly, moment, textOf } from '../text.js';
@@ -269,29 +271,6 @@ export function postsFrom(address, { withParents, ...more } = {}, extra = () => 
 }
 
 /**
- * Repeats an action while a feed is on the screen, never twice at once. Returns a function that ends it.
- *
- * @param {Feed} feed
- * @param {number} pauseMs
- * @param {() => unknown} action
- */
-export function whileSeen(feed, pauseMs, action) {
-  let busy = false;
-  const timer = setInterval(async () => {
-    if (busy || document.hidden || !feed.element.isConnected) {
-      return;
-    }
-    busy = true;
-    try {
-      await action();
-    } finally {
-      busy = false;
-    }
-  }, pauseMs);
-  return () => clearInterval(timer);
-}
-
-/**
  * Refreshes the numbers of the posts on the screen, with one call for all. The cluster does not report new likes by
  * itself. Returns a function that ends it.
  *
@@ -299,19 +278,21 @@ export function whileSeen(feed, pauseMs, action) {
  * @param {ReturnType<typeof postsFrom>} load
  */
 export function refreshNumbers(feed, load) {
-  return whileSeen(feed, NUMBERS_MS, async () => {
+  const reload = async () => {
     const { range } = feed;
     if (range) {
       await load(range);
       drawReactions(feed.element);
     }
-  });
+  };
+  return keepFresh(feed, () => NUMBERS_MS, reload);
 }
 
 /** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. @param {Post[]} posts */
 export async function meetPosts(posts) {
   learn(posts);
   learnPins(posts);
+  comparePolls(posts);
   posts.filter(post => post.editTime).forEach(learnEdit);
   await Promise.all([
     introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author]))),

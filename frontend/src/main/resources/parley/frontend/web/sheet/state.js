@@ -37,6 +37,7 @@ export class SheetState {
   /** @param {string} index @param {Poll} poll */
   constructor(index, poll) {
     this.#address = path`/v1/posts/${index}`;
+    this.index = index;
     this.poll = poll;
   }
 

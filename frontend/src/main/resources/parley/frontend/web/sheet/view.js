@@ -2,7 +2,7 @@
 import { save } from '../document/download.js';
 import { h, icon, say, setText } from '../dom.js';
 import { list, t } from '../i18n/translate.js';
-import { refreshers } from '../poll/view.js';
+import { followPoll } from '../poll/refresh.js';
 import { me, tell, token } from '../session.js';
 import { formatNumber, until } from '../text.js';
 import { changeEvent, endEarly, showAnswers, showUnanswered } from './dialogs.js';
@@ -201,7 +201,7 @@ function answerForm(state, post) {
     tools.element,
   );
   state.onchange = draw;
-  refreshers.set(form, () => state.refresh().then(draw));
+  followPoll(form, state, draw);
   draw();
   return form;
 }

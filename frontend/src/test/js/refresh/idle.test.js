@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser, settle } from '../browser.js';
+
+/** @typedef {(tab: ReturnType<Browser['open']>) => Promise<{element: Element}>} View */
+
+// The test's DOM has no layout, no fields of forms, and no focus.
+const { Element, HTMLElement, HTMLSelectElement } = new Browser().open().window.document.defaultView;
+const { querySelector } = Element.prototype;
+Object.assign(Element.prototype, {
+  getBoundingClientRect: () => ({ top: 100, bottom: 200 }),
+  querySelector(selector) {
+    return querySelector.call(this, selector.replace(':focus-visible', '.focused'));
+  },
+});
+Object.defineProperty(HTMLSelectElement.prototype, 'value', { value: '', writable: true });
+Object.defineProperty(HTMLElement.prototype, 'elements', {
+  get() {
+    return Object.fromEntries([...this.querySelectorAll('[name]')].map(field => [field.getAttribute('name'), field]));
+  },
+});
+
+/** @type {View} */
+const home = async tab => (await tab.load('home.js')).homeView({ onwaiting() {} });
+/** @type {View} */
+const thread = async tab => (await tab.load('thread.js')).threadView({ index: '7' });
+/** @type {View} */
+const everyone = async tab => (await tab.load('timelines.js')).publicView({});
+/** A poll that no list reloads. @type {View} */
+const lonePoll = async tab => ({ element: (await tab.load('poll/view.js')).pollOf(new IdleTab().posts[0]) });
+
+/** A tab with a poll in view, and its host. Ann manages a group with an unread post, and has an unread announcement. */
+class IdleTab {
+  browser = new Browser();
+  poll = { options: [{ text: 'Yes' }, { text: 'No' }], endTime: '2026-01-09T00:00:00Z', voterCount: 0 };
+  posts = [{ index: '7', author: 'bob', text: 'Trip?', poll: this.poll }];
+  community = { standing: 'ADMINISTRATOR', name: 'School' };
+  group = { name: 'class', role: 'MANAGER', unreadCount: 1 };
+  announcements = { posts: [{ index: '3', author: 'bob', text: 'Hi', createTime: '2026-01-01T00:00:00Z' }] };
+  cursor = 10;
+  /** Whether others write things that this tab does not show. */
+  isBusy = false;
+
+  /** Opens a view, and waits until it is idle. @param {View} view */
+  static async open(view, { isBusy = false, hasStream = true } = {}) {
+    const page = Object.assign(new IdleTab(), { isBusy });
+    page.tab = page.browser.open();
+    const { document } = page.tab.window;
+    Object.assign(page.tab.window, { requestAnimationFrame() {}, matchMedia: () => ({}) });
+    document.documentElement.dataset.pictureTypes = 'image/png';
+    await page.tab.load('announcement/unread.js');
+    if (hasStream) {
+      (await page.tab.load('inbox.js')).listen();
+    }
+    view(page.tab).then(({ element }) => document.body.append(element));
+    await page.run(125);
+    return page;
+  }
+
+  get text() {
+    return this.tab.window.document.body.textContent.replace(/[\u2068\u2069]/g, '');
+  }
+
+  vote() {
+    this.poll.voterCount++;
+    this.cursor++;
+  }
+
+  sendInbox() {
+    return this.stream.emit('data: {"inbox": {"unread": 1}}\n\n');
+  }
+
+  /** Serves the tab, and counts its requests by the last part of their paths. @param {number} seconds */
+  async run(seconds) {
+    const counts = {};
+    for (let second = 0; second < seconds; second++) {
+      await this.browser.advance(1_000);
+      if (this.browser.clock.now % 5_000 === 0) {
+        this.cursor += Number(this.isBusy);
+        await this.stream?.emit(`id: ${this.cursor}\ndata: {}\n\n`);
+      }
+      for (await settle(); this.browser.requests.length; ) {
+        const request = this.browser.requests.shift();
+        const name = request.url.pathname.split('/').at(-1);
+        counts[name] = (counts[name] ?? 0) + 1;
+        if (name !== 'events') {
+          await request.answer(structuredClone(this.#response(name, request.url)));
+        } else if (!request.signal.aborted) {
+          this.stream = request;
+          await this.sendInbox();
+        }
+      }
+    }
+    return counts;
+  }
+
+  /** @param {string} name @param {URL} url */
+  #response(name, url) {
+    const { poll, community, announcements } = this;
+    const posts = this.posts.filter(post => post.index > Number(url.searchParams.get('range.after')));
+    const list = { posts, cursor: String(this.cursor) };
+    const lists = { home: list, posts: list, thread: { post: posts[0] }, groups: { groups: [this.group] } };
+    return { poll, community, announcements, ...lists }[name] ?? { users: [{ name: 'bob' }] };
+  }
+}
+
+for (const [list, view] of Object.entries({ home, thread, posts: everyone, poll: lonePoll })) {
+  test(`${list}: the requests of ten idle minutes, while nobody writes`, async () => {
+    const page = await IdleTab.open(view);
+    assert.deepEqual(await page.run(600), { [list]: 1, community: 1, groups: 1, announcements: 1 });
+  });
+
+  test(`${list}: the requests of ten idle minutes, while others write`, async () => {
+    const page = await IdleTab.open(view, { isBusy: true });
+    assert.deepEqual(await page.run(600), { [list]: 20, community: 10, groups: 10, announcements: 10 });
+  });
+}
+
+for (const options of [{ isBusy: false }, { isBusy: true }, { hasStream: false }]) {
+  test(`the first vote appears within 30 s, and further ones within 2 s: ${JSON.stringify(options)}`, async () => {
+    const page = await IdleTab.open(everyone, options);
+    for (let phase = 0; phase < 30; phase += 3) {
+      await page.run(120 + phase);
+      for (const seconds of [30, 2, 2]) {
+        page.vote();
+        await page.run(seconds);
+        assert.match(page.text, new RegExp(` ${page.poll.voterCount} (person has|people have) voted`));
+      }
+    }
+  });
+}
+
+test('one call brings a quiet list its new posts and its numbers', async () => {
+  const page = await IdleTab.open(everyone);
+  page.posts[0].likeCount = 42;
+  page.posts.unshift({ index: String(++page.cursor), author: 'cy', text: 'Fresh' });
+  await page.run(30);
+  assert.match(page.text, /42/);
+  assert.match(page.text, /Fresh|1 new post/);
+  assert.equal(page.text.match(/Trip\?/g).length, 1);
+});
+
+test('settings, and what was read on another device, arrive within a minute', async () => {
+  const page = await IdleTab.open(home);
+  page.community.name = 'College';
+  page.group.unreadCount = 0;
+  page.announcements.dismissed = ['3'];
+  page.cursor++;
+  await page.sendInbox();
+  await page.run(60);
+  assert.equal((await page.tab.load('community.js')).community.name, 'College');
+  assert.equal((await page.tab.load('group/memberships.js')).groupNamed('class').unreadCount, 0);
+  assert.equal((await page.tab.load('announcement/unread.js')).unreadAnnouncements().length, 0);
+});
+
+test('a stream that reconnects causes no other request at once', async () => {
+  const page = await IdleTab.open(thread, { isBusy: true });
+  await page.stream.fail();
+  assert.deepEqual(await page.run(20), { events: 1 });
+});
+
+test('calls to another host let the browser reuse its preflights', async () => {
+  const browser = new Browser();
+  (await browser.open().load('net.js')).call('GET', '/v1/community');
+  await browser.take().fail();
+  await browser.advance(1_000);
+  assert.equal(browser.take().cache, 'default');
+});
