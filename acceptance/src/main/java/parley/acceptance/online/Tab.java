@@ -15,6 +15,7 @@ import parley.acceptance.cluster.LocalCluster;
 final class Tab extends StreamClient {
   private static final int BUSY_ANSWER_S = 60;
   private static final int SILENCE_S = 15;
+  private static final String HEARTBEAT = ":\n";
   private static final String ID = "id: ";
   private static final String EVENTS =
       "/home/events?withOwn=true&withBoosts=true&fewerReplies=true&withInbox=true&withMessages=true"
@@ -120,6 +121,9 @@ final class Tab extends StreamClient {
     for (int end = text.indexOf("\n\n");
         end >= 0 && connection != null;
         end = text.indexOf("\n\n", start)) {
+      while (text.startsWith(HEARTBEAT, start)) {
+        start += HEARTBEAT.length();
+      }
       onEvent(text.substring(start, end + 2));
       start = end + 2;
     }
