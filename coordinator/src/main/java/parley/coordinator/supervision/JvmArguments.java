@@ -16,6 +16,19 @@ final class JvmArguments {
   /** Enough for 52,000 connections, which the open files of the systemd unit still allow. */
   private static final int FRONTEND_DERIVED_MB_MAX = 4_096;
 
+  /** A full collection of a larger heap could outlast the liveness probes. */
+  private static final int FRONTEND_SERIAL_MB_MAX = 1_536;
+
+  private static final String[] FOR_MANY_STREAMS = {
+    // Each delivery changes old objects, which G1 tracks at a high cost.
+    "-XX:+UseSerialGC",
+    "-Xmn32m",
+    // Most survivors belong to streams, and would be copied up to 15 times.
+    "-XX:MaxTenuringThreshold=1",
+    // Loading classes should not start a full collection.
+    "-XX:MetaspaceSize=128m"
+  };
+
   /** From this heap on, a timeline service may hold more than a gigabyte of state. */
   private static final int LARGE_STATE_MB = 2_048;
 
@@ -96,7 +109,10 @@ final class JvmArguments {
             Settings.FRONTEND_MEMORY_MB_MIN, Math.min(machineMb / 16, FRONTEND_DERIVED_MB_MAX));
     int heapMb = settingMb == 0 ? derivedMb : settingMb;
     // Clients may hold a fifth of the heap's size in direct buffers. The frontend needs some, too.
-    return flags(heapMb, heapMb * 2 / 5, "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
+    int directMb = heapMb * 2 / 5;
+    return heapMb <= FRONTEND_SERIAL_MB_MAX
+        ? flags(heapMb, directMb, FOR_MANY_STREAMS)
+        : flags(heapMb, directMb, "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
   }
 
   /**

@@ -51,7 +51,8 @@ class JvmArgumentsTest {
   @Test
   void aLargeMachineGivesASixteenthUpToALimit() {
     assertThat(JvmArguments.frontendMemory(0, 20_480))
-        .contains("-XX:+UseG1GC", "-Xmx1280m", "-XX:MaxDirectMemorySize=512m");
+        .contains("-XX:+UseSerialGC", "-Xmx1280m", "-XX:MaxDirectMemorySize=512m");
+    assertThat(JvmArguments.frontendMemory(2_048, 8_192)).contains("-XX:+UseG1GC");
     assertThat(JvmArguments.frontendMemory(0, 1 << 20)).contains("-Xmx4096m");
   }
 
