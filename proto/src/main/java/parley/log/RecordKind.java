@@ -2,7 +2,9 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The kinds of records that users and groups keep in the log. A new kind is one line here, and
@@ -71,6 +73,10 @@ public enum RecordKind {
     HOSTS
   }
 
+  private static final Map<Integer, RecordKind> BY_NUMBER =
+      Arrays.stream(values())
+          .collect(Collectors.toUnmodifiableMap(kind -> kind.number, kind -> kind));
+
   private final int number;
   private final int limit;
   private final int valueBytesMax;
@@ -87,7 +93,7 @@ public enum RecordKind {
 
   /** Finds the kind with a number. Empty for the kinds of later releases. */
   public static Optional<RecordKind> of(int number) {
-    return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
+    return Optional.ofNullable(BY_NUMBER.get(number));
   }
 
   /** Returns the kind that a command writes, if a log of this format cannot have it yet. */

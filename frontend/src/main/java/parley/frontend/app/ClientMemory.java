@@ -176,6 +176,12 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
     }
   }
 
+  /** Closes and forgets an accepted connection that has no thread yet. */
+  void discard(Channel client) {
+    onEnded(client.pipeline().get(ClientConnection.class));
+    client.unsafe().closeForcibly();
+  }
+
   /** Forgets a connection that has ended. */
   void onEnded(ClientConnection connection) {
     connections.remove(connection.ends(), connection);

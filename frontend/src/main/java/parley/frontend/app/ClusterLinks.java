@@ -29,6 +29,7 @@ record ClusterLinks(
     LocalPresence presence,
     PrimaryLink primary) {
   private static final int RETRY_MS = 250;
+  private static final int OLDER_EVENTS_MS = 30_000;
 
   static ClusterLinks create(
       FrontendLoop loop,
@@ -60,6 +61,7 @@ record ClusterLinks(
     tail.start();
     primary.start();
     loop.addWork(timeline.fanout()::turn);
+    loop.every(OLDER_EVENTS_MS, timeline::dropOlderEvents);
   }
 
   boolean canRead() {

@@ -366,7 +366,8 @@ public final class Frontend implements AutoCloseable {
             new TreeSet<>(pages().values()),
             new LoggedPictures(loop, services, media.pictures()),
             webSettings,
-            this::clusterMs);
+            this::clusterMs,
+            links.timeline()::receivedIndex);
     loop.every(HOSTS_MS, () -> http.setHosts(new TreeSet<>(pages().values())));
     new HostMetrics(
             loop,

@@ -6,6 +6,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -13,9 +14,11 @@ import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
@@ -43,6 +46,11 @@ final class PublicServer implements AutoCloseable {
    * A client may send this much before the frontend reads it. Each connection may cost this memory.
    */
   private static final int WINDOW_BYTES = 64 << 10;
+
+  /** Empties the kernel's queue into the {@link AcceptQueue} in a few rounds. */
+  private static final int ACCEPTS_PER_ROUND = 1_024;
+
+  private static final int TCP_ESTABLISHED = 1;
 
   private static final boolean EPOLL = Epoll.isAvailable();
 
@@ -144,7 +152,10 @@ final class PublicServer implements AutoCloseable {
   ServerBootstrap http(Optional<SslContext> tls, BiConsumer<Channel, LongConsumer> serve) {
     return new ServerBootstrap()
         .group(threads)
-        .channelFactory(() -> listening(clients))
+        .channelFactory(this::listeningForHttp)
+        .option(
+            ChannelOption.RECVBUF_ALLOCATOR,
+            new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_PER_ROUND))
         // Without keep-alive, a client that is cut off while it sends posts would stay for ever.
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(
@@ -162,9 +173,19 @@ final class PublicServer implements AutoCloseable {
         "%s:%d (%s)".formatted(address.getHostString(), address.getPort(), why.getMessage()), why);
   }
 
-  private ServerChannel listening(ClientMemory clients) {
+  private ServerChannel listeningForHttp() {
+    return listening(clients, new AcceptQueue(PublicServer::isClosedByClient, clients::discard));
+  }
+
+  private static boolean isClosedByClient(Channel client) {
+    return !client.isOpen()
+        || client instanceof EpollSocketChannel socket
+            && socket.tcpInfo().state() != TCP_ESTABLISHED;
+  }
+
+  private ServerChannel listening(ChannelHandler... handlers) {
     ServerChannel socket = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
-    socket.pipeline().addLast(clients);
+    socket.pipeline().addLast(handlers);
     onListener.accept(socket);
     return socket;
   }

@@ -74,6 +74,10 @@ public final class AccessControl implements AccessListener {
       };
 
   private final Map<String, List<UserStream>> present = new HashMap<>();
+  private final RecentAccounts accounts = new RecentAccounts();
+
+  /** Before this cluster time, no stream's token expires or needs a renewal. */
+  private long nextCheckMs = Long.MAX_VALUE;
 
   private record Remembered(Principal.SignedIn caller, int id, int changes) {
     Remembered withRequired(boolean isRequired) {
@@ -154,6 +158,7 @@ public final class AccessControl implements AccessListener {
     this.ownNamesOnly = ownNamesOnly;
     this.rememberedMax = Math.max(REMEMBERED_MIN, connectionsMax);
     timeline.onAccess(this);
+    timeline.onNotices(accounts);
   }
 
   /**
@@ -177,9 +182,11 @@ public final class AccessControl implements AccessListener {
   public void read(
       String name, Requester requester, Consumer<PrivateAccount> known, Runnable unknown) {
     int before = changes(name);
+    int version = accounts.version(name);
     Consumer<PrivateAccount> found =
         account -> {
           if (changes(name) == before) {
+            accounts.put(name, account, version);
             known.accept(account);
           } else {
             // The account has changed meanwhile, so the answer may be too old.
@@ -191,6 +198,14 @@ public final class AccessControl implements AccessListener {
         Queries.account(AccountRequest.newBuilder().setName(name)),
         requester,
         answer -> answer.ifPresentOrElse(found, unknown));
+  }
+
+  /**
+   * Returns an account that was read a moment ago. Only its credentials, its standing and its
+   * position in the notifications are sure to be current as of the applied index.
+   */
+  public Optional<PrivateAccount> cached(String name) {
+    return accounts.get(name);
   }
 
   /** Returns whether the principal may act in the name of the user with this account. */
@@ -344,6 +359,7 @@ public final class AccessControl implements AccessListener {
   public UserStream enter(Principal principal, String user, Consumer<Status> end) {
     UserStream stream = new UserStream(user, principal, end);
     present.computeIfAbsent(user, u -> new ArrayList<>(1)).add(stream);
+    scheduleCheck(principal);
     return stream;
   }
 
@@ -357,12 +373,23 @@ public final class AccessControl implements AccessListener {
 
   /** Ends streams whose tokens have expired. The others count as a use. Call it regularly. */
   public void checkExpiries() {
+    if (!renewal.hasReached(nextCheckMs)) {
+      return;
+    }
+    nextCheckMs = Long.MAX_VALUE;
     for (UserStream stream : allStreams()) {
       if (renewal.isExpired(stream.principal)) {
         end(stream, "the token has expired");
       } else if (stream.principal instanceof Principal.SignedIn caller) {
         renewal.onUse(caller);
+        scheduleCheck(caller);
       }
+    }
+  }
+
+  private void scheduleCheck(Principal principal) {
+    if (principal instanceof Principal.SignedIn caller) {
+      nextCheckMs = Math.min(nextCheckMs, renewal.nextCheckMs(caller.lease()));
     }
   }
 
@@ -372,7 +399,7 @@ public final class AccessControl implements AccessListener {
 
   @Override
   public void onStandingChanged(String user, Standing standing) {
-    changes[counter(user)]++;
+    countChange(user);
     if (standing == Standing.ADMINISTRATOR) {
       checkStreams(user);
     } else if (standing == Standing.SUSPENDED) {
@@ -389,7 +416,7 @@ public final class AccessControl implements AccessListener {
 
   @Override
   public void onStaffChanged(String user, boolean isStaff) {
-    changes[counter(user)]++;
+    countChange(user);
     if (isStaff) {
       checkStreams(user);
     }
@@ -397,12 +424,12 @@ public final class AccessControl implements AccessListener {
 
   @Override
   public void onSecondFactorsChanged(String user, boolean hasAny) {
-    changes[counter(user)]++;
+    countChange(user);
   }
 
   @Override
   public void onUserRemoved(String user) {
-    changes[counter(user)]++;
+    countChange(user);
   }
 
   /** Ends the streams of members who act in names without a password, if nobody may any more. */
@@ -421,7 +448,7 @@ public final class AccessControl implements AccessListener {
 
   @Override
   public void onAccountChanged(String user, boolean hasNewPassword) {
-    changes[counter(user)]++;
+    countChange(user);
     if (hasNewPassword) {
       presence.endLogins(user);
     }
@@ -455,6 +482,11 @@ public final class AccessControl implements AccessListener {
   private void end(UserStream stream, String why) {
     leave(stream);
     stream.end.accept(new Principal.Anybody(why).refusal(stream.user));
+  }
+
+  private void countChange(String user) {
+    changes[counter(user)]++;
+    accounts.invalidate(user);
   }
 
   private int changes(String user) {

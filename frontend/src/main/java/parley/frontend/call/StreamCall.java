@@ -3,6 +3,7 @@ package parley.frontend.call;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -180,8 +181,17 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
         services
             .fairRateLimit()
             .takeCall(FairRateLimit.client(principal, connection()), address(), Turn.SOON);
-    if (waitMs > 0) {
+    if (waitMs > FairRateLimit.CALL_WAIT_MS) {
       after(waitMs, () -> awaitTurn(principal, then));
+    } else if (waitMs > 0) {
+      // The call is counted already. Asking again would put it at the end of the queue.
+      after(
+          waitMs,
+          () -> {
+            if (isPending()) {
+              then.run();
+            }
+          });
     } else {
       then.run();
     }
@@ -235,6 +245,16 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
   /** Returns the identity behind the stream. */
   public Principal caller() {
     return pass.principal();
+  }
+
+  /** See {@link PendingCall#isConfirmed}. */
+  public boolean isConfirmed() {
+    return pass.isConfirmed;
+  }
+
+  /** Returns when an HTTP client asked for this stream, if the frontend was serving then. */
+  public Optional<Arrival> arrival() {
+    return Optional.ofNullable(call.getAttributes().get(Arrival.KEY));
   }
 
   /** Returns the caller as a reader, like {@link PendingCall#reader}. */

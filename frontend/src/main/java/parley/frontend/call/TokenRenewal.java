@@ -50,6 +50,15 @@ public final class TokenRenewal {
     return time.nowMs() + LIFETIME_MS;
   }
 
+  boolean hasReached(long timeMs) {
+    return time.nowMs() >= timeMs;
+  }
+
+  /** Returns when a token next needs attention. A renewal under way may still move its due time. */
+  long nextCheckMs(TokenLease lease) {
+    return underWay > 0 ? 0 : Math.min(lease.dueMs, lease.expiresMs);
+  }
+
   boolean isExpired(Principal principal) {
     return principal instanceof Principal.SignedIn caller
         && caller.lease().expiresMs <= time.nowMs();

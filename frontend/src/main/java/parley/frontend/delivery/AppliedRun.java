@@ -13,4 +13,12 @@ public record AppliedRun(long firstIndex, List<TimelineEvent> events, News news)
   public AppliedRun(long firstIndex, List<TimelineEvent> events) {
     this(firstIndex, events, new News());
   }
+
+  long lastIndex() {
+    return firstIndex + events.size() - 1;
+  }
+
+  TimelineEvent event(long index) {
+    return events.get((int) (index - firstIndex));
+  }
 }

@@ -20,6 +20,7 @@ public final class AppliedTimeline {
   private static final long RECENT_BYTES = 64L << 20;
 
   private final RecentEvents recent;
+  private final OlderEvents older;
   private final Fanout fanout;
   private final Backlog backlog;
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
@@ -28,6 +29,7 @@ public final class AppliedTimeline {
   private IntConsumer onPosted = author -> {};
   private Optional<CommunitySettings> settings = Optional.empty();
   private long settingsIndex;
+  private volatile long receivedIndex;
   private boolean started;
   private long cluster;
   private int changedUsers;
@@ -44,7 +46,8 @@ public final class AppliedTimeline {
   AppliedTimeline(Backlog backlog, RecentEvents recent) {
     this.recent = recent;
     this.backlog = backlog;
-    this.fanout = new Fanout(recent, backlog);
+    this.older = new OlderEvents(recent, backlog);
+    this.fanout = new Fanout(recent, older);
   }
 
   /** Adds a listener for changes of access. It learns of them in the order of the timeline. */
@@ -75,6 +78,29 @@ public final class AppliedTimeline {
   /** Returns the index of the newest applied event; 0 if there is none. */
   public long appliedIndex() {
     return recent.lastIndex();
+  }
+
+  /** Returns the newest index that is applied, or is being applied. Any thread may call. */
+  public long receivedIndex() {
+    return receivedIndex;
+  }
+
+  /**
+   * Returns the index before the first post, boost or message since a moment, or the applied index
+   * if there is none. The index of that moment is not enough, because this frontend may have
+   * lagged.
+   *
+   * @param received the {@link #receivedIndex} at that moment
+   * @param timeMs the cluster's time at that moment
+   */
+  public long indexBeforePostsSince(long received, long timeMs) {
+    long index = received;
+    while (index < appliedIndex()
+        && holds(index + 1)
+        && recent.event(index + 1).timeMs() <= timeMs) {
+      index++;
+    }
+    return index;
   }
 
   /** Returns how often a user was removed, or got another standing, since the start. */
@@ -116,6 +142,11 @@ public final class AppliedTimeline {
     return backlog;
   }
 
+  /** Frees the events that were read from the log for subscriptions. Call it regularly. */
+  public void dropOlderEvents() {
+    older.clear();
+  }
+
   /** Returns the subscriptions. */
   public Fanout fanout() {
     return fanout;
@@ -132,6 +163,7 @@ public final class AppliedTimeline {
       throw new IllegalStateException("the timeline was started twice");
     }
     recent.restart(index);
+    receivedIndex = index;
     cluster = ofCluster;
     started = true;
     runWaiting();
@@ -148,6 +180,7 @@ public final class AppliedTimeline {
           "a run begins at index %d, but %d is the last one applied"
               .formatted(run.firstIndex(), appliedIndex()));
     }
+    receivedIndex = run.lastIndex();
     for (TimelineEvent event : run.events()) {
       apply(event);
     }
@@ -170,6 +203,7 @@ public final class AppliedTimeline {
             ? recent.tagsOf(notice.post())
             : Optional.empty();
     recent.add(event);
+    older.onApplied(event);
     fanout.onApplied(event, tagsBefore);
     if (event instanceof TimelineEvent.Posted post) {
       posts += post.isPublic() ? 1 : 0;

@@ -10,12 +10,16 @@ import parley.log.ReadRule;
  */
 final class Audiences {
   private static final long FOLLOW_BYTES = 40;
+  private static final float LOAD_FACTOR = 0.75f;
 
   private final Subscription subscription;
-  private final Long2LongHashMap afterByOwner = new Long2LongHashMap(ReadRule.NO_THREADS);
+  private final Long2LongHashMap afterByOwner;
 
   Audiences(Subscription subscription, Followees followees) {
     this.subscription = subscription;
+    int owners = subscription.selection.withGroups() ? followees.ids().length + 1 : 0;
+    afterByOwner =
+        new Long2LongHashMap((int) (owners / LOAD_FACTOR) + 1, LOAD_FACTOR, ReadRule.NO_THREADS);
     for (int i = 0; i < followees.ids().length; i++) {
       set(followees.ids()[i], followees.since()[i]);
     }

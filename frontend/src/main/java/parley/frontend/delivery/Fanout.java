@@ -3,9 +3,7 @@ package parley.frontend.delivery;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -16,12 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.function.LongFunction;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.roaringbitmap.RoaringBitmap;
-import parley.frontend.delivery.Subscription.BacklogRead;
 import parley.log.ListRule;
 import parley.log.TimelineSettings;
 
@@ -43,28 +38,19 @@ import parley.log.TimelineSettings;
  *       others. It comes to the removal at 520, too. Then it is live again.
  * </ol>
  *
- * <p>A subscription that is behind reads {@link RecentEvents}. If its position has left them, it
- * opens a reading of the log. Only a few readings are open at once, and subscriptions take turns
- * with them. Owned by the loop.
+ * <p>{@link CatchUp} serves the subscriptions that are behind. Owned by the loop.
  */
 public final class Fanout {
   private static final RoaringBitmap NOBODY = new RoaringBitmap();
-  private static final int SLICE_EVENTS = 4_096;
-  private static final int SLICE_POSTS = 128;
-  private static final int SLICES_PER_TURN = 16;
-  private static final int READINGS_MAX = 4;
-
-  /** After this many runs, a reading ends if others wait. Its subscription queues again. */
-  private static final int RUNS_PER_READING = 32;
 
   private final RecentEvents recent;
-  private final Backlog backlog;
+  private final CatchUp catchUp;
   private final BoostedPosts boosted;
   private Optional<NoticeRouter> router = Optional.empty();
   private long deliveries;
 
   /** For each author, the followers who have subscriptions, as of the newest index. */
-  private final Int2ObjectHashMap<SubscribedUser[]> byAuthor = new Int2ObjectHashMap<>();
+  private final Int2ObjectHashMap<List<SubscribedUser>> byAuthor = new Int2ObjectHashMap<>();
 
   /** The same for each tag. */
   private final SetMultimap<String, SubscribedUser> byTag = LinkedHashMultimap.create();
@@ -133,13 +119,9 @@ public final class Fanout {
   /** For each user, the subscription that the next {@link #subscribe} replaces. */
   private final Map<Integer, Subscription> receivers = new HashMap<>();
 
-  private final ArrayDeque<Subscription> runnable = new ArrayDeque<>();
-  private final Set<Subscription> waitingForReader = new LinkedHashSet<>();
-  private final List<Subscription> readings = new ArrayList<>();
-
-  Fanout(RecentEvents recent, Backlog backlog) {
+  Fanout(RecentEvents recent, OlderEvents older) {
     this.recent = recent;
-    this.backlog = backlog;
+    this.catchUp = new CatchUp(recent, older, this::tryDeliver);
     this.boosted = new BoostedPosts(recent, this::onReady);
   }
 
@@ -163,7 +145,7 @@ public final class Fanout {
 
   Stream<Subscription> followersOf(int author) {
     return Stream.ofNullable(byAuthor.get(author))
-        .flatMap(Arrays::stream)
+        .flatMap(List::stream)
         .flatMap(user -> user.subscriptions.stream());
   }
 
@@ -283,13 +265,7 @@ public final class Fanout {
 
   /** Tells that the subscription's client may be able to take more. */
   public void onReady(Subscription subscription) {
-    if (subscription.started
-        && !subscription.live
-        && !subscription.closed
-        && !subscription.queued) {
-      subscription.queued = true;
-      runnable.add(subscription);
-    }
+    catchUp.wake(subscription);
   }
 
   /** Ends a subscription. It gets nothing more. A second call does nothing. */
@@ -316,10 +292,7 @@ public final class Fanout {
     } else if (first) {
       subscribedUser.holdShared();
     }
-    waitingForReader.remove(subscription);
-    if (subscription.backlogRead != null) {
-      endCatchUp(subscription);
-    }
+    catchUp.remove(subscription);
   }
 
   /**
@@ -327,15 +300,7 @@ public final class Fanout {
    * be delivered at once.
    */
   public boolean turn() {
-    for (int i = 0; i < SLICES_PER_TURN && !runnable.isEmpty(); i++) {
-      Subscription subscription = runnable.poll();
-      subscription.queued = false;
-      if (!subscription.closed && advance(subscription)) {
-        subscription.queued = true;
-        runnable.add(subscription);
-      }
-    }
-    return !runnable.isEmpty();
+    return catchUp.turn();
   }
 
   /**
@@ -465,8 +430,8 @@ public final class Fanout {
       List.copyOf(readersByUser.get(author).subscriptions)
           .forEach(s -> s.subscriber.onUserRemoved());
     }
-    // Removing the followers one by one would copy their array once for each.
-    SubscribedUser[] readers = byAuthor.remove(author);
+    // Removing the followers one by one would search their list once for each.
+    List<SubscribedUser> readers = byAuthor.remove(author);
     if (readers != null) {
       for (SubscribedUser subscribedUser : readers) {
         change(subscribedUser, removed);
@@ -480,11 +445,11 @@ public final class Fanout {
   }
 
   private void deliver(int author, TimelineEvent event) {
-    SubscribedUser[] readers = byAuthor.get(author);
+    List<SubscribedUser> readers = byAuthor.get(author);
     if (readers == null) {
       return;
     }
-    for (SubscribedUser subscribedUser : readers) {
+    for (SubscribedUser subscribedUser : readers.toArray(SubscribedUser[]::new)) {
       for (int i = 0; i < subscribedUser.subscriptions.size(); i++) {
         Subscription subscription = subscribedUser.subscriptions.get(i);
         if (subscription.live && subscription.admits(author, event)) {
@@ -496,11 +461,17 @@ public final class Fanout {
 
   /** Delivers the event at the newest index to a live subscription, or lets it fall behind. */
   private void deliver(Subscription subscription, TimelineEvent event) {
-    if (subscription.subscriber.isReady() && isHere(recent.lastIndex(), event, subscription)) {
-      deliver(subscription, recent.lastIndex(), event);
-    } else {
+    if (!tryDeliver(subscription, recent.lastIndex(), event)) {
       subscription.lagFrom(recent.lastIndex() - 1);
     }
+  }
+
+  private boolean tryDeliver(Subscription subscription, long index, TimelineEvent event) {
+    boolean isPossible = subscription.subscriber.isReady() && isHere(index, event, subscription);
+    if (isPossible) {
+      deliver(subscription, index, event);
+    }
+    return isPossible;
   }
 
   /** Hands an event to a client. Every event passes here, whether it is live or replayed. */
@@ -609,11 +580,7 @@ public final class Fanout {
 
   private void follow(SubscribedUser subscribedUser, int author) {
     if (subscribedUser.followees.checkedAdd(author)) {
-      SubscribedUser[] before = byAuthor.get(author);
-      SubscribedUser[] after =
-          before == null ? new SubscribedUser[1] : Arrays.copyOf(before, before.length + 1);
-      after[after.length - 1] = subscribedUser;
-      byAuthor.put(author, after);
+      byAuthor.computeIfAbsent(author, (int first) -> new ArrayList<>(1)).add(subscribedUser);
     }
   }
 
@@ -625,171 +592,10 @@ public final class Fanout {
   }
 
   private void forget(SubscribedUser subscribedUser, int author) {
-    SubscribedUser[] all = byAuthor.get(author);
-    if (all == null) {
-      return; // the author is being removed
-    }
-    int at = Arrays.asList(all).indexOf(subscribedUser);
-    SubscribedUser[] others = Arrays.copyOf(all, all.length - 1);
-    System.arraycopy(all, at + 1, others, at, others.length - at);
-    if (others.length == 0) {
+    // The list is gone while the author is being removed.
+    List<SubscribedUser> all = byAuthor.get(author);
+    if (all != null && all.remove(subscribedUser) && all.isEmpty()) {
       byAuthor.remove(author);
-    } else {
-      byAuthor.put(author, others);
     }
-  }
-
-  /** Delivers one slice. Returns whether this subscription can continue at once. */
-  private boolean advance(Subscription subscription) {
-    if (subscription.backlogRead != null) {
-      return advanceInLog(subscription);
-    }
-    if (subscription.position + 1 < recent.firstIndex()) {
-      return awaitReader(subscription);
-    }
-    long last = Math.min(recent.lastIndex(), subscription.position + SLICE_EVENTS);
-    Slice slice =
-        deliver(
-            subscription,
-            last,
-            // A subject names no tags, so their followers look at each event.
-            index ->
-                subscription.followsTags()
-                    ? index
-                    : recent.nextFor(subscription.user, subscription.follows, index, last),
-            recent::event);
-    subscription.live = subscription.position == recent.lastIndex();
-    return slice != Slice.STALLED && !subscription.live;
-  }
-
-  /** The result of a slice. */
-  private enum Slice {
-    /** The slice is delivered. */
-    DONE,
-    /** The slice has too many posts for one turn. */
-    FULL,
-    /** The client can take no more, or a boosted post, a seat or an edit is not known yet. */
-    STALLED
-  }
-
-  /**
-   * Delivers a slice of the timeline.
-   *
-   * @param next returns the next relevant index, from a given one on
-   */
-  private Slice deliver(
-      Subscription subscription,
-      long last,
-      LongUnaryOperator next,
-      LongFunction<TimelineEvent> events) {
-    int posts = 0;
-    while (subscription.position < last) {
-      long index = next.applyAsLong(subscription.position + 1);
-      subscription.position = index - 1;
-      if (index > last) {
-        break;
-      }
-      TimelineEvent event = events.apply(index);
-      if (subscription.wants(event)) {
-        if (posts++ == SLICE_POSTS) {
-          return Slice.FULL;
-        }
-        if (!subscription.subscriber.isReady() || !isHere(index, event, subscription)) {
-          return Slice.STALLED;
-        }
-        deliver(subscription, index, event);
-      }
-      subscription.pass(event);
-    }
-    return Slice.DONE;
-  }
-
-  private boolean awaitReader(Subscription subscription) {
-    if (!subscription.subscriber.isReady()) {
-      return false;
-    }
-    if (readings.size() >= READINGS_MAX) {
-      makeRoomForReader();
-    }
-    if (subscription.backlogRead != null) {
-      return false; // it was first in the queue
-    }
-    if (readings.size() < READINGS_MAX) {
-      BacklogRead backlogRead = new BacklogRead();
-      subscription.backlogRead = backlogRead;
-      readings.add(subscription);
-      waitingForReader.remove(subscription);
-      backlogRead.reader =
-          backlog.open(
-              subscription.position + 1,
-              run -> {
-                backlogRead.run = run;
-                onReady(subscription);
-              },
-              subscription.subscriber::onBacklogDamaged);
-      backlogRead.reader.next();
-    } else {
-      waitingForReader.add(subscription);
-    }
-    return false;
-  }
-
-  /**
-   * Ends a reading whose client cannot take the next run, because another subscription needs the
-   * place.
-   */
-  private void makeRoomForReader() {
-    for (Subscription subscription : readings) {
-      if (subscription.backlogRead.run != null && !subscription.subscriber.isReady()) {
-        endCatchUp(subscription);
-        return;
-      }
-    }
-  }
-
-  private void endCatchUp(Subscription subscription) {
-    subscription.backlogRead.reader.close();
-    subscription.backlogRead = null;
-    readings.remove(subscription);
-    // Thousands may wait after a restart, so only the next one is woken. One whose client is not
-    // ready asks again when it is.
-    while (readings.size() < READINGS_MAX && !waitingForReader.isEmpty()) {
-      Subscription next = waitingForReader.iterator().next();
-      waitingForReader.remove(next);
-      awaitReader(next);
-    }
-  }
-
-  private boolean advanceInLog(Subscription subscription) {
-    BacklogRead backlogRead = subscription.backlogRead;
-    AppliedRun run = backlogRead.run;
-    if (run == null) {
-      return false;
-    }
-    // The replica may be ahead of this frontend. Later events will come from the recent ones.
-    long last = Math.min(recent.lastIndex(), run.firstIndex() + run.events().size() - 1);
-    Slice slice =
-        deliver(
-            subscription,
-            last,
-            index -> index,
-            index -> run.events().get((int) (index - run.firstIndex())));
-    if (slice == Slice.FULL) {
-      return true;
-    }
-    if (slice == Slice.STALLED) {
-      if (!waitingForReader.isEmpty() && !subscription.subscriber.isReady()) {
-        endCatchUp(subscription);
-      }
-      return false;
-    }
-    backlogRead.run = null;
-    boolean othersTurn = ++backlogRead.runs >= RUNS_PER_READING && !waitingForReader.isEmpty();
-    if (othersTurn || recent.holdsComfortably(subscription.position + 1)) {
-      endCatchUp(subscription);
-      return true;
-    }
-    backlogRead.reader.next();
-    return false;
   }
 }

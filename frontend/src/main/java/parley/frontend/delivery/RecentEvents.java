@@ -62,11 +62,6 @@ final class RecentEvents {
     return lastIndex;
   }
 
-  /** Returns whether the ring has this index, and will not drop it soon. */
-  boolean holdsComfortably(long index) {
-    return index >= firstIndex + (lastIndex - firstIndex) / 4;
-  }
-
   /**
    * Returns the hashtags of a post; empty if it is too old, or may have had others before an edit.
    */
@@ -160,7 +155,7 @@ final class RecentEvents {
     events[slot] = null;
   }
 
-  private static int size(TimelineEvent event) {
+  static int size(TimelineEvent event) {
     int encoded = 0;
     if (event instanceof TimelineEvent.Posted post) {
       encoded = post.bytes();

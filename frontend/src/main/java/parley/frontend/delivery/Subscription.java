@@ -82,7 +82,6 @@ public final class Subscription {
   boolean started;
   boolean closed;
   boolean queued;
-  BacklogRead backlogRead;
 
   /**
    * Whether {@link NoticeRouter} selects the notices of strangers while the subscription is live.
@@ -444,16 +443,5 @@ public final class Subscription {
     public boolean isBlockedBy(Integer author) {
       return blockers.contains(author);
     }
-  }
-
-  /** A reading of the log, for a subscription whose position has left the recent events. */
-  static final class BacklogRead {
-    Backlog.Reader reader;
-
-    /** The run being delivered; null until the next one arrives. */
-    AppliedRun run;
-
-    /** How many runs were delivered. */
-    int runs;
   }
 }

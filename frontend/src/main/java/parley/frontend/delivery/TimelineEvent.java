@@ -36,6 +36,11 @@ public sealed interface TimelineEvent {
     return NOBODY;
   }
 
+  /** Returns the cluster's time of a post, boost or message, in milliseconds since 1970; else 0. */
+  default long timeMs() {
+    return 0;
+  }
+
   /** Returns the subject of an event that concerns only this user. */
   static int alone(int user) {
     return -2 - user;
@@ -343,7 +348,8 @@ public sealed interface TimelineEvent {
       return isInGroup() ? (int) scope.id() : author;
     }
 
-    long timeMs() {
+    @Override
+    public long timeMs() {
       return post.timeMs();
     }
 

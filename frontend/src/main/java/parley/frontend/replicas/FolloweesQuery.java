@@ -1,12 +1,13 @@
 package parley.frontend.replicas;
 
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import parley.frontend.delivery.Followees;
 import parley.log.GroupRole;
 import parley.log.TimelineSettings;
@@ -15,6 +16,9 @@ import parley.proto.store.FolloweesRequest;
 
 /** Reads all whom a user follows, with everything else that decides about a live timeline. */
 public final class FolloweesQuery {
+  /** Enough for most users, and small enough to share a call. */
+  private static final int FIRST_PAGE = 1_024;
+
   private static final int AT_ONCE = 100_000;
 
   private FolloweesQuery() {}
@@ -26,7 +30,7 @@ public final class FolloweesQuery {
    */
   public static Query<Optional<Followees>> of(String user, long index) {
     return readOn(
-        FolloweesRequest.newBuilder().setUser(user).setAppliedIndex(index).setLimit(AT_ONCE),
+        FolloweesRequest.newBuilder().setUser(user).setAppliedIndex(index).setLimit(FIRST_PAGE),
         new ArrayList<>());
   }
 
@@ -40,7 +44,11 @@ public final class FolloweesQuery {
               }
               pages.add(page);
               return page.getMore()
-                  ? readOn(request.setBehindIndex(Iterables.getLast(page.getSinceList())), pages)
+                  ? readOn(
+                      request
+                          .setLimit(AT_ONCE)
+                          .setBehindIndex(Iterables.getLast(page.getSinceList())),
+                      pages)
                   : Query.answered(Optional.of(join(pages)));
             });
   }
@@ -55,16 +63,13 @@ public final class FolloweesQuery {
     for (int i = 0; i < first.getMutedCount(); i++) {
       mutedUntilMs.put(first.getMuted(i), first.getMutedUntilMs(i));
     }
+    FolloweesReply all =
+        pages.stream().reduce((one, next) -> one.toBuilder().mergeFrom(next).build()).orElseThrow();
     return new Followees(
         first.getUser(),
         first.getIndex(),
-        pages.stream()
-            .flatMapToInt(page -> IntStream.range(0, page.getIdsCount()).map(page::getIds))
-            .toArray(),
-        pages.stream()
-            .flatMapToLong(
-                page -> IntStream.range(0, page.getSinceCount()).mapToLong(page::getSince))
-            .toArray(),
+        Ints.toArray(all.getIdsList()),
+        Longs.toArray(all.getSinceList()),
         mutedUntilMs,
         first.getBlockedList(),
         first.getBlockedByList(),

@@ -37,10 +37,13 @@ public final class Lookup extends Query<Lookup.Found> {
   /** The highest limit that replicas accept for one list. */
   private static final int LIMIT_MAX = 1_024;
 
+  private static final int SHORT_LIST = 16;
+
   private final LookupRequest.Builder request =
       LookupRequest.newBuilder().setLimit(1).setWithCommands(true);
 
   private long upToIndex = Long.MAX_VALUE;
+  private int expectedLength = Integer.MAX_VALUE;
 
   /**
    * A replica's answer, with its commands decoded.
@@ -164,6 +167,12 @@ public final class Lookup extends Query<Lookup.Found> {
   public Lookup part(long behindIndex, long upToIndex, boolean oldest, int limit) {
     request.setBehindIndex(behindIndex).setOldest(oldest).setLimit(limit);
     this.upToIndex = upToIndex;
+    return this;
+  }
+
+  /** Declares that the lists rarely reach their limit, so more such queries share a call. */
+  public Lookup usuallyShort() {
+    expectedLength = SHORT_LIST;
     return this;
   }
 
@@ -347,7 +356,7 @@ public final class Lookup extends Query<Lookup.Found> {
             .build();
     int weight =
         1
-            + sent.getKeysCount() * sent.getLimit()
+            + sent.getKeysCount() * Math.min(sent.getLimit(), expectedLength)
             + sent.getIndexesCount()
             + sent.getSheet().getLimit();
     Queries.call(StoreGrpc.getLookupMethod(), weight, any -> sent)

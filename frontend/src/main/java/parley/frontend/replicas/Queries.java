@@ -60,6 +60,11 @@ public final class Queries {
 
   private static final int RECORDS_WEIGHT = 64;
 
+  /** Most users have few records. */
+  private static final int OWN_RECORDS_WEIGHT = 8;
+
+  private static final int IDS_PER_POST = 128;
+
   private Queries() {}
 
   /**
@@ -153,7 +158,9 @@ public final class Queries {
   public static Query<FolloweesReply> followees(FolloweesRequest.Builder request) {
     return call(
         StoreGrpc.getFolloweesMethod(),
-        Math.min(request.getLimit(), NAMES_WEIGHT),
+        Math.min(
+            request.getWithNames() ? request.getLimit() : 1 + request.getLimit() / IDS_PER_POST,
+            NAMES_WEIGHT),
         asker ->
             request
                 .setCaller(asker.reader().caller())
@@ -240,7 +247,8 @@ public final class Queries {
           }
           request.clearKinds().addAllKinds(kinds);
           request.setCaller(asker.reader().caller()).setAppliedIndex(asker.asOf());
-          asker.send(StoreGrpc.getRecordsMethod(), request.build(), RECORDS_WEIGHT, then);
+          int weight = request.getOwner().isEmpty() ? RECORDS_WEIGHT : OWN_RECORDS_WEIGHT;
+          asker.send(StoreGrpc.getRecordsMethod(), request.build(), weight, then);
         });
   }
 

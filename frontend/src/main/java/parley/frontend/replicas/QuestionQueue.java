@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.BatchParts;
 import parley.common.QueryLane;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ReplicaReader.Asker;
@@ -229,7 +230,9 @@ final class QuestionQueue {
     }
 
     void onReply(ByteString encoded) {
-      onAnswer(method.parseResponse(encoded.newInput()));
+      if (isWanted()) {
+        onAnswer(BatchParts.parse(method.getResponseMarshaller(), encoded));
+      }
     }
 
     private void onAnswer(A answer) {

@@ -3,6 +3,7 @@ package parley.frontend.web;
 import io.grpc.Attributes;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import parley.frontend.call.Arrival;
 
 /**
  * The client behind one HTTP request, described to the services like one of gRPC's.
@@ -30,5 +31,10 @@ record HttpCaller(
    */
   String origin() {
     return scheme + "://" + host;
+  }
+
+  HttpCaller with(Arrival arrival) {
+    Attributes more = attributes.toBuilder().set(Arrival.KEY, arrival).build();
+    return new HttpCaller(more, thread, timers, scheme, host, isSecret, isLocal);
   }
 }

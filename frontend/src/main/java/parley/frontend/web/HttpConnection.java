@@ -359,15 +359,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
 
   private void answer() {
     become(State.ANSWERING);
-    HttpCaller client = peer.caller(head.headers());
+    boolean isStream = StreamQueue.isStream(head);
+    HttpCaller caller = peer.caller(head.headers());
+    HttpCaller client = isStream ? web.withArrival(caller) : caller;
     HttpRequestCalls calls =
         new HttpRequestCalls(
             client, Request.authorization(head), Request.features(head), context.executor());
     current = new Request(head, client, body, bodyStream, web.parley(calls));
     var unused = current.ended().thenRun(calls::end);
-    if (StreamAdmission.isStream(current.path())) {
-      web.streams()
-          .admit(Request.authorization(head), context.executor(), current.ended(), this::handle);
+    if (isStream) {
+      sendWhenReady(web.answerStream(current));
     } else if (session != null && current.method().equals("GET")) {
       session.reads().admit(peer, context.executor(), current.ended(), this::handle);
     } else {
@@ -376,8 +377,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   }
 
   private CompletionStage<Void> handle() {
-    return web.answer(current)
-        .thenAccept(response -> peer.thread().execute(() -> answer(response)));
+    return sendWhenReady(web.answer(current));
+  }
+
+  private CompletionStage<Void> sendWhenReady(CompletionStage<Response> answer) {
+    return answer.thenAccept(response -> peer.thread().execute(() -> answer(response)));
   }
 
   /** Sends the answer, unless the client has gone or got an error meanwhile. */
@@ -397,11 +401,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
       HttpResponse answer = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
       HttpUtil.setTransferEncodingChunked(
           answer, !response.headers().containsKey("content-length"));
-      context.writeAndFlush(withHeaders(answer, response));
+      context.write(withHeaders(answer, response));
       become(State.STREAMING);
       setAwaited(response.framing() == Framing.FILE);
       live = new LiveAnswer(context, response.framing(), this::finish);
       response.live().accept(live);
+      context.flush(); // after the first event, so that both share a packet
     } else {
       ByteBuf content = context.alloc().ioBuffer(response.body().length);
       content.writeBytes(response.body());

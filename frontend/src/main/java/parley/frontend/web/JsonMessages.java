@@ -9,8 +9,11 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +24,9 @@ import parley.proto.v1.ErrorReason;
 final class JsonMessages {
 
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("Cannot find field: (\\S+) in ");
+
+  private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS =
+      new ConcurrentHashMap<>();
 
   private JsonMessages() {}
 
@@ -72,10 +78,16 @@ final class JsonMessages {
   }
 
   private static FieldDescriptor find(Descriptor type, String name) {
-    return type.getFields().stream()
-        .filter(field -> field.getJsonName().equals(name) || field.getName().equals(name))
-        .findFirst()
-        .orElse(null);
+    return FIELDS.computeIfAbsent(type, JsonMessages::fieldsByName).get(name);
+  }
+
+  private static Map<String, FieldDescriptor> fieldsByName(Descriptor type) {
+    Map<String, FieldDescriptor> fields = new HashMap<>();
+    for (FieldDescriptor field : type.getFields()) {
+      fields.put(field.getJsonName(), field);
+      fields.put(field.getName(), field);
+    }
+    return fields;
   }
 
   private static String names(Descriptor type) {

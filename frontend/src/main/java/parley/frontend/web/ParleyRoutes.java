@@ -5,15 +5,11 @@ import com.google.common.primitives.Longs;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import parley.frontend.v1.ParleyService;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
@@ -21,8 +17,6 @@ import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.WatchHomeTimelineRequest;
-import parley.proto.v1.WatchHomeTimelineResponse;
 
 /**
  * Maps {@code parley.v1} to HTTP: a path for each call. The request's fields come from the path,
@@ -47,7 +41,7 @@ final class ParleyRoutes {
   private ParleyRoutes() {}
 
   static void addTo(Router router) {
-    AtomicReference<Event> latest = new AtomicReference<>();
+    HomeEvents events = new HomeEvents();
     for (Route route : ROUTES) {
       switch (route.call().getType()) {
         case UNARY -> router.add(route.path(), request -> answer(request, route.call()));
@@ -56,7 +50,7 @@ final class ParleyRoutes {
                 route.path(),
                 route.call() == ParleyGrpc.getDownloadDocumentMethod()
                     ? DocumentAnswer::download
-                    : request -> watch(request, latest));
+                    : events);
         case CLIENT_STREAMING ->
             router.addStreamed(route.path(), "", request -> upload(request, route.call()));
         default -> router.addStreamed(route.path(), "", PostStreamLines::answer);
@@ -108,64 +102,6 @@ final class ParleyRoutes {
         .map(Ints::saturatedCast)
         .ifPresent(opening::setSizeBytes);
     return UploadBody.document(request, opening.build());
-  }
-
-  /**
-   * Answers with server-sent events. A client continues behind the id of the last one, which is a
-   * cursor.
-   */
-  private static CompletionStage<Response> watch(Request request, AtomicReference<Event> latest) {
-    WatchHomeTimelineRequest question = question(request, ParleyGrpc.getWatchHomeTimelineMethod());
-    String last = request.header("last-event-id").orElse("");
-    return request.stream(
-        ParleyGrpc.getWatchHomeTimelineMethod(),
-        last.isEmpty() ? question : question.toBuilder().setCursor(last).build(),
-        "text/event-stream",
-        message -> CompletableFuture.completedStage(sharedEvent(message, latest)),
-        ParleyRoutes::lastEvent);
-  }
-
-  /** Tells of damage, because each new stream from the same cursor would open and end again. */
-  private static String lastEvent(StatusRuntimeException why) {
-    return why.getStatus().getCode() == Status.Code.DATA_LOSS
-        ? "event: lost\ndata: %s\n\n"
-            .formatted(new String(Errors.answer(why).body(), StandardCharsets.UTF_8))
-        : "";
-  }
-
-  private record Event(WatchHomeTimelineResponse message, String text) {}
-
-  /** Prints a message once, when many streams get the same one in a row. */
-  private static String sharedEvent(
-      WatchHomeTimelineResponse message, AtomicReference<Event> latest) {
-    Event event = latest.get();
-    if (event == null || !event.message.equals(message)) {
-      event = new Event(message, event(message));
-      latest.set(event);
-    }
-    return event.text;
-  }
-
-  private static String event(WatchHomeTimelineResponse message) {
-    if (message.hasInbox()) {
-      // Send no id. It would replace the client's last cursor.
-      return "event: inbox\ndata: %s\n\n".formatted(JsonMessages.print(message));
-    }
-    return "id: %s\nevent: %s\ndata: %s\n\n"
-        .formatted(message.getCursor(), kind(message), JsonMessages.print(message));
-  }
-
-  private static String kind(WatchHomeTimelineResponse message) {
-    if (message.hasPost()) {
-      return "post";
-    } else if (message.hasRemoved()) {
-      return "removed";
-    } else if (message.hasEdited()) {
-      return "edited";
-    } else if (message.hasAmended()) {
-      return "amended";
-    }
-    return message.hasMessage() ? "message" : "cursor";
   }
 
   private static <Q extends Message, R extends Message> CompletionStage<Response> answer(

@@ -75,7 +75,7 @@ public final class Request {
 
   private final HttpRequest head;
   private final HttpCaller client;
-  private final QueryStringDecoder target;
+  private final String path;
 
   private final BodyStream bodyStream;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -91,7 +91,7 @@ public final class Request {
       HttpRequest head, HttpCaller client, ByteBuf body, BodyStream bodyStream, Channel parley) {
     this.head = head;
     this.client = client;
-    this.target = new QueryStringDecoder(head.uri());
+    this.path = new QueryStringDecoder(head.uri()).rawPath();
     this.body = body;
     this.bodyStream = bodyStream;
     this.unscoped = parley;
@@ -204,9 +204,14 @@ public final class Request {
     return method.equals("HEAD") ? "GET" : method;
   }
 
+  /** Returns the path with the query, escaped as they were sent. */
+  String uri() {
+    return head.uri();
+  }
+
   /** Returns the path without the query, escaped as it was sent. */
   public String path() {
-    return target.rawPath();
+    return path;
   }
 
   /** Returns a part of the path, by its name in the route. */
@@ -257,7 +262,8 @@ public final class Request {
   /** Returns the parameters of the query, each with all its values. */
   public Map<String, List<String>> query() {
     try {
-      return target.parameters();
+      // A live stream would keep cached parameters for as long as it is open.
+      return new QueryStringDecoder(head.uri()).parameters();
     } catch (IllegalArgumentException e) {
       throw invalid("the query is not escaped as URLs are: " + e.getMessage());
     }

@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +44,19 @@ public final class Router {
   /**
    * A route.
    *
+   * @param braces where the variable of each part of the path begins; -1 for none
    * @param streamed bodies are streamed if their content type begins with this; null for none
    */
-  private record Route(String method, String[] path, String streamed, Handler handler) {
+  private record Route(
+      String method, String[] path, int[] braces, String streamed, Handler handler) {
+    Route(String method, String[] path, String streamed, Handler handler) {
+      this(
+          method,
+          path,
+          Arrays.stream(path).mapToInt(part -> part.indexOf('{')).toArray(),
+          streamed,
+          handler);
+    }
 
     String name() {
       return method + " " + String.join("/", path);
@@ -55,11 +66,11 @@ public final class Router {
       boolean fits = asked.length == path.length;
       // Routes differ most at their ends.
       for (int i = path.length - 1; fits && i >= 0; i--) {
-        int brace = path[i].endsWith("}") ? path[i].indexOf('{') : -1;
+        int brace = braces[i];
         fits =
             brace < 0
                 ? path[i].equals(asked[i])
-                : asked[i].length() > brace && asked[i].startsWith(path[i].substring(0, brace));
+                : asked[i].length() > brace && asked[i].regionMatches(0, path[i], 0, brace);
       }
       return fits;
     }
@@ -68,7 +79,7 @@ public final class Router {
     Map<String, String> parts(String[] asked) {
       Map<String, String> parts = new HashMap<>();
       for (int i = 0; i < path.length; i++) {
-        int brace = path[i].indexOf('{');
+        int brace = braces[i];
         if (brace >= 0) {
           parts.put(
               path[i].substring(brace + 1, path[i].length() - 1),
@@ -154,7 +165,7 @@ public final class Router {
 
   /** Returns whether the body of such a request is read while it arrives. */
   boolean isStreamed(String method, String path, String type) {
-    if (method.equals("GET")) {
+    if (method.equals("GET") || method.equals("OPTIONS")) {
       return false;
     }
     String[] asked = split(path);

@@ -11,7 +11,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Opens only a few live streams at a time, so that other requests do not queue behind a crowd that
@@ -22,14 +21,11 @@ import java.util.regex.Pattern;
  */
 final class StreamAdmission {
 
-  /** Enough to share read confirmations, and about 50 ms of work. */
-  static final int OPENING_MAX = 24;
+  /** Enough to share read confirmations and replica calls, and about 50 ms of work. */
+  static final int OPENING_MAX = 64;
 
   /** A stream that waits for its user's rate limit or for a primary must not hold up the others. */
   static final long TURN_MS = 2_000;
-
-  private static final Pattern STREAMS =
-      Pattern.compile("/v1/users/[^/]+/home/events|/api/v1/streaming(?!/health).*");
 
   private final Map<Object, Set<Runnable>> waiting = new LinkedHashMap<>();
   private final Set<Runnable> opening = new HashSet<>();
@@ -48,10 +44,6 @@ final class StreamAdmission {
   StreamAdmission(int openingMax, long turnMs) {
     this.turnMs = turnMs;
     this.openingMax = openingMax;
-  }
-
-  static boolean isStream(String path) {
-    return STREAMS.matcher(path).matches();
   }
 
   /**
@@ -81,6 +73,11 @@ final class StreamAdmission {
     done.thenRun(() -> leave(owner, turn));
     enter(owner, turn);
     ended.thenRun(() -> done.complete(null));
+  }
+
+  /** Returns whether more owners wait than can open at once. */
+  synchronized boolean isCrowded() {
+    return waiting.size() > openingMax;
   }
 
   private synchronized void enter(Object owner, Runnable turn) {

@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import parley.frontend.call.Arrival;
 import parley.frontend.call.Connections;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
@@ -89,7 +90,7 @@ public final class Web implements AutoCloseable {
   private final InProcessServer services;
   private final StaticFiles files;
   private final WebManifest manifest = new WebManifest();
-  private final StreamAdmission streams = new StreamAdmission();
+  private final StreamQueue streams = new StreamQueue(this::answer);
   private final Router router = new Router(this::file);
   private final HttpHeaders constantHeaders = new DefaultHttpHeaders();
   private volatile Supplier<HttpHeaders> headers;
@@ -101,6 +102,7 @@ public final class Web implements AutoCloseable {
   private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
   private final Set<InetAddress> proxies;
   private final LongSupplier clusterMs;
+  private final LongSupplier receivedIndex;
   private volatile boolean serving;
   private volatile boolean stopping;
 
@@ -119,6 +121,7 @@ public final class Web implements AutoCloseable {
    * @param hosts the addresses of all hosts' pages, such as {@code http://host1:8055}
    * @param pictures reads picture files
    * @param clusterMs cluster time, in milliseconds since 1970; 0 while it is unknown
+   * @param receivedIndex the newest index of the timeline at this frontend
    */
   public Web(
       Platform platform,
@@ -127,7 +130,9 @@ public final class Web implements AutoCloseable {
       Collection<String> hosts,
       PictureSource pictures,
       WebSettings settings,
-      LongSupplier clusterMs) {
+      LongSupplier clusterMs,
+      LongSupplier receivedIndex) {
+    this.receivedIndex = receivedIndex;
     this.connections = connections;
     this.services = new InProcessServer(services, settings.takesPlaintext());
     this.files = new StaticFiles(settings);
@@ -258,8 +263,16 @@ public final class Web implements AutoCloseable {
     response.headers().forEach(to::set);
   }
 
-  StreamAdmission streams() {
-    return streams;
+  /** Adds the present moment to the client of a live stream. */
+  HttpCaller withArrival(HttpCaller client) {
+    return serving
+        ? client.with(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong()))
+        : client;
+  }
+
+  /** Answers the request for a live stream when its turn comes. */
+  CompletionStage<Response> answerStream(Request request) {
+    return streams.answer(request, serving);
   }
 
   Channel parley(HttpRequestCalls calls) {

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -14,6 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import parley.frontend.cost.Work.Unit;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.fake.Simulation;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.web.MastodonRoutes;
 import parley.proto.v1.ParleyGrpc;
 
@@ -85,6 +94,51 @@ class RequestCostTest {
                 assertThat(work.total(Unit.REPLICA_CALLS))
                     .as("%s", row)
                     .isLessThanOrEqualTo(row.callsMax()));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aThousandStreamsThatResumeAtANewFrontendShareTheirCalls() {
+    int crowd = 1_000;
+    try (FakeCluster cluster = new FakeCluster()) {
+      FakeStore store = cluster.store();
+      store.createUsers("star");
+      Map<String, String> tokens = new LinkedHashMap<>();
+      for (int i = 0; i < crowd; i++) {
+        tokens.put("fan" + i, store.signUp("fan" + i));
+        store.follow("fan" + i, "star");
+      }
+      String cursor = ResumeToken.CURSOR.of(store.identity(), store.index());
+      store.post("star", "missed");
+      cluster.frontend(1);
+      Simulation.advance(Duration.ofSeconds(5));
+      List<String> methods = List.of("Account", "Followees", "Records", "Lookup", "Follow");
+      Map<String, Integer> before = Maps.toMap(methods, store::calls);
+      int callsBefore = store.roundTrips();
+
+      String request =
+          "user: '%s' cursor: '%s' with_inbox: true with_messages: true with_filters: true"
+              + " count_announcements: true";
+      List<WatchStream> streams = new ArrayList<>();
+      tokens.forEach(
+          (user, token) ->
+              streams.add(
+                  cluster
+                      .groupClient(1, "Bearer " + token)
+                      .watch(request.formatted(user, cursor))));
+      Simulation.runUntil(() -> streams.stream().noneMatch(one -> one.texts().isEmpty()));
+      assertThat(streams.stream().filter(one -> one.inboxes().isEmpty()))
+          .as("streams that have their post before their badge")
+          .hasSizeGreaterThan(crowd * 9 / 10);
+      Simulation.runUntil(() -> streams.stream().noneMatch(one -> one.inboxes().isEmpty()));
+
+      assertThat(streams).allMatch(one -> one.texts().equals(List.of("missed")));
+      assertThat(methods)
+          .map(method -> store.calls(method) - before.get(method))
+          .as("queries: %s", methods)
+          .containsExactly(crowd, crowd, crowd, 3 * crowd, 1);
+      assertThat(store.roundTrips() - callsBefore).as("replica calls").isLessThan(crowd / 2);
+    }
   }
 
   @Test

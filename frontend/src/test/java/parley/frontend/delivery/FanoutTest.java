@@ -3,8 +3,10 @@ package parley.frontend.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -145,6 +148,7 @@ class FanoutTest {
     Set<List<Integer>> mutes = new HashSet<>();
     List<Integer> posts = new ArrayList<>();
     Set<Integer> boosted = new HashSet<>();
+    Set<String> deleted = new HashSet<>();
     List<Session> sessions = new ArrayList<>();
     for (int step = 0; step < 6_000; step++) {
       int one = random.nextInt(users);
@@ -180,6 +184,7 @@ class FanoutTest {
         case 5 -> {
           if (post != 0 && !boosted.contains(post)) {
             posts.remove((Integer) post);
+            deleted.add("post " + post);
             int author = ((TimelineEvent.Posted) log.get(post - 1)).author();
             event =
                 new TimelineEvent.Removed(Scope.PUBLIC, author, "", post, bytes("removed " + post));
@@ -231,7 +236,11 @@ class FanoutTest {
       olderPosts.answer(random);
     }
     for (Session session : sessions) {
-      assertThat(session.received).as("%s", session.selection).isEqualTo(session.expected);
+      // A session that is far behind may skip the posts that were deleted meanwhile.
+      session.expected.removeAll(Sets.difference(deleted, Set.copyOf(session.received)));
+      assertThat(session.received)
+          .as("%s", session.selection)
+          .isEqualTo(withoutRepeatedBoosts(session.expected));
     }
     assertThat(backlog.everOpened).isPositive();
     assertThat(olderPosts.read).doesNotHaveDuplicates().isNotEmpty();
@@ -386,6 +395,79 @@ class FanoutTest {
     }
     assertThat(sessions)
         .allSatisfy(session -> assertThat(session.received).hasSize(log.size() - 1));
+  }
+
+  @Test
+  void aCrowdAtANewFrontendSharesItsScansOfTheLog() {
+    startAfterPosts(200);
+    Random random = new Random(1);
+    List<Session> crowd = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      crowd.add(resume(1 + random.nextInt(200)));
+      backlog.answer(random);
+    }
+    drain(crowd, 200);
+
+    assertThat(crowd)
+        .allMatch(one -> one.received.size() == log.size() - one.subscription.startIndex());
+    assertThat(backlog.everOpened).isBetween(1, 10);
+    assertThat(backlog.open).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSharedScanRevivesNoErasedText(boolean isCached) {
+    startAfterPosts(3);
+    drain(List.of(resume(1)), isCached ? 20 : 0);
+    TimelineEvent.Posted corrected = posted(AUTHOR, "corrected");
+    apply(new TimelineEvent.Removed(Scope.PUBLIC, AUTHOR, "", 2, bytes("removed")));
+    apply(
+        new TimelineEvent.Edited(
+            Scope.PUBLIC, AUTHOR, "", 3, bytes("edited"), Optional.of(old -> corrected)));
+    // The replica has sent these runs before the changes.
+    while (!backlog.open.isEmpty()) {
+      backlog.open.get(0).answer(1);
+    }
+    log.set(2, corrected);
+
+    assertThat(resume(1).received).containsExactly("corrected", "post 4", "removed", "edited");
+    assertThat(backlog.everOpened).isOne();
+  }
+
+  @Test
+  void aScanContinuesAfterTheCacheIsDropped() {
+    startAfterPosts(3);
+    Session session = resume(1);
+    backlog.open.get(0).answer(1);
+    timeline.fanout().turn();
+    timeline.dropOlderEvents();
+    drain(List.of(session), 20);
+
+    assertThat(session.received).containsExactly("post 2", "post 3", "post 4");
+  }
+
+  /** Leaves out the boosts of posts that are among the last 40. */
+  private static List<String> withoutRepeatedBoosts(List<String> events) {
+    Queue<String> shown = EvictingQueue.create(40);
+    List<String> kept = new ArrayList<>();
+    for (String event : events) {
+      String post = event.split(" by ", 2)[0];
+      if (!event.startsWith("post ") || (!shown.contains(post) && shown.add(post))) {
+        kept.add(event);
+      }
+    }
+    return kept;
+  }
+
+  private void startAfterPosts(int count) {
+    log.add(new TimelineEvent.Followed(READER, AUTHOR));
+    IntStream.range(0, count).forEach(i -> log.add(posted(AUTHOR, "post " + (log.size() + 1))));
+    timeline.start(0, log.size());
+  }
+
+  private Session resume(long index) {
+    Followees now = followees(READER, log.size(), log.size());
+    return open((old, one) -> timeline.fanout().subscribeFrom(index, now, Selection.POSTS, one));
   }
 
   private static Map<Integer, Set<Integer>> copy(Map<Integer, Set<Integer>> follows) {
@@ -655,7 +737,6 @@ class FanoutTest {
     final List<String> expected = new ArrayList<>();
     final List<String> received = new ArrayList<>();
     final Set<Integer> muted = new HashSet<>();
-    final List<Long> shown = new ArrayList<>();
     final List<Long> messages = new ArrayList<>();
     final Set<Long> askedTalks = new HashSet<>();
     Selection selection = Selection.POSTS;
@@ -687,15 +768,14 @@ class FanoutTest {
             || answered == post.author()
             || user == post.author()
             || follows.contains(answered)) {
-          expect(log.size(), text(post));
+          expected.add(text(post));
         }
       } else if (event instanceof TimelineEvent.Boosted boost
           && selection.withBoosts()
           && sees(boost.user())
           && !isBlocked(user, boost.author())
-          && (selection.withMuted() || !muted.contains(boost.author()))
-          && !shown.subList(Math.max(0, shown.size() - 40), shown.size()).contains(boost.post())) {
-        expect(boost.post(), "post %d by %d".formatted(boost.post(), boost.user()));
+          && (selection.withMuted() || !muted.contains(boost.author()))) {
+        expected.add("post %d by %d".formatted(boost.post(), boost.user()));
       } else if (event instanceof TimelineEvent.Unboosted unboosted
           && selection.withBoosts()
           && follows.contains(unboosted.user())) {
@@ -709,11 +789,6 @@ class FanoutTest {
 
     private boolean sees(int author) {
       return follows.contains(author) && (selection.withMuted() || !muted.contains(author));
-    }
-
-    private void expect(long post, String text) {
-      shown.add(post);
-      expected.add(text);
     }
 
     void maybeTakeMore() {

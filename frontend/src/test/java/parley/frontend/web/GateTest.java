@@ -917,6 +917,7 @@ class GateTest {
             List.of(),
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),
             settings,
+            () -> 0,
             () -> 0)) {
       MastodonApi.addTo(
           web.router(),

@@ -60,6 +60,7 @@ class Http2SessionTest {
           List.of(),
           null,
           new WebSettings(false, Set.of(), 64, 4_096),
+          () -> 0,
           () -> 0);
   private final EmbeddedChannel server =
       // Netty recognizes a server by its parent.

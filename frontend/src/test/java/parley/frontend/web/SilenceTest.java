@@ -41,7 +41,15 @@ class SilenceTest {
     client.freezeTime();
     Connections connections = new Connections(Runnable::run, new LocalPresence());
     WebSettings settings = new WebSettings(false, Set.of(), 64, 4_096);
-    new Web(new ManualPlatform(), connections, List.of(), List.of(), null, settings, () -> 0)
+    new Web(
+            new ManualPlatform(),
+            connections,
+            List.of(),
+            List.of(),
+            null,
+            settings,
+            () -> 0,
+            () -> 0)
         .serve(client, held::addAndGet);
   }
 

@@ -1,6 +1,7 @@
 package parley.timelineservice.query;
 
 import com.google.protobuf.ByteString;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import parley.log.Command;
@@ -41,12 +42,15 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
     }
     Set<Long> keys = Set.copyOf(request.getKeysList());
     RecordsReply.Builder reply = RecordsReply.newBuilder();
-    request.getKindsList().stream()
-        .distinct()
-        .filter(kind -> visibility.mayRead(known(kind)))
-        .flatMap(kind -> records.of(request.getOwner(), kind).stream())
-        .filter(stored -> keys.isEmpty() || keys.contains(stored.put().key()))
-        .forEach(stored -> reply.addRecords(message(stored)));
+    for (int kind : new LinkedHashSet<>(request.getKindsList())) {
+      if (visibility.mayRead(known(kind))) {
+        for (Records.Stored stored : records.of(request.getOwner(), kind)) {
+          if (keys.isEmpty() || keys.contains(stored.put().key())) {
+            reply.addRecords(message(stored));
+          }
+        }
+      }
+    }
     return reply.build();
   }
 

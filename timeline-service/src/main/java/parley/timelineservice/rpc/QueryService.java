@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.common.BatchParts;
 import parley.common.QueryLane;
 import parley.concurrent.Cancellation;
 import parley.proto.store.BatchReply;
@@ -47,7 +48,7 @@ class QueryService implements StoreGrpc.AsyncService, BindableService {
   private record Handler<Q extends Message, A extends Message>(
       MethodDescriptor<Q, A> method, Function<Q, A> query) {
     Part parse(ByteString bytes) {
-      Q request = method.parseRequest(bytes.newInput());
+      Q request = BatchParts.parse(method.getRequestMarshaller(), bytes);
       return new Part(request, () -> query.apply(request));
     }
   }

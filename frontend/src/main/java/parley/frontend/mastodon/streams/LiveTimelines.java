@@ -30,7 +30,6 @@ import parley.frontend.mastodon.streams.StreamRoutes.AllNotices;
 import parley.frontend.web.Response;
 import parley.log.TokenScope;
 import parley.proto.v1.BatchGetPostsResponse;
-import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
@@ -139,14 +138,9 @@ final class LiveTimelines {
   }
 
   private CompletionStage<Response> start() {
-    // Read the newest notification before the answer begins, so that the app gets all later ones.
-    return NotificationLookup.readWithoutMessagesAsync(request, Range.getDefaultInstance(), 1)
-        .thenCompose(
-            newest -> {
-              newest.getNotificationsList().forEach(this::begin);
-              return announcements.open();
-            })
-        .thenCompose(done -> NotificationLookup.withMessagesIfAllowed(this::watch))
+    // Only the first event comes before the answer begins, so none meets unread announcements.
+    return NotificationLookup.withMessagesIfAllowed(this::watch)
+        .thenCompose(events -> announcements.open().thenApply(done -> events))
         .thenApply(events -> Response.live(TYPE, client -> begin(events, client)));
   }
 
@@ -155,6 +149,7 @@ final class LiveTimelines {
         ParleyGrpc.getWatchHomeTimelineMethod(),
         WatchHomeTimelineRequest.newBuilder()
             .setUser(request.self())
+            .setWithStartIndex(true)
             .setWithBoosts(true)
             .setFewerReplies(true)
             .setFewerNotices(true)
@@ -174,9 +169,10 @@ final class LiveTimelines {
         this::onEvent);
   }
 
-  private void begin(Notification newest) {
-    newestNotification = newest.getIndex();
-    knownNotification = newest.getIndex();
+  private void startAfter(long index) {
+    newestNotification = index;
+    knownNotification = index;
+    publicStreams.values().forEach(stream -> stream.startAfter(index));
   }
 
   private void begin(Response events, Response.Outlet outlet) {
@@ -305,6 +301,9 @@ final class LiveTimelines {
   }
 
   private CompletionStage<String> onEvent(WatchHomeTimelineResponse event) {
+    if (event.hasStartIndex()) {
+      startAfter(event.getStartIndex());
+    }
     return announcements
         .onEvent(event, (name, payload) -> tellEach(name, payload, List.of(HOME)))
         .thenCompose(done -> tellPublicRemoval(event.getRemoved().getIndex()))

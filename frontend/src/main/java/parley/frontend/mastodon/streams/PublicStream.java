@@ -39,6 +39,7 @@ final class PublicStream {
   /** The app needs no post up to this index. */
   private long known = UNKNOWN;
 
+  private long startIndex = Long.MAX_VALUE;
   private final RecentPosts recent = new RecentPosts();
 
   /** The newest read. It never fails. */
@@ -76,15 +77,14 @@ final class PublicStream {
     if (!reading.isDone()) {
       return;
     }
-    boolean begins = known == UNKNOWN;
     reading =
-        posts(Range.newBuilder().setAfter(begins ? 0 : known).build())
+        posts(Range.newBuilder().setAfter(Math.max(0, known)).build())
             .thenCompose(
                 page ->
                     request
                         .read()
-                        .namingAsync(Entities.names(begins ? List.of() : wanted(page)))
-                        .thenApply(entities -> entities.statuses(begins ? List.of() : wanted(page)))
+                        .namingAsync(Entities.names(unseen(page)))
+                        .thenApply(entities -> entities.statuses(unseen(page)))
                         .thenAccept(
                             statuses -> {
                               remember(page);
@@ -98,6 +98,16 @@ final class PublicStream {
                   return null;
                 })
             .toCompletableFuture();
+  }
+
+  /** Makes the first read pass on the posts after this index, too. */
+  void startAfter(long index) {
+    startIndex = index;
+  }
+
+  private List<Post> unseen(Page page) {
+    long after = known == UNKNOWN ? startIndex : known;
+    return wanted(page).stream().filter(post -> post.getIndex() > after).toList();
   }
 
   private List<Post> wanted(Page page) {

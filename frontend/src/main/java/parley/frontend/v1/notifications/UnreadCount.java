@@ -93,8 +93,11 @@ public final class UnreadCount {
   /**
    * Counts as of the newest index that this frontend has applied. Never answers if there is no such
    * user: all streams in this name end then.
+   *
+   * @param known the user's account, if its position in the notifications is current
    */
-  public static Query<Unread> read(FrontendServices services, Owner owner, PersonalRules own) {
+  public static Query<Unread> read(
+      FrontendServices services, Owner owner, PersonalRules own, Optional<PrivateAccount> known) {
     NotificationRules rules =
         new NotificationRules(
             owner.user,
@@ -104,8 +107,10 @@ public final class UnreadCount {
             owner.withSheets,
             owner.withReportResults);
     Query<PrivateAccount> current =
-        Query.step(
-            (requester, then) -> services.access().read(owner.user, requester, then, () -> {}));
+        known.isPresent()
+            ? Query.answered(known.get())
+            : Query.step(
+                (requester, then) -> services.access().read(owner.user, requester, then, () -> {}));
     return current
         .flatMap(
             account ->

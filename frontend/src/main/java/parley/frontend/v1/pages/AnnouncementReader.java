@@ -92,6 +92,7 @@ public final class AnnouncementReader {
     Supplier<Query<Slice<Posting>>> newest =
         () ->
             new PostingPage(LIST, limit)
+                .options(Lookup::usuallyShort)
                 .where(AnnouncementReader::isLastVersion)
                 .read(behind, upTo);
     return newest

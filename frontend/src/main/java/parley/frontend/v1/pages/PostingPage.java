@@ -187,6 +187,9 @@ public final class PostingPage {
     limit = (int) Math.min(AT_ONCE, (size + 1L) << Math.min(answers, ANSWERS_MAX));
     Lookup lookup = new Lookup().part(behind, upTo, oldest, limit).openEnded(isOpen).withPosts();
     keys.forEach(lookup::list);
+    if (isCount) {
+      lookup.usuallyShort();
+    }
     details.map(PostDetails::request).ifPresent(lookup::details);
     return options.apply(parent == 0 ? lookup : lookup.command(parent));
   }

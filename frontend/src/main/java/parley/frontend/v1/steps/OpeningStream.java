@@ -74,13 +74,22 @@ public abstract class OpeningStream<Q extends Message, R>
    * client loses its access.
    */
   protected final void enter(NamedUser user, Consumer<PrivateAccount> then) {
-    ReadBarrier.whenAdmitted(
-        this,
-        user,
-        privateAccount -> {
-          userStream = services.access().enter(caller(), user.name(), why -> end(why));
-          then.accept(privateAccount);
-        });
+    ReadBarrier.whenAdmitted(this, user, account -> onAdmitted(user, account, then));
+  }
+
+  /** Does the same, but reuses the account if the gate has just read it to check the token. */
+  protected final void enterCached(NamedUser user, Consumer<PrivateAccount> then) {
+    AccessControl access = services.access();
+    access
+        .cached(user.name())
+        .filter(account -> client.isConfirmed() && caller().proves(user.name()))
+        .filter(account -> access.admits(caller(), user.name(), account))
+        .ifPresentOrElse(account -> onAdmitted(user, account, then), () -> enter(user, then));
+  }
+
+  private void onAdmitted(NamedUser user, PrivateAccount account, Consumer<PrivateAccount> then) {
+    userStream = services.access().enter(caller(), user.name(), this::end);
+    then.accept(account);
   }
 
   /**

@@ -31,6 +31,14 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
         .toByteArray();
   }
 
+  /** Encodes a first message that also names its index. */
+  static byte[] start(long cluster, long index) {
+    return notice(
+        cluster,
+        WatchHomeTimelineResponse.newBuilder().setStartIndex(index).build().toByteArray(),
+        index);
+  }
+
   @Override
   public byte[] removal(String author, long index) {
     return WatchHomeTimelineResponse.newBuilder()

@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.Principal;
 import parley.frontend.call.StreamCall;
+import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Fanout;
 import parley.frontend.delivery.Followees;
@@ -128,14 +129,24 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithReportResults(),
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());
-    if (request.getCursor().isEmpty()) {
-      whenCurrent(() -> admit(services.timeline()::appliedIndex));
-    } else {
+    if (!request.getCursor().isEmpty()) {
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
       ReadBarrier.whenReached(
           this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
+    } else if (client().isConfirmed()) {
+      admit(this::indexAtArrival);
+    } else {
+      whenCurrent(() -> admit(this::indexAtArrival));
     }
+  }
+
+  private long indexAtArrival() {
+    AppliedTimeline timeline = services.timeline();
+    return client()
+        .arrival()
+        .map(arrival -> timeline.indexBeforePostsSince(arrival.index(), arrival.timeMs()))
+        .orElseGet(timeline::appliedIndex);
   }
 
   @Override
@@ -330,7 +341,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
           endWithToken();
           readFollowees(start.getAsLong());
         };
-    enter(
+    enterCached(
         user,
         account -> {
           if (account.isProtected() && inboxOwner.withGroups()) {
@@ -349,6 +360,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   private void readFollowees(long index) {
+    if (wanted.getWithFilters()) {
+      filters.prefetch(user.name());
+    }
     services
         .replicas()
         .readFollowees(
@@ -364,7 +378,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     }
     become(State.OPEN);
     subscription = fanout().subscribeFrom(index, followees, selection, this);
-    send(HomeTimelineMessages.cursor(cluster(), index));
+    send(
+        wanted.getWithStartIndex()
+            ? HomeTimelineMessages.start(cluster(), index)
+            : HomeTimelineMessages.cursor(cluster(), index));
     unregister =
         openWatches.add(user.name(), fanout().blocksOf(subscription), () -> guard(this::tick));
     if (wanted.getWithFilters()) {

@@ -4,35 +4,39 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Table;
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
+import org.agrona.collections.LongHashSet;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Pacer;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.notifications.UnreadCount.Owner;
+import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.talks.TalkNews;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Standing;
-import parley.proto.v1.Post;
 
 /**
  * Tells open home timelines how many notifications their users have not read. It does so when they
- * open, and after changes, at most once a second. Owned by the loop.
+ * open, and after changes, at most once a second. A crowd that reconnects gets its missed posts
+ * first. Owned by the loop.
  *
  * <p>Home timelines with messages also learn how many talks are unread. They have an inbox of their
  * own, so the others cannot even tell from a delay that a message has come.
@@ -51,7 +55,10 @@ import parley.proto.v1.Post;
 public final class Inboxes implements NoticeListener, AccessListener {
   private static final int PAUSE_MS = 1_000;
 
-  /** The pace for an entry that concerns many inboxes. After an announcement, clients read, too. */
+  /**
+   * The pace for first counts, and for an entry that concerns many inboxes. After an announcement,
+   * clients read, too.
+   */
   private static final int INBOXES_PER_SECOND = 500;
 
   /** Such inboxes wait while this many counts are under way. */
@@ -69,7 +76,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
   private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
   private final Set<UserInbox> counting = new LinkedHashSet<>();
+  private final ReconnectBurst burst;
   private final Pacer<UserInbox> pacer;
+  private final Pacer<UserInbox> firstCounts;
 
   /** The inboxes by the hash of each key that they count. Exact keys would take far more memory. */
   private final ListMultimap<Integer, UserInbox> byBucket = ArrayListMultimap.create();
@@ -84,18 +93,28 @@ public final class Inboxes implements NoticeListener, AccessListener {
     this.loop = loop;
     this.personal = personal;
     this.services = services;
+    this.burst = new ReconnectBurst(loop::nanoTime);
     this.pacer =
         new Pacer<>(
             loop, INBOXES_PER_SECOND, () -> counting.size() < COUNTING_MAX, UserInbox::onTurn);
+    this.firstCounts =
+        new Pacer<>(
+            loop,
+            INBOXES_PER_SECOND,
+            () -> counting.size() < COUNTING_MAX && !burst.isUnderWay(),
+            UserInbox::onTurn);
   }
 
   void open(Owner owner, HomeTimelineWatch watch) {
     UserInbox inbox = byOwner.row(owner.user()).computeIfAbsent(owner, UserInbox::new);
     inbox.watches.add(watch);
+    burst.onOpened();
     if (inbox.message.length > 0) {
       watch.deliverInbox(inbox.message);
-    } else {
-      inbox.onChange();
+    } else if (inbox.state != State.COUNTING) {
+      inbox.account = services.access().cached(owner.user());
+      inbox.changed = true;
+      firstCounts.add(inbox);
     }
   }
 
@@ -107,14 +126,17 @@ public final class Inboxes implements NoticeListener, AccessListener {
       alerts.remove(inbox);
       counting.remove(inbox);
       pacer.remove(inbox);
+      firstCounts.remove(inbox);
       inbox.setCounted(new long[0]);
     }
   }
 
   @Override
   public void onNoticed(String user) {
-    forEach(user, false, UserInbox::onChange);
-    forEach(user, true, UserInbox::onChange);
+    for (UserInbox inbox : byOwner.row(user).values()) {
+      inbox.account = Optional.empty();
+      inbox.onChange();
+    }
   }
 
   @Override
@@ -228,6 +250,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
      */
     private boolean hasReadTalk;
 
+    /** The account from the stream's opening, until the first count or a change. */
+    private Optional<PrivateAccount> account = Optional.empty();
+
     UserInbox(Owner owner) {
       this.owner = owner;
     }
@@ -277,6 +302,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
     }
 
     private void read(Requester job) {
+      Optional<PrivateAccount> known = account;
+      account = Optional.empty();
       personal.read(
           owner.user(),
           job,
@@ -289,7 +316,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
             // If a replica refuses the user, all streams in this name end.
             services.ask(
                 Reader.of(owner.user(), () -> {}),
-                UnreadCount.read(services, owner, rules).and(talks, Map::entry),
+                UnreadCount.read(services, owner, rules, known).and(talks, Map::entry),
                 job,
                 both -> onCounted(both.getKey(), both.getValue()));
           });
@@ -300,16 +327,20 @@ public final class Inboxes implements NoticeListener, AccessListener {
     }
 
     private void onCounted(UnreadCount.Unread unread, int unreadTalks) {
-      LongStream keys =
-          unread.postings().stream()
-              .flatMapToLong(
-                  one ->
-                      LongStream.concat(
-                          LongStream.of(
-                              one.index(), one.post().map(Post::getIndex).orElse(one.index())),
-                          one.command().users().stream().mapToLong(Inboxes::key)));
-      LongStream ofTalks = unreadTalks > 0 ? LongStream.of(TALKS) : LongStream.empty();
-      setCounted(LongStream.concat(keys, ofTalks).sorted().distinct().toArray());
+      LongHashSet keys = new LongHashSet(3 * unread.count());
+      for (Posting one : unread.postings()) {
+        keys.add(one.index());
+        one.post().ifPresent(post -> keys.add(post.getIndex()));
+        for (String user : one.command().users()) {
+          keys.add(key(user));
+        }
+      }
+      if (unreadTalks > 0) {
+        keys.add(TALKS);
+      }
+      long[] sorted = Longs.toArray(keys);
+      Arrays.sort(sorted);
+      setCounted(sorted);
       byte[] before = message;
       message = HomeTimelineMessages.inbox(unread, unreadTalks);
       if (hasReadTalk || !Arrays.equals(message, before)) {

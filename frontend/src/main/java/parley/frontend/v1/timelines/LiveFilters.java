@@ -29,6 +29,11 @@ final class LiveFilters {
     this.watch = watch;
   }
 
+  /** Fills the cache for {@link #start}, in the same replica call as the stream's other reads. */
+  void prefetch(String name) {
+    personal.read(name, watch, unused -> {});
+  }
+
   /** Until this call, all posts pass unmarked. */
   void start(String name) {
     user = Optional.of(name);

@@ -1,0 +1,15 @@
+package parley.frontend.call;
+
+import io.grpc.Attributes;
+
+/**
+ * The moment at which the request for a live stream reached this frontend. A stream without a
+ * cursor begins there, however long it waits to open. It travels as a transport attribute of
+ * in-process calls, which no client can set.
+ *
+ * @param index the newest index that this frontend had received
+ * @param timeMs cluster time, in milliseconds since 1970
+ */
+public record Arrival(long index, long timeMs) {
+  public static final Attributes.Key<Arrival> KEY = Attributes.Key.create("arrival");
+}

@@ -1,0 +1,146 @@
+package parley.frontend.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Simulation;
+import parley.frontend.fake.StreamedBody;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.log.Command;
+
+/** What a client gets whose live stream must wait behind a crowd. */
+class StreamQueueTest {
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  private final FakeStore store = cluster.store();
+  private final Browser http = cluster.browser(1);
+  private final String ann = store.signUp("ann");
+  private String resumed;
+
+  @BeforeEach
+  void annFollowsTheStar() {
+    store.setTime(1_893_456_000_000L);
+    store.createUsers("star");
+    store.follow("ann", "star");
+    resumed =
+        "/v1/users/ann/home/events?cursor="
+            + ResumeToken.CURSOR.of(store.identity(), store.index());
+    Simulation.advance(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aResumingTabKeepsItsPlaceAndMissesNothing() {
+    store.post("star", "missed");
+    queueCrowd();
+    var tab = open(resumed, ann);
+    var withoutCursor = open("/v1/users/ann/home/events", ann);
+
+    assertThat(tab).isCompletedWithValueMatching(response -> response.statusCode() == 200);
+    assertThat(withoutCursor).isNotDone();
+    assertThat(lines(tab).anyMatch(line -> line.contains("missed"))).isTrue();
+  }
+
+  @Test
+  void aLateRefusalEndsTheResponseAndTheNextRequestGetsItsStatus() {
+    queueCrowd();
+
+    assertThat(lines(open(resumed, "ann.wrong")))
+        .anyMatch(line -> line.startsWith(": 401 "))
+        .noneMatch(line -> line.startsWith("data:"));
+    assertThat(Simulation.finished(open(resumed, "ann.wrong")).join().statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void aHostWithoutAPrimaryLetsItsClientsTimeOut() {
+    store.cutOff(1);
+    store.dethrone();
+    Simulation.runUntil(() -> http.get("/readyz").statusCode() == 503);
+    queueCrowd();
+    var tab = open(resumed, ann);
+
+    assertThat(tab).isNotDone();
+  }
+
+  @Test
+  void aPreflightDoesNotWait() throws Exception {
+    queueCrowd();
+    long start = Simulation.platform().nanoTime();
+
+    assertThat(http.send("OPTIONS " + resumed, "").statusCode()).isEqualTo(204);
+    assertThat(Simulation.platform().nanoTime()).isEqualTo(start);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"user", "public"})
+  void anAppGetsThePostsSinceItsRequestEvenAtALaggingFrontend(String stream) {
+    queueCrowd();
+    store.stopTails(1, 2, 3);
+    postNow("before the request");
+    var app = open("/api/v1/streaming/" + stream, ann);
+    store.setTime(store.timeMs() + 1_000);
+    postNow("while it waits");
+    assertThat(app).isNotDone();
+    store.resumeTails();
+
+    assertThat(lines(app).filter(line -> line.startsWith("data:")).findFirst().orElseThrow())
+        .contains("while it waits");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Account", "Followees"})
+  void aTokenThatEndsWhileItsStreamOpensGetsNoLaterPost(String query) {
+    store.beforeNext(
+        query,
+        () -> {
+          store.commit(new Command.RemoveToken("ann", ByteString.EMPTY));
+          store.post("star", "too late");
+        });
+
+    assertThat(lines(open(resumed + "&withMessages", ann)))
+        .hasSizeLessThan(10)
+        .noneMatch(line -> line.contains("too late"));
+  }
+
+  private void postNow(String text) {
+    store.commit(new Command.Post("star", text, 0, 0, false).at(store.timeMs()));
+  }
+
+  private void queueCrowd() {
+    store.delayQuestions(() -> Duration.ofMillis(900));
+    for (int i = 0; i < 3 * StreamAdmission.OPENING_MAX; i++) {
+      var unused = open("/v1/users/fan" + i + "/home/events", store.signUp("fan" + i));
+    }
+  }
+
+  private CompletableFuture<HttpResponse<InputStream>> open(String path, String token) {
+    var response =
+        http.client()
+            .sendAsync(
+                http.request(path).header("authorization", "Bearer " + token).build(),
+                StreamedBody.HANDLER);
+    Simulation.settle();
+    return response;
+  }
+
+  private static Stream<String> lines(CompletableFuture<HttpResponse<InputStream>> response) {
+    InputStream body = Simulation.finished(response).join().body();
+    return new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))
+        .lines()
+        .limit(20);
+  }
+}
