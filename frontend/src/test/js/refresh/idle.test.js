@@ -112,7 +112,7 @@ for (const [list, view] of Object.entries({ home, thread, posts: everyone, poll:
 
   test(`${list}: the requests of ten idle minutes, while others write`, async () => {
     const page = await IdleTab.open(view, { isBusy: true });
-    assert.deepEqual(await page.run(600), { [list]: 20, community: 10, groups: 10, announcements: 10 });
+    assert.deepEqual(await page.run(600), { [list]: 20, community: 10, groups: 1, announcements: 1 });
   });
 }
 
@@ -157,6 +157,7 @@ test('a stream that reconnects causes no other request at once', async () => {
   const page = await IdleTab.open(thread, { isBusy: true });
   await page.stream.fail();
   assert.deepEqual(await page.run(20), { events: 1 });
+  assert.equal((await page.run(40)).announcements, 1, 'the stream may have missed one');
 });
 
 test('calls to another host let the browser reuse its preflights', async () => {

@@ -20,7 +20,7 @@ import parley.log.PostingKeys;
 public final class News {
   private final Set<String> noticed = new HashSet<>();
   private final Set<String> inTalks = new HashSet<>();
-  private final Set<String> talkReaders = new HashSet<>();
+  private final Set<String> readers = new HashSet<>();
   private final Set<String> withPush = new HashSet<>();
   private final Set<String> withNewRoles = new HashSet<>();
   private final Set<GroupRef> hiddenOrShown = new HashSet<>();
@@ -51,11 +51,11 @@ public final class News {
       LinkPreview.missingIn(entry.command())
           .ifPresent(url -> links.put(post, new Link(entry.command().user(), url)));
     }
+    if (marksRead(entry.command())) {
+      readers.add(entry.command().user());
+    }
     if (entry.command().revealsTalk()) {
       inTalks.addAll(entry.command().users());
-      if (entry.command() instanceof Command.MarkRead read) {
-        talkReaders.add(read.user());
-      }
     } else if (entry.command() instanceof Command.SetPush set) {
       withPush.add(set.name());
     } else if (entry.isAnnouncement() || entry.isCorrection()) {
@@ -67,9 +67,14 @@ public final class News {
     }
   }
 
+  private static boolean marksRead(Command command) {
+    return command instanceof Command.MarkRead read
+        && (read.revealsTalk() || read.announcement() != 0);
+  }
+
   /** Reports the run to a listener. */
   public void tell(NoticeListener listener) {
-    talkReaders.forEach(listener::onTalkRead);
+    readers.forEach(listener::onMarkedRead);
     noticed.forEach(listener::onNoticed);
     inTalks.forEach(listener::onTalkChanged);
     withPush.forEach(listener::onPushChanged);

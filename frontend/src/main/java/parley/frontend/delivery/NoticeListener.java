@@ -37,8 +37,8 @@ public interface NoticeListener {
   /** The public post at this index was written or edited, and needs a preview of this link. */
   default void onLinkPosted(long index, String author, String link) {}
 
-  /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
-  default void onTalkRead(String user) {}
+  /** This user has marked a talk or an announcement as read. {@link #onNoticed} follows. */
+  default void onMarkedRead(String user) {}
 
   /**
    * The entry at this index is an announcement or its correction, and so is new for everybody, or

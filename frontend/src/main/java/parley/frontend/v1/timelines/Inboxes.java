@@ -146,6 +146,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   @Override
   public void onRecordChanged(String owner, RecordKind kind, long key) {
+    if (kind == RecordKind.GROUP_READ) {
+      onMarkedRead(owner);
+    }
     onNoticed(owner);
   }
 
@@ -155,8 +158,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   @Override
-  public void onTalkRead(String user) {
-    forEach(user, true, inbox -> inbox.hasReadTalk = true);
+  public void onMarkedRead(String user) {
+    forEach(user, true, inbox -> inbox.hasMarkedRead = true);
   }
 
   @Override
@@ -247,8 +250,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
     /**
      * Whether to send the next count even if it is the same. A message may come and be read between
      * two counts. Another window then shows it as unread, and nothing else tells it to look again.
+     * The same holds for groups and announcements.
      */
-    private boolean hasReadTalk;
+    private boolean hasMarkedRead;
 
     /** The account from the stream's opening, until the first count or a change. */
     private Optional<PrivateAccount> account = Optional.empty();
@@ -343,8 +347,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
       setCounted(sorted);
       byte[] before = message;
       message = HomeTimelineMessages.inbox(unread, unreadTalks);
-      if (hasReadTalk || !Arrays.equals(message, before)) {
-        hasReadTalk = false;
+      if (hasMarkedRead || !Arrays.equals(message, before)) {
+        hasMarkedRead = false;
         watches.forEach(watch -> watch.deliverInbox(message));
       }
       pause();

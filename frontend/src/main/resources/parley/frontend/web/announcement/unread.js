@@ -9,7 +9,8 @@ import { groupNamed, saveChoices } from '../group/memberships.js';
 import { rich } from '../i18n/translate.js';
 import { call, inTurn, path, query } from '../net.js';
 import { introduce, nameLabel } from '../people.js';
-import { hear, me, tell } from '../session.js';
+import { everyMinute } from '../refresh/schedule.js';
+import { hear, me, tell, token } from '../session.js';
 import { onElsewhere, recall, remember } from '../storage.js';
 
 /**
@@ -17,6 +18,7 @@ import { onElsewhere, recall, remember } from '../storage.js';
  * @property {string} index
  * @property {string} author
  * @property {string} [group]
+ * @property {string} [createTime]
  * @property {string} [editTime]
  * @property {boolean} [announcement]
  * @property {boolean} [corrected]
@@ -26,6 +28,7 @@ import { onElsewhere, recall, remember } from '../storage.js';
 
 /** @typedef {{posts?: Post[], dismissed?: string[], versions?: string[], official?: string[], nextPageToken?: string}} Page */
 
+const CURRENT_MS = 7 * 24 * 60 * 60_000;
 const KNOWN_MAX = 5_000;
 const REMEMBERED_MAX = 100;
 
@@ -35,6 +38,8 @@ let current;
 const known = new Map();
 /** Grows with each change of reader. */
 let session = 0;
+/** Whether the announcements reload within a minute. */
+let isStale = false;
 
 /** @param {Post} post */
 const versionOf = ({ index }) => known.get(index)?.version ?? index;
@@ -88,8 +93,10 @@ export const refreshAnnouncements = inTurn(async () => {
     return;
   }
   const asked = session;
+  isStale = false;
   /** @type {Page | undefined} */
   const page = await call('GET', `/v1/announcements${query({ viewer: me() })}`).catch(() => undefined);
+  isStale ||= !page;
   // The first view does not wait for these authors. Its timeline usually brings them.
   const added = current && page?.posts?.filter(post => !known.has(post.index));
   await introduce(added?.map(post => post.author) ?? []);
@@ -140,6 +147,9 @@ const onPost = ({ detail }) =>
 /** @param {{detail: {author: string}}} event */
 const onRemoved = ({ detail }) => current?.some(post => post.author === detail.author) && refreshAnnouncements();
 
+/** @param {Post} post */
+const hasExpired = ({ createTime = '', editTime = createTime }) => Date.now() - Date.parse(editTime) > CURRENT_MS;
+
 hear({
   session: () => {
     session++;
@@ -147,7 +157,10 @@ hear({
     known.clear();
     publish();
   },
-  community: refreshAnnouncements, // each minute, and when the reader returns to the page
+  community: () => (current ? publish() : refreshAnnouncements()), // an author's receipts reload with each update
+  inbox: () => {
+    isStale = true; // the reader may have read one on another device, or the stream has reconnected
+  },
   announced: refreshAnnouncements,
   livePost: onPost,
   pushed: refreshAnnouncements,
@@ -156,5 +169,7 @@ hear({
   removed: onRemoved,
   withdrawn: onRemoved,
 });
+// Only a stream with a token reports what was read on another device.
+everyMinute(refreshAnnouncements, () => isStale || !token() || currentAnnouncements().some(hasExpired));
 onElsewhere('announced.', publish);
 refreshAnnouncements();

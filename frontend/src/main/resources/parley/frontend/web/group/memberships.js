@@ -39,6 +39,8 @@ let isLoaded = false;
 /** Grows when an answer that is on its way becomes outdated. */
 let version = 0;
 let isScheduled = false;
+/** Whether the groups reload within a minute. */
+let isStale = true;
 /** @type {Promise<void> | undefined} */
 let first;
 
@@ -112,8 +114,10 @@ async function load() {
 /** @type {() => Promise<void>} Asks the cluster again. After a failure, the last answer stays until the next attempt. */
 export const refreshGroups = inTurn(async () => {
   const asked = version;
+  isStale = false;
   // No group can exist while a host runs an older release.
   const list = token() ? await load().catch(error => error instanceof Refused && error.outdated && []) : [];
+  isStale ||= !list;
   if (list && asked === version) {
     replace(list);
     isLoaded = true;
@@ -195,6 +199,10 @@ hear({
   groupPost: refreshSoon,
   listening: refreshSoon, // a change may have come just before the stream began
   withdrawn: () => [...groups.values()].some(group => group.unreadCount) && refreshSoon(),
+  inbox: () => {
+    isStale ||= groups.size > 0; // the reader may have read a group on another device
+  },
   inboxChanged: () => [...groups.values()].some(isManager) && refreshSoon(), // the notification may be about a request
 });
-everyMinute(refreshGroups);
+// The stream does not report the number of members, which a group's view shows.
+everyMinute(refreshGroups, () => isStale || Boolean(document.querySelector('[data-group-facts]')));

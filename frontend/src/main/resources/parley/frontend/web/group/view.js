@@ -172,7 +172,7 @@ export async function groupView({ name: written, show, q = '', place }) {
       tab.label,
     ),
   );
-  const facts = h('span');
+  const facts = h('span', { 'data-group-facts': true });
   const element = h(
     'div',
     { class: 'group', 'data-writes-to': isMember(group) && name },

@@ -33,7 +33,10 @@ export function noteCursor(next) {
   cursorTime = Date.now();
 }
 
-hear({ connection: () => version++ }); // a reload may have failed
+hear({
+  connection: () => version++, // a reload may have failed
+  inbox: () => version++, // it may come after the cursor of its write
+});
 
 /**
  * Creates a test for whether anything may have changed since it last returned true.

@@ -13,6 +13,7 @@ import static parley.proto.v1.ParleyGrpc.getGetUserMethod;
 import static parley.proto.v1.ParleyGrpc.getJoinGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListHomeTimelineMethod;
+import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSetGroupMemberMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
 import static parley.proto.v1.ParleyGrpc.getUndoDeletionMethod;
@@ -113,6 +114,20 @@ class LiveGroupsTest {
     awaitUnread(stream, 1, 0);
     ann.client().call(getUndoDeletionMethod(), "name: 'class5b'");
     awaitUnread(stream, 1, 0, 1);
+  }
+
+  @Test
+  void theInboxRepeatsAfterAGroupOrAnAnnouncementWasRead() {
+    long post = ann.post("trip", "announce: true");
+    bea.clearNotifications();
+    WatchStream stream = bea.watch("with_inbox: true with_messages: true");
+    WatchStream withoutMessages = bea.watch("with_inbox: true");
+    awaitUnread(stream, 0);
+    bea.inClass(getUpdateGroupChoicesMethod(), "read_index: " + post);
+    awaitUnread(stream, 0, 0);
+    bea.call(getMarkReadMethod(), "announcement: " + post);
+    awaitUnread(stream, 0, 0, 0);
+    awaitUnread(withoutMessages, 0);
   }
 
   private static void awaitUnread(WatchStream stream, Integer... counts) {
