@@ -148,6 +148,7 @@ final class ClientConnection extends ChannelDuplexHandler {
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
+    memory.onStarted();
     added.channel().config().setAllocator(new Buffers());
   }
 

@@ -45,6 +45,8 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   /** Memory of a piece of a message beside its bytes. A client may send a message byte by byte. */
   private static final int PIECE_BYTES = 160;
 
+  private static final int BACKLOG_MIN = 128;
+
   private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final long bytesMax;
@@ -52,6 +54,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   private final FairQuota<String, ClientConnection> fairQuota;
   private final Map<Ends, ClientConnection> connections = new ConcurrentHashMap<>();
   private final AtomicLong held = new AtomicLong();
+  private final AtomicLong unstarted = new AtomicLong();
 
   /**
    * The bytes that clients may still add before the open connections can hold too much. It is 0 if
@@ -91,6 +94,16 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
     return connections.size();
   }
 
+  /** Returns whether many connections are accepted, but have no thread yet. */
+  boolean hasBacklog() {
+    return unstarted.get() >= BACKLOG_MIN;
+  }
+
+  /** Notes that a connection has got its thread. */
+  void onStarted() {
+    unstarted.decrementAndGet();
+  }
+
   /** Returns how many clients may be connected. */
   int connectionsMax() {
     return connectionsMax;
@@ -119,6 +132,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
       return;
     }
     connections.put(ends, connection);
+    unstarted.incrementAndGet();
     client.pipeline().addLast(connection);
     listening.fireChannelRead(client);
   }
@@ -178,6 +192,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
 
   /** Closes and forgets an accepted connection that has no thread yet. */
   void discard(Channel client) {
+    unstarted.decrementAndGet();
     onEnded(client.pipeline().get(ClientConnection.class));
     client.unsafe().closeForcibly();
   }

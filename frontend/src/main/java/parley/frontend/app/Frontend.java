@@ -368,6 +368,7 @@ public final class Frontend implements AutoCloseable {
             webSettings,
             this::clusterMs,
             links.timeline()::receivedIndex);
+    http.preferNewConnections(clients::hasBacklog);
     loop.every(HOSTS_MS, () -> http.setHosts(new TreeSet<>(pages().values())));
     new HostMetrics(
             loop,

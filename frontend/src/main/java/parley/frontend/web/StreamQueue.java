@@ -1,10 +1,11 @@
 package parley.frontend.web;
 
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -21,16 +22,12 @@ import java.util.regex.Pattern;
  * </ol>
  */
 final class StreamQueue {
-  private static final int PREFLIGHTS_PER_ROUND = 32;
   private static final Pattern STREAMS =
       Pattern.compile("/v1/users/[^/?]+/home/events(?:$|[?#])|/api/v1/streaming(?!/health)");
 
   private static final Pattern CURSOR = Pattern.compile("cursor=[^&]");
 
   private final StreamAdmission admission = new StreamAdmission();
-
-  /** A tab at another host sends a CORS preflight first. Ordinary requests pass these, too. */
-  private final StreamAdmission preflights = new StreamAdmission(PREFLIGHTS_PER_ROUND);
 
   private final Router.Handler handler;
 
@@ -39,25 +36,17 @@ final class StreamQueue {
     this.handler = handler;
   }
 
+  /** Returns false for a CORS preflight, which would make its client wait twice. */
   static boolean isStream(HttpRequest head) {
-    return STREAMS.matcher(head.uri()).lookingAt();
+    return !head.method().equals(HttpMethod.OPTIONS) && STREAMS.matcher(head.uri()).lookingAt();
+  }
+
+  void yieldWhile(BooleanSupplier hasUrgentWork) {
+    admission.yieldWhile(hasUrgentWork);
   }
 
   CompletionStage<Response> answer(Request request, boolean isServing) {
     CompletableFuture<Response> actual = new CompletableFuture<>();
-    if (request.method().equals("OPTIONS")) {
-      // The timer lets the thread read its sockets first.
-      preflights.admit(
-          request.address(),
-          request.timers(),
-          request.ended(),
-          () ->
-              handler
-                  .answer(request)
-                  .thenAccept(actual::complete)
-                  .thenCompose(sent -> request.after(Duration.ZERO)));
-      return actual;
-    }
     admission.admit(
         request.authorization(),
         request.timers(),

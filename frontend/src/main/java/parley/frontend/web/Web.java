@@ -198,6 +198,16 @@ public final class Web implements AutoCloseable {
     return router;
   }
 
+  /**
+   * Lets new connections go before the opening of streams. Their clients time out unless they are
+   * read soon, and some of them bring posts.
+   *
+   * @param areWaiting tells any thread whether accepted connections wait for their start
+   */
+  public void preferNewConnections(BooleanSupplier areWaiting) {
+    streams.yieldWhile(areWaiting);
+  }
+
   /** Sets the answer of {@code /readyz}. Any thread may call. */
   public void setServing(boolean serves) {
     serving = serves;
