@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -952,6 +953,8 @@ class SecrecyTest {
   /** Posts until each stream has brought a post, because some begin to read only after a while. */
   private void awaitLive(List<Asked> streams) {
     awaitAll(streams, it -> !it.wantsInbox() || it.has("inbox"));
+    // First counts are paced, and an inbox merges all changes in the second after a count.
+    Simulation.advance(Duration.ofSeconds(2));
     runUntilAsserted(
         () -> {
           both(side -> side.store.post("zed", EARLY + " #" + WORD));
