@@ -74,7 +74,9 @@ test('the settings of a linked account name a provider that is known only later'
 });
 
 test('a destination stays on this site, and is used once', async () => {
-  const { setDestination, takeDestination } = await open().tab.load('sign-on/destination.js');
+  const { tab } = open();
+  const { setDestination } = await tab.load('storage.js');
+  const { takeDestination } = await tab.load('sign-on/destination.js');
   setDestination('//elsewhere.test/');
   assert.equal(new URL(takeDestination(), HOSTS[0]).origin, HOSTS[0]);
   assert.equal(takeDestination(), `${HOSTS[0]}/`);

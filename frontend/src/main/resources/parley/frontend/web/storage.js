@@ -41,3 +41,9 @@ export function onElsewhere(prefix, listener) {
     }
   });
 }
+
+/** The key of the address to which this tab returns after single sign-on. */
+export const DESTINATION = 'sign-on.destination';
+
+/** @param {string} address */
+export const setDestination = address => remember(DESTINATION, address, 'sessionStorage');

@@ -3,8 +3,7 @@ import { community, communityKnown } from '../community.js';
 import { ask, h } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { hear, me } from '../session.js';
-import { recall, remember } from '../storage.js';
-import { setDestination } from './destination.js';
+import { recall, remember, setDestination } from '../storage.js';
 
 const provider = () => /** @type {{signOnProvider?: string}} */ (community).signOnProvider ?? '';
 
