@@ -354,7 +354,8 @@ final class EvaluationMain implements Callable<Integer> {
       PATIENCE.await(
           "the primary holds %,d more posts".formatted(REPLAYED_BEFORE_KILL),
           () -> !replay.isAlive() || posts(hosts) - before >= REPLAYED_BEFORE_KILL,
-          () -> posts(hosts));
+          // The users and follows come before the first post.
+          () -> hosts.replicas().stream().mapToLong(ReplicaStatus::appliedIndex).max().orElse(0));
       if (replay.isAlive()) {
         System.err.printf("killed the primary, on host %d%n", hosts.killPrimary());
       }
