@@ -59,7 +59,9 @@ class StorageRepairTest {
           "DELETE FROM outcomes",
           "UPDATE writers SET sequence = sequence + 1",
           "UPDATE reaction_keys SET writer = writer + 1",
-          "DELETE FROM removed_texts",
+          "DELETE FROM removed_blocks",
+          "DELETE FROM replaced_blocks",
+          "DELETE FROM edit_buckets",
           "DELETE FROM removed_users",
           "UPDATE removed_users SET posts_below = 5",
           "DELETE FROM mutes",
@@ -115,10 +117,8 @@ class StorageRepairTest {
     try (Connection connection = file().open();
         ResultSet tables = connection.createStatement().executeQuery("SHOW TABLES")) {
       while (tables.next()) {
-        // Only release 0.1 reads author_index. HistoryTablesTest has the tables that no release
-        // fills.
-        assertThat(
-                " author_index removed_blocks replaced_blocks edit_buckets " + DERIVED + ESSENTIAL)
+        // Only release 0.1 reads author_index. removed_texts has a test of its own.
+        assertThat(" author_index removed_texts " + DERIVED + ESSENTIAL)
             .containsIgnoringCase(" " + tables.getString(1));
       }
     }
@@ -126,7 +126,7 @@ class StorageRepairTest {
 
   @ParameterizedTest
   @MethodSource("derived")
-  @Sampled({1, 13})
+  @Sampled({1, 15})
   void rowChangedWhileRunningHaltsTheHostAndIsRebuilt(String change) throws Exception {
     // Without the flushing thread, which would rewrite some rows at any moment.
     try (ReplicaDatabase database =
@@ -143,6 +143,14 @@ class StorageRepairTest {
     }
     assertThat(notes().blocksServing()).isTrue();
     assertRebuilt();
+  }
+
+  @Test
+  void lostRemovalIsRebuiltInDataThatIsNotPackedYet(@TempDir Path older) throws Exception {
+    ReleasedDataTest.unpack(Release.of("1.2"), older);
+    host = HostFolder.of(older, 1);
+    whole = contentsAfterStart();
+    rowChangedWhileRunningHaltsTheHostAndIsRebuilt("DELETE FROM removed_texts");
   }
 
   @ParameterizedTest
