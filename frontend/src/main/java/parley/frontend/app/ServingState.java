@@ -33,7 +33,7 @@ final class ServingState {
     if (links.hasPrimary()) {
       availability.onServing();
     }
-    if (!serving && links.canRead() && links.primary().brokenMs() == 0) {
+    if (!serving && links.canRead() && links.primary().isOpen()) {
       setServing(true);
       listener.onServing();
     } else if (serving && links.primary().brokenMs() > BROKEN_MS_MAX) {

@@ -43,6 +43,9 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   /** The connections to the replicas are served between turns, and must not look silent. */
   private static final long TASKS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** Just above the period of the timers that look for silent replicas. */
+  private static final long STALL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+
   private final Platform platform;
   private final RandomGenerator random;
   private final int capacity;
@@ -56,6 +59,11 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   private final List<Runnable> flushes = new ArrayList<>();
   private long timersSet;
 
+  // A round lasts until the tasks that waited at its start have run.
+  private int tasksLeftInRound;
+  private long roundNanos;
+  private long responsiveNanosAtRound;
+
   /** The timer for which the next wake-up is set. */
   private Timer awaited;
 
@@ -68,6 +76,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   public FrontendLoop(Platform platform, int capacity, Consumer<Throwable> onBroken) {
     this.platform = platform;
     this.random = platform.newRandom();
+    this.roundNanos = platform.nanoTime();
     this.capacity = capacity;
     this.onBroken = onBroken;
   }
@@ -85,6 +94,19 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   /** Returns the monotonic time of the loop's timers. Any thread may call. */
   public long nanoTime() {
     return platform.nanoTime();
+  }
+
+  /**
+   * Returns a monotonic time for failure detectors. It leaves out this loop's own stalls and
+   * backlogs, in which a peer's messages wait unread: each counts as at most 250 ms. So does an
+   * idle time, so a detector needs a timer with a shorter period.
+   */
+  public long responsiveNanos() {
+    return responsiveNanos(nanoTime());
+  }
+
+  private long responsiveNanos(long now) {
+    return responsiveNanosAtRound + Math.min(now - roundNanos, STALL_NANOS_MAX);
   }
 
   /** Returns the loop's generator for jitter. */
@@ -210,13 +232,20 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   }
 
   private boolean runTasks() {
-    long end = nanoTime() + TASKS_NANOS_MAX;
+    long now = nanoTime();
+    if (tasksLeftInRound <= 0) {
+      responsiveNanosAtRound = responsiveNanos(now);
+      roundNanos = now;
+      tasksLeftInRound = waiting.get();
+    }
+    long end = now + TASKS_NANOS_MAX;
     for (int i = 0; i < TASKS_PER_TURN && nanoTime() - end < 0; i++) {
       Runnable task = mailbox.poll();
       if (task == null) {
         return false;
       }
       waiting.decrementAndGet();
+      tasksLeftInRound--;
       task.run();
     }
     return true;

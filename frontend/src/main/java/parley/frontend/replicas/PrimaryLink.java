@@ -102,7 +102,7 @@ public final class PrimaryLink {
   /** Begins to look for the primary. */
   public void start() {
     nextAttemptNanos = loop.nanoTime();
-    closedNanos = nextAttemptNanos;
+    closedNanos = loop.responsiveNanos();
     replicas.onStatus(this::onStatus);
     loop.every(TICK_MS, this::tick);
   }
@@ -114,7 +114,7 @@ public final class PrimaryLink {
 
   /** Returns how long the stream has been broken, or 0 if it is open. */
   public long brokenMs() {
-    return isOpen() ? 0 : TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - closedNanos);
+    return isOpen() ? 0 : TimeUnit.NANOSECONDS.toMillis(loop.responsiveNanos() - closedNanos);
   }
 
   /**
@@ -148,7 +148,7 @@ public final class PrimaryLink {
   private void tick() {
     if (connectStream == null) {
       maybeOpen();
-    } else if (loop.nanoTime() - connectStream.heardNanos > silentNanos) {
+    } else if (loop.responsiveNanos() - connectStream.heardNanos > silentNanos) {
       breakStream("it is silent");
     } else if (loop.nanoTime() - connectStream.openedNanos > DETOUR_NANOS && isDetour()) {
       breakStream("the primary can be reached without host " + connectStream.host);
@@ -223,7 +223,7 @@ public final class PrimaryLink {
     if (isOpen()) {
       LOG.info(
           "The connection to the primary of epoch {} has ended: {}.", connectStream.epoch, why);
-      closedNanos = loop.nanoTime();
+      closedNanos = loop.responsiveNanos();
     } else {
       LOG.debug("no connection to the primary through host {}: {}", connectStream.host, why);
     }
@@ -276,7 +276,7 @@ public final class PrimaryLink {
     private boolean epochTold;
 
     final long openedNanos = loop.nanoTime();
-    long heardNanos = openedNanos;
+    long heardNanos = loop.responsiveNanos();
 
     /** Whether the primary has answered. */
     boolean heard;
@@ -330,7 +330,7 @@ public final class PrimaryLink {
 
     @Override
     void onMessage(PrimaryMessage message) {
-      heardNanos = loop.nanoTime();
+      heardNanos = loop.responsiveNanos();
       failures = 0;
       switch (message.getKindCase()) {
         case STATUS -> onStatus(message.getStatus().getEpoch());

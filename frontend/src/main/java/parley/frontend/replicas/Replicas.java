@@ -198,7 +198,10 @@ public final class Replicas {
     return watches.values().stream()
         .filter(watch -> watch.statusUpdate != null && watch.statusUpdate.getTimeMs() > 0)
         .min(Comparator.comparingLong(Watch::silence))
-        .map(w -> w.statusUpdate.getTimeMs() + TimeUnit.NANOSECONDS.toMillis(w.silence()))
+        .map(
+            w ->
+                w.statusUpdate.getTimeMs()
+                    + TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - w.statusNanos))
         .orElse(0L);
   }
 
@@ -233,6 +236,9 @@ public final class Replicas {
     private LoopCall<WatchRequest, StatusUpdate> call;
     private StatusUpdate statusUpdate;
     private boolean gone;
+    private long statusNanos;
+
+    // Both are in the time of FrontendLoop.responsiveNanos.
     private long heardNanos;
     private long openedNanos;
 
@@ -242,14 +248,15 @@ public final class Replicas {
     }
 
     void open() {
-      openedNanos = loop.nanoTime();
+      openedNanos = loop.responsiveNanos();
       call =
           new LoopCall<>(loop, LoopCall.AUTOMATIC) {
             @Override
             void onMessage(StatusUpdate message) {
               statusUpdate = message;
               gone = false;
-              heardNanos = loop.nanoTime();
+              statusNanos = loop.nanoTime();
+              heardNanos = loop.responsiveNanos();
               onLogFormat(statusUpdate.getFormat());
               hasHeardPrimary |= statusUpdate.getServing();
               // A frontend may reach the primary only through others, and still needs a time.
@@ -269,7 +276,7 @@ public final class Replicas {
     }
 
     void checkSilence() {
-      long now = loop.nanoTime();
+      long now = loop.responsiveNanos();
       if (!call.hasEnded()
           && now - openedNanos > silentNanos
           && (statusUpdate == null || silence() > silentNanos)) {
@@ -279,7 +286,7 @@ public final class Replicas {
     }
 
     long silence() {
-      return loop.nanoTime() - heardNanos;
+      return loop.responsiveNanos() - heardNanos;
     }
 
     private void reopenSoon() {

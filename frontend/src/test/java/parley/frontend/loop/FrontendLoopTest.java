@@ -62,6 +62,26 @@ class FrontendLoopTest {
   }
 
   @Test
+  void failureDetectorsCountNeitherAStallNorABacklog() {
+    loop.every(200, () -> {});
+    for (int tick = 0; tick < 5; tick++) {
+      platform.skip(Duration.ofMillis(200));
+      loop.runUntilIdle();
+    }
+    assertThat(Duration.ofNanos(loop.responsiveNanos())).hasMillis(1_000);
+
+    platform.skip(Duration.ofSeconds(5));
+    loop.runUntilIdle();
+    assertThat(Duration.ofNanos(loop.responsiveNanos())).hasMillis(1_250);
+
+    for (int task = 0; task < 1_000; task++) {
+      loop.execute(() -> platform.skip(Duration.ofMillis(5)));
+    }
+    loop.runUntilIdle();
+    assertThat(Duration.ofNanos(loop.responsiveNanos())).hasMillis(1_500);
+  }
+
+  @Test
   void workThatHasMoreToDoRunsAgainAtOnceAndTasksInBetween() {
     AtomicInteger left = new AtomicInteger(100);
     AtomicInteger when = new AtomicInteger(-1);
