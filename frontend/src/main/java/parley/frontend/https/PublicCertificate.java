@@ -5,8 +5,10 @@ import io.grpc.TlsServerCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -220,7 +222,10 @@ public final class PublicCertificate {
   /** Returns the TLS settings for HTTP, which offer HTTP/2 and HTTP/1.1. */
   public SslContext forHttp() {
     try {
-      return SslContextBuilder.forServer(current)
+      // Without the cache, BoringSSL parses certificate and key for each handshake. A renewed
+      // certificate has a new alias, so it misses the cache.
+      return SslContextBuilder.forServer(
+              new OpenSslCachingX509KeyManagerFactory(new KeyManagerFactoryWrapper(current)))
           .applicationProtocolConfig(
               new ApplicationProtocolConfig(
                   ApplicationProtocolConfig.Protocol.ALPN,
