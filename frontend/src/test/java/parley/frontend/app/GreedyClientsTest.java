@@ -6,14 +6,17 @@ import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
 import parley.frontend.fake.TestClient;
 import parley.frontend.fake.TestClient.ChatStream;
 import parley.proto.hw2.Reply;
@@ -50,6 +53,28 @@ class GreedyClientsTest {
                           .contains("the limit is 5 per second for a user", "try again in ");
                     });
           });
+    }
+  }
+
+  @Test
+  void streamsBeyondTheShareKeepTheirPlaceWhileOthersGoOn() {
+    try (FakeCluster cluster = FakeCluster.with("shareCalls", 5)) {
+      cluster.store().createUsers("modest", "greedy");
+      ParleyClient modest = cluster.parleyClient(1);
+      ParleyClient greedy = cluster.parleyClient(1);
+      for (int i = 0; i < 10; i++) {
+        greedy.call(ParleyGrpc.getGetUserMethod(), QUESTION);
+      }
+      modest.call(ParleyGrpc.getGetUserMethod(), QUESTION);
+      var streams = Stream.generate(() -> greedy.watch("greedy", "")).limit(40).toList();
+      Simulation.settle();
+      assertThat(streams).anyMatch(stream -> stream.received().isEmpty());
+
+      for (int second = 0; second < 12; second++) {
+        modest.call(ParleyGrpc.getGetUserMethod(), QUESTION);
+        Simulation.advance(Duration.ofSeconds(1));
+      }
+      assertThat(streams).noneMatch(stream -> stream.received().isEmpty());
     }
   }
 
