@@ -16,7 +16,7 @@ async function watch() {
   const listener = { event: ({ data }) => seen.push(data), lost: () => seen.push('lost') };
   const stop = net.watch('/events', { cursor: '1' }, listener);
   await settle();
-  return { browser, tab, seen, stop, stream: browser.take() };
+  return { browser, tab, net, seen, stop, stream: browser.take() };
 }
 
 /** @param {number} id @param {string} text */
@@ -113,6 +113,69 @@ test('heartbeats keep a stream, and silence ends it', async () => {
   }
   await browser.advance(1_000 + FIRST_PAUSE_MS);
   assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=1`);
+});
+
+async function watchInCrowd() {
+  const watching = await watch();
+  await watching.stream.emit(`retry: 5000\n${event(2, 'two')}${event(3, 'three')}`);
+  return watching;
+}
+
+test('a stream of a crowd returns to its restarted host, and calls follow later', async () => {
+  const { browser, net, seen, stream } = await watchInCrowd();
+  const hostOfCall = async () => {
+    net.call('POST', '/call');
+    const request = browser.take();
+    await request.answer({});
+    return request.url.origin;
+  };
+  await stream.fail();
+  assert.equal(await hostOfCall(), HOSTS[1]);
+  await browser.assertSilent(4_999);
+  await browser.advance(1);
+  const resumed = browser.take();
+  assert.equal(resumed.url.href, `${HOSTS[0]}/events?cursor=3`);
+  await browser.assertSilent(59_000);
+  for (const id of [4, 5]) {
+    await resumed.emit(event(id, 'more'));
+    assert.equal(await hostOfCall(), HOSTS[1]);
+    await browser.advance(10_000);
+  }
+  assert.equal(await hostOfCall(), HOSTS[0]);
+  assert.deepEqual(seen, ['two', 'three', 'more', 'more']);
+});
+
+test('a stream of a crowd fails over if its host stays down', async () => {
+  const { browser, stream } = await watchInCrowd();
+  await stream.fail();
+  for (const ms of [5_000, 2_000, 2_000, 2_000]) {
+    await browser.advance(ms);
+    const refused = browser.take();
+    assert.equal(refused.url.origin, HOSTS[0]);
+    await refused.fail();
+  }
+  await browser.advance(FIRST_PAUSE_MS);
+  assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=3`);
+});
+
+test('a stream of a crowd does not return to a host that has hung', async () => {
+  const { browser } = await watchInCrowd();
+  await browser.advance(15_000 + 5_000);
+  const second = browser.take();
+  assert.equal(second.url.origin, HOSTS[1]);
+  await second.emit(`retry: 3000\n${event(4, 'four')}`);
+  await second.fail();
+  await browser.advance(3_000);
+  assert.equal(browser.take().url.origin, HOSTS[2]);
+});
+
+test('a reader who uses the page does not wait with the crowd', async () => {
+  const { browser, tab, stream } = await watchInCrowd();
+  await stream.fail();
+  const { document } = tab.window;
+  document.dispatchEvent(new document.defaultView.Event('keydown'));
+  await settle();
+  assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=3`);
 });
 
 test('a page behind the Back button has no stream, and resumes at the same host', async () => {

@@ -35,7 +35,15 @@ public final class Crowd implements Audience {
   public static Crowd ofTabs(
       Frontends frontends, Optional<Https> https, List<Login> members, DeliveryLog log) {
     Crowd crowd = new Crowd(new Dialer(frontends, https));
-    return crowd.fill(members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals));
+    return crowd.fill(
+        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, true));
+  }
+
+  /** Creates a plaintext tab of release 1.3 for each member. These all reconnect at once. */
+  public static Crowd ofOldTabs(Frontends frontends, List<Login> members, DeliveryLog log) {
+    Crowd crowd = new Crowd(new Dialer(frontends, Optional.empty()));
+    return crowd.fill(
+        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, false));
   }
 
   /** Creates a Mastodon app for each member. */

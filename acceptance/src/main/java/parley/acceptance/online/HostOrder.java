@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 
-/** The failover rules of the web UI's {@code net.js} in release 1.3, for one tab. Thread-safe. */
+/** The failover rules of the web UI's {@code net.js}, for one tab. Thread-safe. */
 final class HostOrder {
   static final int ANSWER_S = 8;
 
@@ -33,6 +33,11 @@ final class HostOrder {
     if (host == current()) {
       Collections.rotate(hosts, -1);
     }
+  }
+
+  synchronized void prefer(int host) {
+    hosts.remove(Integer.valueOf(host));
+    hosts.add(0, host);
   }
 
   /** Draws the pause after a failed attempt. Attempts are numbered from 0. */

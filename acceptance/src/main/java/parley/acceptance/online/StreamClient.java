@@ -21,6 +21,10 @@ abstract class StreamClient implements Connection.Listener {
     final Multiset<String> failures = ConcurrentHashMultiset.create();
   }
 
+  private static final String TIMEOUT = "timeout";
+  private static final int ORIGIN_ATTEMPTS = 4;
+  private static final int ORIGIN_PAUSE_MS = 2_000;
+
   final int number;
   final Login login;
   final Dialer dialer;
@@ -30,10 +34,16 @@ abstract class StreamClient implements Connection.Listener {
   /** Null between attempts. */
   Connection connection;
 
+  /** The delay that the host of the open stream has asked for; 0 if there is none. */
+  int retryMs;
+
   private final Totals totals;
   private final HostOrder order;
   private int host;
   private int attempt;
+  private int originAttempts;
+  private boolean isOriginSilent;
+  private boolean isInCrowd;
   private boolean isWanted;
   private boolean isOpen;
   private boolean isComplete;
@@ -55,7 +65,7 @@ abstract class StreamClient implements Connection.Listener {
   abstract void onAttempt();
 
   void onTimeout() {
-    connection.close("timeout");
+    connection.close(TIMEOUT);
   }
 
   final void start() {
@@ -93,6 +103,8 @@ abstract class StreamClient implements Connection.Listener {
     if (!isOpen) {
       isOpen = true;
       attempt = 0;
+      originAttempts = 0;
+      isInCrowd = false;
       longestOutageNanos = Math.max(longestOutageNanos, System.nanoTime() - closedNanos);
       totals.open.incrementAndGet();
     }
@@ -103,6 +115,11 @@ abstract class StreamClient implements Connection.Listener {
       isComplete = true;
       totals.complete.incrementAndGet();
     }
+  }
+
+  /** Returns whether the last open stream had a retry delay. */
+  final boolean isInCrowd() {
+    return isInCrowd;
   }
 
   final int host() {
@@ -134,9 +151,9 @@ abstract class StreamClient implements Connection.Listener {
       } else {
         totals.failures.add(reason);
       }
-      order.leave(order.current());
-      dialer.loop().schedule(this::connect, order.pauseMs(attempt++), TimeUnit.MILLISECONDS);
+      reconnect(reason.equals(TIMEOUT));
     }
+    retryMs = 0;
     if (isOpen) {
       isOpen = false;
       closedNanos = System.nanoTime();
@@ -146,5 +163,22 @@ abstract class StreamClient implements Connection.Listener {
       isComplete = false;
       totals.complete.decrementAndGet();
     }
+  }
+
+  private void reconnect(boolean hasTimedOut) {
+    if (order.current() == firstHost) {
+      isOriginSilent = hasTimedOut;
+    }
+    order.leave(order.current());
+    originAttempts = isOriginSilent ? 0 : retryMs > 0 ? ORIGIN_ATTEMPTS : originAttempts - 1;
+    isInCrowd |= retryMs > 0;
+    long delayMs = retryMs;
+    if (originAttempts > 0) {
+      order.prefer(firstHost);
+    }
+    if (retryMs == 0) {
+      delayMs = originAttempts > 0 ? ORIGIN_PAUSE_MS : order.pauseMs(attempt++);
+    }
+    dialer.loop().schedule(this::connect, delayMs, TimeUnit.MILLISECONDS);
   }
 }

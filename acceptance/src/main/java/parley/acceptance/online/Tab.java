@@ -6,8 +6,8 @@ import java.util.Map;
 import parley.acceptance.cluster.LocalCluster;
 
 /**
- * The stream of a visible browser tab, as {@code net.js} and {@code inbox.js} of release 1.3 hold
- * it. It is complete when the inbox count has arrived.
+ * The stream of a visible browser tab, as {@code net.js} and {@code inbox.js} hold it. It is
+ * complete when the inbox count has arrived.
  *
  * <p>Any host but the one that served the page is another origin, so the browser first sends a CORS
  * preflight. It caches the answer by URL, and the URL contains the cursor.
@@ -16,6 +16,7 @@ final class Tab extends StreamClient {
   private static final int BUSY_ANSWER_S = 60;
   private static final int SILENCE_S = 15;
   private static final String HEARTBEAT = ":\n";
+  private static final String RETRY = "retry: ";
   private static final String ID = "id: ";
   private static final String EVENTS =
       "/home/events?withOwn=true&withBoosts=true&fewerReplies=true&withInbox=true&withMessages=true"
@@ -34,21 +35,23 @@ final class Tab extends StreamClient {
   /** By host: the cursor of the latest successful preflight. */
   private final String[] preflighted = new String[LocalCluster.COUNT + 1];
 
+  private final boolean obeysRetry;
   private String cursor = "";
   private String unread = "";
   private int timeouts;
   private boolean isInPreflight;
   private boolean isAnswered;
 
-  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals) {
+  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals, boolean obeysRetry) {
     super(number, login, dialer, log, totals);
+    this.obeysRetry = obeysRetry;
   }
 
   @Override
   void onAttempt() {
     unread = "";
     isAnswered = false;
-    setTimeout(timeouts < 2 ? HostOrder.ANSWER_S : BUSY_ANSWER_S);
+    setTimeout(isInCrowd() || timeouts >= 2 ? BUSY_ANSWER_S : HostOrder.ANSWER_S);
   }
 
   @Override
@@ -131,7 +134,11 @@ final class Tab extends StreamClient {
   }
 
   private void onEvent(String event) {
-    if (event.startsWith("event: lost\n")) {
+    if (event.startsWith(RETRY)) {
+      int end = event.indexOf('\n');
+      retryMs = obeysRetry ? Integer.parseInt(event, RETRY.length(), end, 10) : 0;
+      onEvent(event.substring(end + 1));
+    } else if (event.startsWith("event: lost\n")) {
       stop();
     } else if (event.contains("data: ")) {
       timeouts = 0;

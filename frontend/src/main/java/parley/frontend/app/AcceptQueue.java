@@ -27,6 +27,7 @@ final class AcceptQueue extends ChannelInboundHandlerAdapter {
   private record Waiting(Channel client, long sinceNanos) {}
 
   private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private final Consumer<Channel> onAccepted;
   private final Predicate<Channel> isClosedByClient;
   private final Consumer<Channel> discard;
   private boolean isRoundDue;
@@ -36,13 +37,18 @@ final class AcceptQueue extends ChannelInboundHandlerAdapter {
    *
    * @param discard closes a connection that was never started
    */
-  AcceptQueue(Predicate<Channel> isClosedByClient, Consumer<Channel> discard) {
+  AcceptQueue(
+      Consumer<Channel> onAccepted,
+      Predicate<Channel> isClosedByClient,
+      Consumer<Channel> discard) {
+    this.onAccepted = onAccepted;
     this.isClosedByClient = isClosedByClient;
     this.discard = discard;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext listening, Object accepted) {
+    onAccepted.accept((Channel) accepted);
     waiting.addLast(new Waiting((Channel) accepted, now(listening)));
   }
 

@@ -459,6 +459,7 @@ public final class Frontend implements AutoCloseable {
 
   /** Serves HTTP on a connection of another transport. Its memory is not limited. */
   public void serveHttp(Channel client) {
+    web.orElseThrow().onAccepted(client);
     web.orElseThrow().serve(client, bytes -> {});
   }
 

@@ -57,6 +57,7 @@ final class Ports {
       server.listen(new InetSocketAddress(address, port), tls.clients().get().forGrpc());
     }
     if (web.isPresent()) {
+      server.onHttpAccepted(web.get()::onAccepted);
       Optional<SslContext> shown = tls.clients().map(PublicCertificate::forHttp);
       if (settings.webPort() != 0) {
         server.listenForHttp(

@@ -68,6 +68,7 @@ final class PublicServer implements AutoCloseable {
   private final Consumer<Channel> onListener;
   private final List<Channel> httpSockets = new ArrayList<>();
   private final FiniteCalls finiteCalls = new FiniteCalls();
+  private volatile Consumer<Channel> onHttpAccepted = client -> {};
 
   PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
     this(answerMs, clients, services, listener -> {});
@@ -131,6 +132,11 @@ final class PublicServer implements AutoCloseable {
     }
   }
 
+  /** Reports each connection of the HTTP ports that open from now on, before it is queued. */
+  void onHttpAccepted(Consumer<Channel> listener) {
+    onHttpAccepted = listener;
+  }
+
   /**
    * Listens for HTTP. The threads and the limits for memory are those of gRPC.
    *
@@ -174,7 +180,8 @@ final class PublicServer implements AutoCloseable {
   }
 
   private ServerChannel listeningForHttp() {
-    return listening(clients, new AcceptQueue(PublicServer::isClosedByClient, clients::discard));
+    return listening(
+        clients, new AcceptQueue(onHttpAccepted, PublicServer::isClosedByClient, clients::discard));
   }
 
   private static boolean isClosedByClient(Channel client) {

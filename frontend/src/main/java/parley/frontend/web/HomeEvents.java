@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import parley.frontend.call.EncodedMarshaller;
 import parley.proto.v1.ParleyGrpc;
@@ -33,15 +34,23 @@ final class HomeEvents implements Router.Handler {
   /** By the hashes of their messages. Streams that get the same message share its conversion. */
   private final AtomicReferenceArray<Event> cache = new AtomicReferenceArray<>(CACHED_EVENTS);
 
+  private final ReconnectDelays delays = new ReconnectDelays();
+
   @Override
   public CompletionStage<Response> answer(Request request) {
     WatchHomeTimelineRequest question = ParleyRoutes.question(request, WATCH);
     String last = request.header("last-event-id").orElse("");
+    int retryMs = delays.assignMs(request.ended());
+    AtomicBoolean isRetryDue = new AtomicBoolean(retryMs > 0);
     return request.stream(
         WATCH,
         last.isEmpty() ? question : question.toBuilder().setCursor(last).build(),
         "text/event-stream",
-        message -> CompletableFuture.completedStage(cachedEvent(message)),
+        message -> {
+          String event = cachedEvent(message);
+          return CompletableFuture.completedStage(
+              isRetryDue.getAndSet(false) ? "retry: " + retryMs + "\n" + event : event);
+        },
         HomeEvents::lastEvent);
   }
 

@@ -37,4 +37,8 @@ record HttpCaller(
     Attributes more = attributes.toBuilder().set(Arrival.KEY, arrival).build();
     return new HttpCaller(more, thread, timers, scheme, host, isSecret, isLocal);
   }
+
+  HttpCaller withThread(Executor executor) {
+    return new HttpCaller(attributes, executor, timers, scheme, host, isSecret, isLocal);
+  }
 }

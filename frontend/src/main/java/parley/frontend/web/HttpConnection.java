@@ -33,12 +33,14 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.call.Arrival;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -74,6 +76,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
 
   /** The connection closes when the timer has fired this often in a row, which takes a minute. */
   static final int IDLE_TIMES_MAX = 6;
+
+  /** The moment at which the connection was accepted, until its first request. */
+  static final AttributeKey<Arrival> ACCEPTED = AttributeKey.valueOf(Arrival.class, "accepted");
+
+  /** A request that is read so soon after a connection's start has probably waited with it. */
+  private static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Clients send next to nothing in a web socket here. */
   private static final int FRAME_BYTES_MAX = 4 << 10;
@@ -128,6 +136,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   private ChannelHandlerContext context;
   private State state = State.IDLE;
   private int idleTimes;
+  private long startedNanos;
 
   /** Whether the head of the current answer has announced an orderly stop. */
   private boolean announcedClose;
@@ -235,6 +244,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
+    startedNanos = added.executor().ticker().nanoTime();
     become(State.IDLE);
   }
 
@@ -361,7 +371,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     become(State.ANSWERING);
     boolean isStream = StreamQueue.isStream(head);
     HttpCaller caller = peer.caller(head.headers());
-    HttpCaller client = isStream ? web.withArrival(caller) : caller;
+    Optional<Arrival> accepted = takeAccepted();
+    HttpCaller client = isStream ? web.forStream(caller, accepted) : caller;
     HttpRequestCalls calls =
         new HttpRequestCalls(
             client, Request.authorization(head), Request.features(head), context.executor());
@@ -374,6 +385,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     } else {
       handle();
     }
+  }
+
+  private Optional<Arrival> takeAccepted() {
+    return Optional.ofNullable(context.channel().attr(ACCEPTED).getAndSet(null))
+        .filter(any -> context.executor().ticker().nanoTime() - startedNanos < PROMPT_NANOS);
   }
 
   private CompletionStage<Void> handle() {

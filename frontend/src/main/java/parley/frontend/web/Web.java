@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import com.google.common.collect.MapMaker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -13,10 +14,13 @@ import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -91,6 +95,8 @@ public final class Web implements AutoCloseable {
   private final StaticFiles files;
   private final WebManifest manifest = new WebManifest();
   private final StreamQueue streams = new StreamQueue(this::answer);
+  private final Map<ScheduledExecutorService, Executor> streamExecutors =
+      new MapMaker().weakKeys().weakValues().makeMap();
   private final Router router = new Router(this::file);
   private final HttpHeaders constantHeaders = new DefaultHttpHeaders();
   private volatile Supplier<HttpHeaders> headers;
@@ -213,6 +219,17 @@ public final class Web implements AutoCloseable {
     serving = serves;
   }
 
+  /** Notes when a connection was accepted, whose request may wait unread. Any thread may call. */
+  public void onAccepted(io.netty.channel.Channel client) {
+    arrivalNow().ifPresent(client.attr(HttpConnection.ACCEPTED)::set);
+  }
+
+  private Optional<Arrival> arrivalNow() {
+    return serving
+        ? Optional.of(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong()))
+        : Optional.empty();
+  }
+
   /**
    * Serves a client that has just connected.
    *
@@ -273,11 +290,12 @@ public final class Web implements AutoCloseable {
     response.headers().forEach(to::set);
   }
 
-  /** Adds the present moment to the client of a live stream. */
-  HttpCaller withArrival(HttpCaller client) {
-    return serving
-        ? client.with(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong()))
-        : client;
+  /** Gives the client of a live stream a low priority, and the moment of its arrival. */
+  HttpCaller forStream(HttpCaller caller, Optional<Arrival> earlier) {
+    HttpCaller client =
+        caller.withThread(
+            streamExecutors.computeIfAbsent(caller.timers(), LowPriorityExecutor::new));
+    return earlier.or(this::arrivalNow).map(client::with).orElse(client);
   }
 
   /** Answers the request for a live stream when its turn comes. */

@@ -15,13 +15,18 @@ import { hasEnded, me, tell, token } from './session.js';
 
 const ANSWER_MS = 8_000;
 /**
- * After two timeouts in a row, hosts are more likely busy than gone: a crowd is reconnecting. A stream then waits longer
- * to open, because each new attempt would lose its place in the queue.
+ * In a crowd, or after two timeouts in a row, hosts are more likely busy than gone. A stream then waits longer to open,
+ * because each new attempt would lose its place in the queue.
  */
 const BUSY_ANSWER_MS = 60_000;
 const SILENCE_MS = 15_000;
 const HIDDEN_MS = 60_000;
 const UPLOAD_SILENCE_MS = 60_000;
+/** A stream of a crowd tries the page's own host so often before it fails over. */
+const ORIGIN_ATTEMPTS = 4;
+const ORIGIN_PAUSE_MS = 2_000;
+/** After this time, a host that has taken a crowd of streams answers quickly again. */
+const SETTLING_MS = 20_000;
 
 /** The addresses of frontends. The first one is in use. */
 let bases = [...new Set([location.origin, ...(recall('hosts') ?? [])])];
@@ -92,21 +97,33 @@ function leave(base) {
 }
 
 /**
+ * Waits, but no longer than until the network or the reader is back.
+ *
+ * @param {number} ms
+ * @param {string[]} more further events of the document that end the wait
+ * @returns {Promise<Event | undefined>} the event that has ended it
+ */
+function delay(ms, ...more) {
+  const events = ['visibilitychange', ...more];
+  return new Promise(resolve => {
+    const timer = setTimeout(done, ms);
+    /** @param {Event} [event] */
+    function done(event) {
+      clearTimeout(timer);
+      removeEventListener('online', done);
+      events.forEach(name => document.removeEventListener(name, done));
+      resolve(event);
+    }
+    addEventListener('online', done);
+    events.forEach(name => document.addEventListener(name, done));
+  });
+}
+
+/**
  * Waits before the next attempt. Pauses are short until all hosts were tried, and then grow. They differ between pages.
  */
 function pause(attempt) {
-  const ms = Math.min(15_000, 100 * 2 ** Math.max(0, attempt - hosts + 1)) * (0.5 + Math.random());
-  return new Promise(resolve => {
-    const timer = setTimeout(done, ms);
-    function done() {
-      clearTimeout(timer);
-      removeEventListener('online', done);
-      document.removeEventListener('visibilitychange', done);
-      resolve();
-    }
-    addEventListener('online', done);
-    document.addEventListener('visibilitychange', done);
-  });
+  return delay(Math.min(15_000, 100 * 2 ** Math.max(0, attempt - hosts + 1)) * (0.5 + Math.random()));
 }
 
 /** Whether the reader has a role in a group. */
@@ -411,6 +428,9 @@ addEventListener('pagehide', () => {
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
  *
+ * A host with many streams gives each a `retry` delay. Such a stream waits for a restart of the page's own host, because
+ * a crowd would overload the others. Calls fail over at once, and so does the stream of a reader who uses the page.
+ *
  * `lost` is called if the cluster cannot resume at the cursor. A reader whose token has ended must sign in again.
  * `optional` has further parameters, which are left out at a host that does not know them.
  */
@@ -432,15 +452,25 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
   addEventListener('pagehide', onLeaving);
 
   let timeouts = 0; // since the last event
+  let retryMs = 0;
+  let isInCrowd = false;
+  let originAttempts = 0;
+  let settling;
+  let isOriginSilent = false; // then trying it first would cost a timeout
 
   async function listen(base, more) {
     const controller = new AbortController();
     abort = () => controller.abort();
-    const giveUp = () => {
-      timeouts++;
+    isOriginSilent &&= base !== location.origin;
+    const onSilence = () => {
+      isOriginSilent ||= base === location.origin;
       abort();
     };
-    const late = setTimeout(giveUp, timeouts < 2 ? ANSWER_MS : BUSY_ANSWER_MS);
+    const giveUp = () => {
+      timeouts++;
+      onSilence();
+    };
+    const late = setTimeout(giveUp, isInCrowd || timeouts >= 2 ? BUSY_ANSWER_MS : ANSWER_MS);
     const response = await fetch(base + eventsPath + query({ ...parameters, ...more, cursor }), {
       headers: headers(base, { Accept: 'text/event-stream' }),
       cache: 'no-store',
@@ -454,7 +484,10 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       }
       throw refused;
     }
-    for await (const event of eventsOf(response, abort)) {
+    if (base === location.origin && base !== bases[0]) {
+      settling = setTimeout(() => (bases = [...new Set([base, ...bases])]), SETTLING_MS);
+    }
+    for await (const event of eventsOf(response, onSilence)) {
       if (stopped) {
         return;
       }
@@ -464,17 +497,31 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       }
       report('live');
       dropPrefetched();
-      failures = attempt = timeouts = 0;
+      failures = attempt = timeouts = originAttempts = 0;
+      retryMs = Number(event.retry ?? retryMs);
+      isInCrowd = false;
       take(event);
       cursor = event.id ?? cursor;
+    }
+  }
+
+  async function backOff() {
+    isInCrowd ||= retryMs > 0;
+    originAttempts = isOriginSilent ? 0 : retryMs ? ORIGIN_ATTEMPTS : originAttempts - 1;
+    if (!retryMs && originAttempts <= 0) {
+      await pause(attempt++);
+    } else if (await delay(retryMs || ORIGIN_PAUSE_MS, 'pointerdown', 'keydown')) {
+      originAttempts = 0;
+      isInCrowd = false;
     }
   }
 
   (async () => {
     for (await back; !stopped; await back) {
       wasLeft = false;
-      const base = bases[0];
+      const base = originAttempts > 0 ? location.origin : bases[0];
       const used = token();
+      retryMs = 0;
       try {
         await listen(base, optional);
       } catch (error) {
@@ -489,6 +536,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
           }
           continue;
         }
+      } finally {
+        clearTimeout(settling);
       }
       if (wasLeft) {
         continue; // the host is not to blame
@@ -497,7 +546,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
         await new Promise(resolve => document.addEventListener('visibilitychange', resolve, { once: true }));
       } else if (!stopped) {
         leave(base);
-        await pause(attempt++);
+        await backOff();
       }
     }
   })();

@@ -16,15 +16,17 @@ class AcceptQueueTest {
 
   private final List<Channel> crowd =
       Stream.<Channel>generate(EmbeddedChannel::new).limit(3 * ROUND).toList();
+  private final List<Channel> accepted = new ArrayList<>();
   private final List<Channel> gone = new ArrayList<>();
   private final List<Channel> discarded = new ArrayList<>();
   private final EmbeddedChannel port =
-      new EmbeddedChannel(new AcceptQueue(gone::contains, discarded::add));
+      new EmbeddedChannel(new AcceptQueue(accepted::add, gone::contains, discarded::add));
 
   @BeforeEach
   void aCrowdConnects() {
     port.freezeTime();
     port.writeInbound(crowd.toArray());
+    assertThat(accepted).isEqualTo(crowd);
     assertThat(port.inboundMessages()).containsExactlyElementsOf(crowd.subList(0, ROUND));
   }
 

@@ -2,7 +2,6 @@ package parley.frontend.fake;
 
 import com.google.common.reflect.Reflection;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -16,7 +15,7 @@ import parley.frontend.app.Frontend;
  * An HTTP connection to a frontend: two embedded channels, between which the simulation moves
  * bytes.
  */
-final class MemoryConnection implements BooleanSupplier {
+public final class MemoryConnection implements BooleanSupplier {
   private static final int LINE_BYTES_MAX = 64 << 10;
 
   private final ManualPlatform platform = Simulation.platform();
@@ -27,7 +26,7 @@ final class MemoryConnection implements BooleanSupplier {
           .handlers(new HttpClientCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
           .build();
 
-  MemoryConnection(Frontend frontend) {
+  public MemoryConnection(Frontend frontend) {
     frontend.serveHttp(server);
     platform.addActor(this);
   }
@@ -46,7 +45,7 @@ final class MemoryConnection implements BooleanSupplier {
                 }));
   }
 
-  Channel client() {
+  public EmbeddedChannel client() {
     return client;
   }
 

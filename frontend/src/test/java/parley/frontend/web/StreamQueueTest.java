@@ -2,7 +2,13 @@ package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -15,10 +21,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.MemoryConnection;
 import parley.frontend.fake.Simulation;
 import parley.frontend.fake.StreamedBody;
 import parley.frontend.v1.pages.ResumeToken;
@@ -53,6 +61,16 @@ class StreamQueueTest {
     assertThat(tab).isCompletedWithValueMatching(response -> response.statusCode() == 200);
     assertThat(withoutCursor).isNotDone();
     assertThat(lines(tab).anyMatch(line -> line.contains("missed"))).isTrue();
+  }
+
+  @Test
+  void onlyAStreamOfACrowdGetsAReconnectDelayWithItsFirstEvent() {
+    store.post("star", "missed");
+    assertThat(lines(open(resumed, ann)).limit(8)).noneMatch(line -> line.startsWith("retry:"));
+    openStreams(ReconnectDelays.STREAMS_PER_STEP);
+
+    assertThat(lines(open(resumed, ann)).filter(line -> line.matches("(retry|event):.*")).limit(3))
+        .containsExactly("retry: 3000", "event: cursor", "event: post");
   }
 
   @Test
@@ -102,6 +120,28 @@ class StreamQueueTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, true", "3, false"})
+  void aStreamBeginsAtTheAcceptUnlessItsConnectionWasIdle(int idleSeconds, boolean getsPost) {
+    EmbeddedChannel app = new MemoryConnection(cluster.frontend(1)).client();
+    store.setTime(store.timeMs() + 1_000);
+    postNow("before the request is read");
+    Simulation.advance(Duration.ofSeconds(idleSeconds));
+    app.writeOutbound(
+        new DefaultFullHttpRequest(
+            HttpVersion.HTTP_1_1, HttpMethod.GET, "/api/v1/streaming/user?access_token=" + ann));
+    Simulation.advance(Duration.ofSeconds(1));
+    postNow("afterwards");
+    Simulation.advance(Duration.ofSeconds(1));
+
+    StringBuilder body = new StringBuilder();
+    for (HttpContent part : Iterables.filter(app.inboundMessages(), HttpContent.class)) {
+      body.append(part.content().toString(StandardCharsets.UTF_8));
+    }
+    assertThat(body).contains("afterwards");
+    assertThat(body.indexOf("before the request is read") >= 0).isEqualTo(getsPost);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"Account", "Followees"})
   void aTokenThatEndsWhileItsStreamOpensGetsNoLaterPost(String query) {
     store.beforeNext(
@@ -122,7 +162,11 @@ class StreamQueueTest {
 
   private void queueCrowd() {
     store.delayQuestions(() -> Duration.ofMillis(900));
-    for (int i = 0; i < 3 * StreamAdmission.OPENING_MAX; i++) {
+    openStreams(3 * StreamAdmission.OPENING_MAX);
+  }
+
+  private void openStreams(int count) {
+    for (int i = 0; i < count; i++) {
       var unused = open("/v1/users/fan" + i + "/home/events", store.signUp("fan" + i));
     }
   }

@@ -36,16 +36,21 @@ public final class Online {
 
   /** Each row has so many streams for 100 members. */
   private enum Row {
-    /** Plaintext tabs. Frontends are killed, and then the other kinds of process. */
+    /**
+     * Plaintext tabs. They resume once without a fault. Frontends are killed, and then the other
+     * kinds of process.
+     */
     WEB(15),
     HTTPS(15),
     ONE_ADDRESS(5),
+    /** Tabs that still run release 1.3. */
+    OLD_TABS(15),
     APPS(15),
     /** Each client has threads of its own, so one JVM holds far fewer. */
     LIBRARY(1),
-    /** The first part of {@link #WEB}. */
+    /** The frontend kills of {@link #WEB}. */
     WEB_FRONTENDS(15),
-    /** The second part of {@link #WEB}. */
+    /** The other kills of {@link #WEB}. */
     WEB_OTHERS(15);
 
     private final int percent;
@@ -141,6 +146,7 @@ public final class Online {
     figures.note("background work at the start, cores", Testbed.settle(hosts, SETTLING_S_MAX));
     try (Audience audience =
             switch (row) {
+              case OLD_TABS -> Crowd.ofOldTabs(frontends, members, log);
               case APPS -> Crowd.ofApps(frontends, members, log);
               case LIBRARY -> new Subscribers(hosts, members, log);
               default -> Crowd.ofTabs(frontends, https, members, log);
@@ -148,7 +154,7 @@ public final class Online {
         OnlineRun run = new OnlineRun(hosts, frontends, audience, log, figures, progress)) {
       figures.note("streams", members.size());
       run.open("opening");
-      if (row != Row.APPS && audience instanceof Crowd tabs) {
+      if (row == Row.WEB && audience instanceof Crowd tabs) {
         run.resume(tabs);
       }
       run.startPosting(quietSeconds);
