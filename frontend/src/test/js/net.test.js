@@ -115,6 +115,11 @@ test('heartbeats keep a stream, and silence ends it', async () => {
   assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=1`);
 });
 
+function pressKey({ window: { document } }) {
+  document.dispatchEvent(new document.defaultView.Event('keydown'));
+  return settle();
+}
+
 async function watchInCrowd() {
   const watching = await watch();
   await watching.stream.emit(`retry: 5000\n${event(2, 'two')}${event(3, 'three')}`);
@@ -172,10 +177,20 @@ test('a stream of a crowd does not return to a host that has hung', async () => 
 test('a reader who uses the page does not wait with the crowd', async () => {
   const { browser, tab, stream } = await watchInCrowd();
   await stream.fail();
-  const { document } = tab.window;
-  document.dispatchEvent(new document.defaultView.Event('keydown'));
-  await settle();
+  await pressKey(tab);
   assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=3`);
+});
+
+test('a reader who uses the page does not wait a minute for a restarted host that hangs', async () => {
+  const { browser, tab, stream } = await watchInCrowd();
+  await stream.fail();
+  await browser.advance(5_000);
+  assert.equal(browser.take().url.origin, HOSTS[0]);
+  for (const ms of [4_000, 4_000 + FIRST_PAUSE_MS]) {
+    await pressKey(tab);
+    await browser.advance(ms);
+  }
+  assert.equal(browser.take().url.origin, HOSTS[1]);
 });
 
 test('a page behind the Back button has no stream, and resumes at the same host', async () => {

@@ -25,6 +25,7 @@ const UPLOAD_SILENCE_MS = 60_000;
 /** A stream of a crowd tries the page's own host so often before it fails over. */
 const ORIGIN_ATTEMPTS = 4;
 const ORIGIN_PAUSE_MS = 2_000;
+const INPUT_EVENTS = ['pointerdown', 'keydown'];
 /** After this time, a host that has taken a crowd of streams answers quickly again. */
 const SETTLING_MS = 20_000;
 
@@ -429,7 +430,7 @@ addEventListener('pagehide', () => {
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
  *
  * A host with many streams gives each a `retry` delay. Such a stream waits for a restart of the page's own host, because
- * a crowd would overload the others. Calls fail over at once, and so does the stream of a reader who uses the page.
+ * a crowd would overload the others. Calls fail over at once, and a click or a key restores the usual rules.
  *
  * `lost` is called if the cluster cannot resume at the cursor. A reader whose token has ended must sign in again.
  * `optional` has further parameters, which are left out at a host that does not know them.
@@ -458,6 +459,11 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
   let settling;
   let isOriginSilent = false; // then trying it first would cost a timeout
 
+  function leaveCrowd() {
+    isInCrowd = false;
+    originAttempts = 0;
+  }
+
   async function listen(base, more) {
     const controller = new AbortController();
     abort = () => controller.abort();
@@ -470,12 +476,23 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       timeouts++;
       onSilence();
     };
-    const late = setTimeout(giveUp, isInCrowd || timeouts >= 2 ? BUSY_ANSWER_MS : ANSWER_MS);
+    let late = setTimeout(giveUp, isInCrowd || timeouts >= 2 ? BUSY_ANSWER_MS : ANSWER_MS);
+    const onInput = () => {
+      if (isInCrowd) {
+        leaveCrowd();
+        clearTimeout(late);
+        late = setTimeout(giveUp, ANSWER_MS);
+      }
+    };
+    INPUT_EVENTS.forEach(name => document.addEventListener(name, onInput));
     const response = await fetch(base + eventsPath + query({ ...parameters, ...more, cursor }), {
       headers: headers(base, { Accept: 'text/event-stream' }),
       cache: 'no-store',
       signal: controller.signal,
-    }).finally(() => clearTimeout(late));
+    }).finally(() => {
+      clearTimeout(late);
+      INPUT_EVENTS.forEach(name => document.removeEventListener(name, onInput));
+    });
     if (!response.ok) {
       const refused = await refusal(response);
       if (more && refused.outdated && !stopped) {
@@ -497,22 +514,24 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       }
       report('live');
       dropPrefetched();
-      failures = attempt = timeouts = originAttempts = 0;
+      failures = attempt = timeouts = 0;
       retryMs = Number(event.retry ?? retryMs);
-      isInCrowd = false;
+      leaveCrowd();
       take(event);
       cursor = event.id ?? cursor;
     }
   }
 
   async function backOff() {
+    if (connection.state === 'live') {
+      report('connected'); // calls use another host
+    }
     isInCrowd ||= retryMs > 0;
     originAttempts = isOriginSilent ? 0 : retryMs ? ORIGIN_ATTEMPTS : originAttempts - 1;
     if (!retryMs && originAttempts <= 0) {
       await pause(attempt++);
-    } else if (await delay(retryMs || ORIGIN_PAUSE_MS, 'pointerdown', 'keydown')) {
-      originAttempts = 0;
-      isInCrowd = false;
+    } else if (await delay(retryMs || ORIGIN_PAUSE_MS, ...INPUT_EVENTS)) {
+      leaveCrowd();
     }
   }
 
