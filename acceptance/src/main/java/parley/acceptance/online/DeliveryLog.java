@@ -1,9 +1,11 @@
 package parley.acceptance.online;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import parley.acceptance.cluster.ProgressWait;
 
 /** Records when the numbered posts of one author reach each stream. Thread-safe. */
 public final class DeliveryLog {
@@ -109,6 +111,13 @@ public final class DeliveryLog {
   /** Returns how many streams lack the newest post. */
   public synchronized long streamsBehind() {
     return Arrays.stream(expected).filter(next -> next < posts.size()).count();
+  }
+
+  /** Waits up to a minute until all streams have the newest post, or else throws. */
+  public void awaitNewest() {
+    new ProgressWait(Duration.ofMinutes(1))
+        .lookingEvery(Duration.ofMillis(50))
+        .await("all streams have the newest post", () -> streamsBehind() == 0);
   }
 
   /** Returns how often a stream has skipped a post. */

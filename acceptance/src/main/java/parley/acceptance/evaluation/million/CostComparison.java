@@ -33,6 +33,9 @@ final class CostComparison {
   /** A further row, which must be asked for by name. */
   private static final String RESTART = "restart";
 
+  /** Two further rows, likewise. */
+  private static final String TABS = "tabs";
+
   private static final int SETTLING_SECONDS_MAX = 8;
 
   private interface Measurement {
@@ -88,10 +91,26 @@ final class CostComparison {
       }
       compare(table, row.getKey(), (side, turn) -> side.cpuMs(request, TURN_UNITS));
     }
+    if (names.contains(TABS)) {
+      compareTabs(table);
+    }
     if (names.contains(RESTART)) {
       compare(table, "from a kill until that replica votes, s", Side::restartSeconds);
     }
     return table;
+  }
+
+  private void compareTabs(Table table) throws IOException, InterruptedException {
+    try (TabCosts older = new TabCosts(baseline.testbed);
+        TabCosts newer = new TabCosts(build.testbed)) {
+      Map<Side, TabCosts> tabs = Map.of(baseline, older, build, newer);
+      for (Side side : List.of(baseline, build)) {
+        tabs.get(side).open();
+        WarmUp.run(side.testbed.hosts(), tabs.get(side)::resumingMs);
+      }
+      compare(table, "resuming a stream", (side, turn) -> tabs.get(side).resumingMs());
+      compare(table, "a delivery", (side, turn) -> tabs.get(side).deliveryMs());
+    }
   }
 
   private void compare(Table table, String name, Measurement measurement)
@@ -113,7 +132,7 @@ final class CostComparison {
     if (names.contains("*")) {
       return all;
     }
-    Set<String> known = Sets.union(all.keySet(), Set.of(RESTART));
+    Set<String> known = Sets.union(all.keySet(), Set.of(RESTART, TABS));
     if (!known.containsAll(names)) {
       throw new IllegalArgumentException(
           "--cells is %s, but the rows of requests are %s".formatted(names, known));

@@ -139,7 +139,7 @@ public final class Online {
       throws IOException, InterruptedException {
     Frontends frontends =
         row == Row.ONE_ADDRESS ? Frontends.atOneAddress(hosts) : Frontends.separate(hosts);
-    List<Login> members = followers(population.people() / 100 * row.percent);
+    List<Login> members = followers(population, row.percent);
     DeliveryLog log = new DeliveryLog(members.size(), System::nanoTime);
     new Poster(frontends, login(Population.BYSTANDER), 1).post("Is anybody there?");
     awaitClassArchives(hosts);
@@ -177,11 +177,11 @@ public final class Online {
   }
 
   /** Returns a cross-section of the star's followers, who have the odd numbers. */
-  private List<Login> followers(int count) {
+  static List<Login> followers(Population population, int percentOfAll) {
     return new Random(0)
         .ints(1, population.starFollowers())
         .distinct()
-        .limit(count)
+        .limit(population.people() / 100L * percentOfAll)
         .mapToObj(n -> login(2 * n + 1))
         .toList();
   }

@@ -1,7 +1,6 @@
 package parley.acceptance.evaluation.million;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +8,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
-import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ServiceProcess;
 import parley.acceptance.evaluation.million.generator.Population;
 import parley.acceptance.online.Audience;
@@ -68,7 +66,7 @@ final class OnlineRun implements AutoCloseable {
     CpuMeter cpu = new CpuMeter(hosts);
     long start = System.nanoTime();
     audience.open();
-    awaitDeliveries();
+    log.awaitNewest();
     figures.note(phase + ": all streams, s", Testbed.secondsSince(start));
     figures.note(phase + ": CPU ms per stream", cpu.hostSeconds() * 1e3 / log.streams());
     progress.say("%s: %s; %s", phase, cpu.summary(), audience);
@@ -199,7 +197,7 @@ final class OnlineRun implements AutoCloseable {
     for (Clients writer : writers) {
       writer.stop().requireSuccess();
     }
-    awaitDeliveries();
+    log.awaitNewest();
     figures.expect("repeated deliveries", log.repeated(), 0L);
     if (hasCursors) {
       figures.expect("missed deliveries", log.missed(), 0L);
@@ -207,12 +205,6 @@ final class OnlineRun implements AutoCloseable {
       figures.note("missed deliveries", log.missed());
       figures.note("missed, though posted after the request", log.missedAfterRequest());
     }
-  }
-
-  private void awaitDeliveries() {
-    new ProgressWait(Duration.ofMinutes(1))
-        .lookingEvery(Duration.ofMillis(50))
-        .await("all streams have the newest post", () -> log.streamsBehind() == 0);
   }
 
   @Override
