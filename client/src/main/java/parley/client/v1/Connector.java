@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import com.google.common.base.Stopwatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -25,7 +26,7 @@ import parley.common.Backoff;
  * <ol>
  *   <li>The connection breaks. The connector notices this at once.
  *   <li>The frontend hangs or is cut off. If nothing has arrived for 0.7 s, the connector asks for
- *       the frontend's health, and waits 1.3 s for the answer.
+ *       the frontend's health, and waits 1.3 s for the answer. See {@link AdaptiveTimeouts}.
  *   <li>The frontend reports that it has no primary, and another frontend serves.
  * </ol>
  *
@@ -33,7 +34,7 @@ import parley.common.Backoff;
  */
 final class Connector {
   private static final long LOOK_EVERY_MS = 700;
-  private static final Duration ANSWER_WITHIN = Duration.ofMillis(1_300);
+  private static final long ANSWER_WITHIN_MS = 1_300;
   private static final long PATIENCE_MS = 1_000;
   private static final String NOTHING_TRIED = "no frontend is known yet";
   private static final int PAUSE_FIRST_MS = 100;
@@ -46,6 +47,7 @@ final class Connector {
   private final Consumer<String> mistakes;
   private final FrontendRace.Timing timing;
   private final Backoff backoff;
+  private final AdaptiveTimeouts timeouts = new AdaptiveTimeouts();
   private final ClientOptions options;
   private final Set<Consumer<FrontendConnection>> users = new LinkedHashSet<>();
   private List<ServerAddress> known = List.of();
@@ -170,9 +172,10 @@ final class Connector {
 
   private void search() {
     if (search.isEmpty()) {
+      var scaled = new FrontendRace.Timing(timeouts.scale(timing.slow()), timing.grace(), timeouts.scale(timing.round()));
       FrontendRace begun =
           new FrontendRace(
-              loop, order(), current.isPresent(), timing, options.trust(), new Found());
+              loop, order(), current.isPresent(), scaled, options.trust(), new Found());
       search = Optional.of(begun);
       begun.begin();
     }
@@ -201,6 +204,8 @@ final class Connector {
   }
 
   private final class Found implements FrontendRace.Listener {
+ private final Stopwatch searching = Stopwatch.createStarted();
+
     @Override
     public void onFound(FrontendConnection frontendConnection) {
       search = Optional.empty();
@@ -218,6 +223,7 @@ final class Connector {
     @Override
     public void onNobodyServes(String lastProblem) {
       search = Optional.empty();
+      if (searching.elapsed().toMillis() >= timing.round()) {timeouts.onTimeout();}
       problem = lastProblem.isEmpty() ? problem : lastProblem;
       frontendDirectory.refresh();
       searchLater();
@@ -276,22 +282,25 @@ final class Connector {
 
   private void lookLater() {
     nextLook.cancel(false);
-    nextLook = closed ? NOTHING : loop.schedule(LOOK_EVERY_MS, this::look);
+    nextLook = closed ? NOTHING : loop.schedule(timeouts.scale(LOOK_EVERY_MS), this::look);
   }
 
-  /** Probes the connection, unless something has arrived since the last look. */
+  /** Probes the connection, unless something has arrived since the last look. Longer timeouts need probes to become short again. */
   private void look() {
     FrontendConnection looked = current.orElseThrow();
-    if (looked.takeHeard() && looked.serves()) {
+    if (looked.takeHeard() && looked.serves() && timeouts.areUsual()) {
       lookLater();
       return;
     }
+    Stopwatch probing = Stopwatch.createStarted();
     looked.probe(
-        ANSWER_WITHIN,
+        Duration.ofMillis(timeouts.scale(ANSWER_WITHIN_MS)),
         health -> {
           if (health instanceof Health.Silent silent) {
+            timeouts.onTimeout();
             lose(looked, silent.why());
           } else if (current.equals(Optional.of(looked))) {
+            timeouts.onAnswer(probing.elapsed().toMillis());
             onHealth(looked, health);
             lookLater();
           }

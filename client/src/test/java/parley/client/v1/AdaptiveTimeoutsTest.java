@@ -1,0 +1,31 @@
+package parley.client.v1;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+class AdaptiveTimeoutsTest {
+  private final AdaptiveTimeouts timeouts = new AdaptiveTimeouts();
+
+  @Test
+  void quickAnswersKeepTheUsualTimeout() {
+    timeouts.onAnswer(100);
+    assertEquals(1_300, timeouts.scale(1_300));
+  }
+
+  @Test
+  void timeoutsDoubleItUpToALimit() {
+    for (long expected : List.of(2, 4, 8, 8)) {
+      timeouts.onTimeout();
+      assertEquals(expected, timeouts.scale(1));
+    }
+  }
+
+  @Test
+  void aSlowAnswerCountsUntilThreeQuickOnesFollow() {
+    timeouts.onAnswer(1_200);
+    for (long expected : List.of(8, 4, 2, 1, 1)) {
+      assertEquals(expected, timeouts.scale(1));
+      timeouts.onAnswer(1);
+    }
+  }
+}
