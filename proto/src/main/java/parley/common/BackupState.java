@@ -37,7 +37,7 @@ public record BackupState(
     String failure) {
 
   /** Leaves half a day for retries. The alert ParleyBackupTooOld has the same limit. */
-  private static final Duration AGE_MAX = Duration.ofHours(36);
+  static final Duration AGE_MAX = Duration.ofHours(36);
 
   private static final String FILE = "backup.state";
 

@@ -1,5 +1,6 @@
 package parley.timelineservice.backup;
 
+import parley.common.RestoreReceipt;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -94,6 +95,7 @@ final class HostData {
     LogSummary summary;
     try {
       summary = replay(backup, next);
+      new RestoreReceipt(summary.header().toBuilder().setLastSlot(summary.lastSlot()).build()).write(next);
     } catch (IOException | RuntimeException e) {
       delete(next);
       throw e;

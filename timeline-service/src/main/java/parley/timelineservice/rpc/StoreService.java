@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import parley.common.BackupLag;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -299,6 +300,9 @@ final class StoreService extends QueryService implements AutoCloseable {
                     .setOverdue(state.isOverdue(nowMs))
                     .setHasCommand(state.hasCommand());
               });
+      if (status.hasBackups()) {
+        BackupLag.read(settings.data()).addTo(status, nowMs);
+      }
     } catch (IOException e) {
       status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));
     }
