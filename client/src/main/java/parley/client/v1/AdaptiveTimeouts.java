@@ -1,8 +1,8 @@
 package parley.client.v1;
 
 /**
- * Lengthens a client's timeouts while answers are slow, as TCP does. With fixed ones, the clients of
- * a busy frontend all reconnect, which overloads the others too. Owned by the loop.
+ * Lengthens a client's timeouts while answers are slow, as TCP does. With fixed ones, the clients
+ * of a busy frontend all reconnect, which overloads the others too. Owned by the loop.
  */
 final class AdaptiveTimeouts {
   private static final long FACTOR_MAX = 8;
@@ -26,5 +26,7 @@ final class AdaptiveTimeouts {
     factor = Math.min(FACTOR_MAX, 2 * factor);
   }
 
-boolean areUsual() {return factor == 1;}
+  boolean areUsual() {
+    return factor == 1;
+  }
 }

@@ -172,7 +172,9 @@ final class Connector {
 
   private void search() {
     if (search.isEmpty()) {
-      var scaled = new FrontendRace.Timing(timeouts.scale(timing.slow()), timing.grace(), timeouts.scale(timing.round()));
+      var scaled =
+          new FrontendRace.Timing(
+              timeouts.scale(timing.slow()), timing.grace(), timeouts.scale(timing.round()));
       FrontendRace begun =
           new FrontendRace(
               loop, order(), current.isPresent(), scaled, options.trust(), new Found());
@@ -204,7 +206,7 @@ final class Connector {
   }
 
   private final class Found implements FrontendRace.Listener {
- private final Stopwatch searching = Stopwatch.createStarted();
+    private final Stopwatch searching = Stopwatch.createStarted();
 
     @Override
     public void onFound(FrontendConnection frontendConnection) {
@@ -223,7 +225,9 @@ final class Connector {
     @Override
     public void onNobodyServes(String lastProblem) {
       search = Optional.empty();
-      if (searching.elapsed().toMillis() >= timing.round()) {timeouts.onTimeout();}
+      if (searching.elapsed().toMillis() >= timing.round()) {
+        timeouts.onTimeout();
+      }
       problem = lastProblem.isEmpty() ? problem : lastProblem;
       frontendDirectory.refresh();
       searchLater();
@@ -285,7 +289,10 @@ final class Connector {
     nextLook = closed ? NOTHING : loop.schedule(timeouts.scale(LOOK_EVERY_MS), this::look);
   }
 
-  /** Probes the connection, unless something has arrived since the last look. Longer timeouts need probes to become short again. */
+  /**
+   * Probes the connection, unless something has arrived since the last look. Longer timeouts need
+   * probes to become short again.
+   */
   private void look() {
     FrontendConnection looked = current.orElseThrow();
     if (looked.takeHeard() && looked.serves() && timeouts.areUsual()) {

@@ -1,8 +1,10 @@
 package parley.client.v1;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
+
 import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class AdaptiveTimeoutsTest {
   private final AdaptiveTimeouts timeouts = new AdaptiveTimeouts();
 

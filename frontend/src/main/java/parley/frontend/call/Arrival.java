@@ -9,7 +9,8 @@ import io.grpc.Attributes;
  *
  * @param index the newest index that this frontend had received
  * @param timeMs cluster time, in milliseconds since 1970
+ * @param queuedMs how long before that moment the kernel had the request; 0 if that is negligible
  */
-public record Arrival(long index, long timeMs) {
+public record Arrival(long index, long timeMs, long queuedMs) {
   public static final Attributes.Key<Arrival> KEY = Attributes.Key.create("arrival");
 }

@@ -16,6 +16,8 @@ import parley.log.CommunitySettings;
  * Owned by the loop.
  */
 public final class AppliedTimeline {
+  private static final int LOOK_BACK_MAX = 256;
+
   private static final int RECENT_EVENTS = 1 << 17;
   private static final long RECENT_BYTES = 64L << 20;
 
@@ -92,12 +94,16 @@ public final class AppliedTimeline {
    *
    * @param received the {@link #receivedIndex} at that moment
    * @param timeMs the cluster's time at that moment
+   * @param queuedMs moves the moment back, by at most {@link #LOOK_BACK_MAX} commands
    */
-  public long indexBeforePostsSince(long received, long timeMs) {
+  public long indexBeforePostsSince(long received, long timeMs, long queuedMs) {
     long index = received;
+    if (queuedMs > 0 && received <= appliedIndex() && holds(received)) {
+      index = Math.max(recent.firstIndex() - 1, received - LOOK_BACK_MAX);
+    }
     while (index < appliedIndex()
         && holds(index + 1)
-        && recent.event(index + 1).timeMs() <= timeMs) {
+        && recent.event(index + 1).timeMs() <= timeMs - queuedMs) {
       index++;
     }
     return index;

@@ -4,6 +4,7 @@ import com.google.common.collect.MapMaker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -36,6 +37,9 @@ import parley.proto.v1.ErrorReason;
 
 /** Creates the parts of the HTTP interface and connects them. {@code app} opens its ports. */
 public final class Web implements AutoCloseable {
+  /** The coarsest resolution of the times that the kernel keeps for a socket. */
+  private static final long KERNEL_TICK_MS = 10;
+
   /**
    * These addresses all lead to the same page. Its script reads the address, and shows the right
    * view.
@@ -221,12 +225,17 @@ public final class Web implements AutoCloseable {
 
   /** Notes when a connection was accepted, whose request may wait unread. Any thread may call. */
   public void onAccepted(io.netty.channel.Channel client) {
-    arrivalNow().ifPresent(client.attr(HttpConnection.ACCEPTED)::set);
+    long queuedMs =
+        client instanceof EpollSocketChannel socket && socket.isOpen()
+            ? socket.tcpInfo().lastDataRecv()
+            : 0;
+    arrival(Math.max(0, queuedMs - KERNEL_TICK_MS))
+        .ifPresent(client.attr(HttpConnection.ACCEPTED)::set);
   }
 
-  private Optional<Arrival> arrivalNow() {
+  private Optional<Arrival> arrival(long queuedMs) {
     return serving
-        ? Optional.of(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong()))
+        ? Optional.of(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong(), queuedMs))
         : Optional.empty();
   }
 
@@ -295,7 +304,7 @@ public final class Web implements AutoCloseable {
     HttpCaller client =
         caller.withThread(
             streamExecutors.computeIfAbsent(caller.timers(), LowPriorityExecutor::new));
-    return earlier.or(this::arrivalNow).map(client::with).orElse(client);
+    return earlier.or(() -> arrival(0)).map(client::with).orElse(client);
   }
 
   /** Answers the request for a live stream when its turn comes. */

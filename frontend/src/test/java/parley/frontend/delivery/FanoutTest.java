@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent.Messaged;
 import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
@@ -340,6 +341,21 @@ class FanoutTest {
   private void answerSeats() {
     seatAnswers.forEach(Runnable::run);
     seatAnswers.clear();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 3", "400, 3", "600, 2", "1600, 1", "9000, 0"})
+  void streamBeginsWhenTheKernelGotItsRequest(long queuedMs, long index) {
+    timeline.start(0, 0);
+    for (long ms : List.of(1_000, 2_000, 3_000, 4_000)) {
+      apply(
+          new TimelineEvent.Posted(
+              new Command.Post("name", "text", 0, 0, false, Command.PostKey.NONE, ms),
+              GroupRef.NONE,
+              AUTHOR,
+              TimelineEvent.NOBODY));
+    }
+    assertThat(timeline.indexBeforePostsSince(3, 3_500, queuedMs)).isEqualTo(index);
   }
 
   @Test

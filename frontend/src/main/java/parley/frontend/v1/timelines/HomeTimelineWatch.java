@@ -145,7 +145,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     AppliedTimeline timeline = services.timeline();
     return client()
         .arrival()
-        .map(arrival -> timeline.indexBeforePostsSince(arrival.index(), arrival.timeMs()))
+        .map(
+            arrival ->
+                timeline.indexBeforePostsSince(
+                    arrival.index(), arrival.timeMs(), arrival.queuedMs()))
         .orElseGet(timeline::appliedIndex);
   }
 
