@@ -58,6 +58,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   need_on_debian /usr/bin/chromedriver chromium-driver
   need /usr/bin/openssl openssl
   [[ $target == faults ]] || need /usr/bin/oathtool oathtool
+  [[ $target == faults ]] || need restic restic
   [[ -d /usr/lib/python3/dist-packages/requests ]] || missing+=(python3-requests)
   if [[ $target == system ]]; then
     need git git
@@ -69,7 +70,6 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     need_on_debian dpkg-deb dpkg
     need_on_debian deb-systemd-helper init-system-helpers
     need toot toot
-    need restic restic
     need nsupdate bind9-dnsutils
     need sudo sudo
     need /usr/bin/curl curl

@@ -70,7 +70,7 @@ for folder in "$data"/host$host; do
 done
 for file in zoo.cfg parley.conf; do
   [[ ! -r $conf/$file ]] \
-    || sed -E 's/^(\s*[^#!=:[:space:]]*(password|secret|key|command)[^=:[:space:]]*\s*[=:[:space:]]).*/\1 (left out)/I' \
+    || sed -E 's/^(\s*[^#!=:[:space:]]*(password|secret|key|command|destination)[^=:[:space:]]*\s*[=:[:space:]]).*/\1 (left out)/I' \
       "$conf/$file" >"$report/$file"
 done
 {

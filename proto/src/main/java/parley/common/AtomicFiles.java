@@ -1,17 +1,20 @@
 package parley.common;
 
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
-import java.util.Set;
-import java.nio.file.Files;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.io.InputStream;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.StandardCopyOption;
 import java.nio.channels.Channels;
-/** Replaces files so that a crash leaves the old content or the new. For one writer of each file. */
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/**
+ * Replaces files so that a crash leaves the old content or the new. For one writer of each file.
+ */
 public final class AtomicFiles {
   /** Ends the name of a file while it is written. */
   public static final String UNFINISHED = ".unfinished";
@@ -28,8 +31,11 @@ public final class AtomicFiles {
     Path next = file.resolveSibling(file.getFileName() + UNFINISHED);
     Files.deleteIfExists(next);
     try {
-      try (FileChannel to = FileChannel.open(next, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+      try (FileChannel to =
+          FileChannel.open(
+              next,
+              Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
         content.transferTo(Channels.newOutputStream(to));
         to.force(true);
       }

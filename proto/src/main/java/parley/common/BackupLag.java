@@ -1,14 +1,15 @@
 package parley.common;
 
-import java.nio.file.Files;
-import java.util.stream.LongStream;
-import java.util.TreeMap;
-import java.time.Duration;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import parley.proto.store.StatusReply;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import parley.proto.store.BackupProgress;
+import parley.proto.store.StatusReply;
+
 /**
  * Judges how far a host's backups and their copies are behind its changes. It works from a file in
  * the host's folder, so it also reports a writer that hangs on its disk. Immutable.
@@ -41,23 +42,43 @@ public record BackupLag(BackupProgress progress) {
   public void addTo(StatusReply.Builder status, long nowMs) {
     boolean isContinuous = progress.getIncrementSeconds() > 0;
     Duration unsaved = age(nowMs, progress.getUnsavedMs());
-    Duration uncopied = age(nowMs, progress.getUnsavedMs(), progress.getWaitingMs(), progress.getCopyingMs());
-    var backups = status.getBackupsBuilder().setIncrementSeconds(progress.getIncrementSeconds()).setHasDestination(progress.getHasDestination());
+    Duration uncopied =
+        age(nowMs, progress.getUnsavedMs(), progress.getWaitingMs(), progress.getCopyingMs());
+    var backups =
+        status
+            .getBackupsBuilder()
+            .setIncrementSeconds(progress.getIncrementSeconds())
+            .setHasDestination(progress.getHasDestination());
     if (backups.getHasDestination() || backups.getHasCommand()) {
-      Duration limit = isContinuous && backups.getHasDestination() ? INCREMENT_LAG_MAX : BackupState.AGE_MAX;
-      backups.setUncopiedSeconds(uncopied.toSeconds()).setCopyOverdue(uncopied.compareTo(limit) > 0);
+      Duration limit =
+          isContinuous && backups.getHasDestination() ? INCREMENT_LAG_MAX : BackupState.AGE_MAX;
+      backups
+          .setUncopiedSeconds(uncopied.toSeconds())
+          .setCopyOverdue(uncopied.compareTo(limit) > 0);
     }
     status.addAllWarnings(new TreeMap<>(progress.getWarningsMap()).values());
     // A command may hold the folder for hours, and the first backup may take as long.
-    if (isContinuous && backups.getExists() && !backups.getHasCommand() && unsaved.compareTo(INCREMENT_LAG_MAX) > 0) {
-      status.addWarnings("changes of the last %d minutes are in no backup; check the disk of backup.folder".formatted(unsaved.toMinutes()));
+    if (isContinuous
+        && backups.getExists()
+        && !backups.getHasCommand()
+        && unsaved.compareTo(INCREMENT_LAG_MAX) > 0) {
+      status.addWarnings(
+          "changes of the last %d minutes are in no backup; check the disk of backup.folder"
+              .formatted(unsaved.toMinutes()));
     } else if (backups.getCopyOverdue() && backups.getHasDestination()) {
-      status.addWarnings("changes of the last %d minutes have not left this machine; see the timeline service's log".formatted(uncopied.toMinutes()));
+      status.addWarnings(
+          "changes of the last %d minutes have not left this machine; see the timeline service's log"
+              .formatted(uncopied.toMinutes()));
     }
   }
 
   /** Returns the greatest age. A clock that was set back hides none. */
   private static Duration age(long nowMs, long... timesMs) {
-    return Duration.ofMillis(LongStream.of(timesMs).filter(ms -> ms != 0).map(ms -> Math.abs(nowMs - ms)).max().orElse(0));
+    return Duration.ofMillis(
+        LongStream.of(timesMs)
+            .filter(ms -> ms != 0)
+            .map(ms -> Math.abs(nowMs - ms))
+            .max()
+            .orElse(0));
   }
 }

@@ -156,14 +156,20 @@ public record PictureFolder(Path path) {
    *
    * @throws IllegalArgumentException if the bytes don't have this name, or are too many
    */
-  public synchronized void write(String name, byte[] bytes) throws IOException {
+  public void write(String name, byte[] bytes) throws IOException {
+    write(name, bytes, UNFINISHED);
+  }
+
+  /** Does the same under another temporary name, so that two processes can write to one folder. */
+  public synchronized void write(String name, byte[] bytes, String temporaryName)
+      throws IOException {
     if (bytes.length > FILE_BYTES_MAX || !nameOf(bytes).equals(name)) {
       throw new IllegalArgumentException(
           "%d bytes are not the picture %s".formatted(bytes.length, name));
     }
     Path file = file(name);
     createFolder(file.getParent());
-    Path unfinished = path.resolve(UNFINISHED);
+    Path unfinished = path.resolve(temporaryName);
     try (FileChannel channel =
         FileChannel.open(
             unfinished,
@@ -206,7 +212,8 @@ public record PictureFolder(Path path) {
     return NAME.matcher(name).matches();
   }
 
-  private Path file(String name) {
+  /** Returns the path for a valid name. */
+  public Path file(String name) {
     return path.resolve(name.substring(0, 2)).resolve(name);
   }
 

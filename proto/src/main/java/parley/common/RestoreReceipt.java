@@ -1,13 +1,14 @@
 package parley.common;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.nio.file.NoSuchFileException;
-import java.util.List;
 import parley.proto.store.BackupHeader;
+
 /**
  * Says from which backup a host's data was restored. Its file is in the {@code timeline} folder, so
  * other data never inherits it. Immutable.
@@ -25,7 +26,8 @@ public record RestoreReceipt(BackupHeader header) {
    */
   public static Optional<RestoreReceipt> read(Path timeline) throws IOException {
     try {
-      return Optional.of(new RestoreReceipt(BackupHeader.parseFrom(Files.readAllBytes(timeline.resolve(FILE)))));
+      return Optional.of(
+          new RestoreReceipt(BackupHeader.parseFrom(Files.readAllBytes(timeline.resolve(FILE)))));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -43,6 +45,8 @@ public record RestoreReceipt(BackupHeader header) {
 
   /** Returns the histories that the restored one succeeds, the latest first. */
   public List<Long> ancestors() {
-    return Stream.concat(Stream.of(header.getCluster()), header.getAncestorsList().stream()).limit(ANCESTORS_MAX).toList();
+    return Stream.concat(Stream.of(header.getCluster()), header.getAncestorsList().stream())
+        .limit(ANCESTORS_MAX)
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package parley.coordinator.supervision;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +18,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
+import parley.common.BackupControl;
 import parley.common.BackupState;
 import parley.common.UpgradeBackup;
 import parley.common.config.BackupSettings;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Printable;
 import parley.coordinator.supervision.ClusterLock.Claim;
+import parley.coordinator.supervision.HelperProcess.Limit;
 import parley.coordinator.supervision.HelperProcess.Outcome;
 import parley.coordinator.supervision.HelperProcess.Result;
 
@@ -33,8 +36,8 @@ import parley.coordinator.supervision.HelperProcess.Result;
  *
  * <p>Only the wall clock outlasts a reboot, so it decides when a backup is due. A jump in either
  * direction causes at most one early backup. A backup is also due if the newest one has left its
- * folder, or an {@link UpgradeBackup} is requested. A new command only runs, because an early
- * backup would expire an older one early.
+ * folder, if increments need one, or if an {@link UpgradeBackup} is requested. A new command only
+ * runs, because an early backup would expire an older one early.
  */
 public final class DailyBackups {
   private static final Logger log = LoggerFactory.getLogger(DailyBackups.class);
@@ -42,7 +45,7 @@ public final class DailyBackups {
   private static final long INTERVAL_MS = TimeUnit.DAYS.toMillis(1);
   private static final long POLL_MS = 5_000;
   private static final long RETRY_MS_MAX = TimeUnit.HOURS.toMillis(1);
-  private static final Duration PROGRAM_LIMIT = Duration.ofHours(4);
+  private static final Limit COMMAND_LIMIT = new Limit(Duration.ofHours(4), false);
 
   /** An election or a restart may cause fewer failures in a row, and needs no operator. */
   private static final int FAILURES_REPORTED = 3;
@@ -54,7 +57,7 @@ public final class DailyBackups {
 
   /** Runs one program to its end. */
   interface Runner {
-    Result run(ProcessBuilder program, Duration limit) throws IOException, InterruptedException;
+    Result run(ProcessBuilder program, Limit limit) throws IOException, InterruptedException;
   }
 
   private final Path script;
@@ -62,6 +65,7 @@ public final class DailyBackups {
   private final BackupSettings settings;
   private final LongSupplier clockMs;
   private final UpgradeBackup upgrade;
+  private final BackupControl control;
   private BackupState state;
   private int failures;
   private int interruptions;
@@ -73,6 +77,7 @@ public final class DailyBackups {
     this.settings = settings;
     this.clockMs = clockMs;
     upgrade = new UpgradeBackup(host.folder().path());
+    control = new BackupControl(host.folder().path());
     int destination = Objects.hash(settings.folder(), settings.command().text());
     Optional<BackupState> stored = stored();
     Optional<BackupState> same = stored.filter(old -> old.destination() == destination);
@@ -142,7 +147,11 @@ public final class DailyBackups {
 
   private boolean isDue() {
     long ageMs = clockMs.getAsLong() - state.madeMs();
-    return state.madeMs() == 0 || ageMs < 0 || ageMs >= INTERVAL_MS || upgrade.isRequested();
+    return state.madeMs() == 0
+        || ageMs < 0
+        || ageMs >= INTERVAL_MS
+        || upgrade.isRequested()
+        || control.isRequested();
   }
 
   /**
@@ -153,8 +162,11 @@ public final class DailyBackups {
   void attempt(Runner runner, CompletionStage<?> preempted)
       throws IOException, InterruptedException {
     Optional<String> failure = isDue() ? backUp(runner) : Optional.empty();
-    if (failure.isEmpty()) {
-      failure = runCommand(runner);
+    if (failure.isEmpty() && !settings.command().isEmpty()) {
+      Closeable lock = control.lock();
+      try (lock) {
+        failure = runCommand(runner);
+      }
       if (isGone(state.file())) {
         save(state.withFile("")); // The command moves the backups away.
       }
@@ -183,16 +195,19 @@ public final class DailyBackups {
         new ArrayList<>(List.of(script.toString(), "daily-backup", "--days=" + settings.days()));
     command.addAll(host.toOptions());
     command.add(folder().toString());
-    Result result = execute(runner, "The daily backup", new ProcessBuilder(command));
+    Result result =
+        execute(runner, "The daily backup", new ProcessBuilder(command), Limit.BY_PROGRESS);
     if (result.outcome() != Outcome.SUCCEEDED) {
       String lastLine = result.output().substring(result.output().lastIndexOf('\n') + 1);
       return Optional.of(
           result.outcome() == Outcome.FAILED && lastLine.startsWith("parley: ")
               ? lastLine.substring("parley: ".length())
-              : "the backup %s; see the coordinator's log".formatted(describe(result)));
+              : "the backup %s; see the coordinator's log"
+                  .formatted(describe(result, Limit.BY_PROGRESS)));
     }
     save(state.with(begunMs, state.completeMs(), state.failure()).withFile(newestFile()));
     upgrade.release();
+    control.clearRequest();
     return Optional.empty();
   }
 
@@ -211,33 +226,37 @@ public final class DailyBackups {
     for (List<String> program : settings.programs()) {
       Result result =
           execute(
-              runner, "backup.command", new ProcessBuilder(program).directory(folder().toFile()));
+              runner,
+              "backup.command",
+              new ProcessBuilder(program).directory(folder().toFile()),
+              COMMAND_LIMIT);
       if (result.outcome() != Outcome.SUCCEEDED) {
         // Anybody can read a host's problems, and the output may contain credentials.
         return Optional.of(
-            "backup.command %s; see the coordinator's log".formatted(describe(result)));
+            "backup.command %s; see the coordinator's log"
+                .formatted(describe(result, COMMAND_LIMIT)));
       }
     }
     return Optional.empty();
   }
 
-  private static Result execute(Runner runner, String name, ProcessBuilder program)
+  private static Result execute(Runner runner, String name, ProcessBuilder program, Limit limit)
       throws IOException, InterruptedException {
-    Result result = runner.run(program.redirectErrorStream(true), PROGRAM_LIMIT);
+    Result result = runner.run(program.redirectErrorStream(true), limit);
     String output = Printable.of(result.output().replaceAll("\\s*\\R\\s*", " | "));
     if (result.outcome() == Outcome.SUCCEEDED) {
-      log.info("{} {}: {}", name, describe(result), output);
+      log.info("{} {}: {}", name, describe(result, limit), output);
     } else {
-      log.warn("{} {}, and will be retried: {}", name, describe(result), output);
+      log.warn("{} {}, and will be retried: {}", name, describe(result, limit), output);
     }
     return result;
   }
 
-  private static String describe(Result result) {
+  private static String describe(Result result, Limit limit) {
     return switch (result.outcome()) {
       case SUCCEEDED -> "succeeded";
       case FAILED -> "failed";
-      case TIMED_OUT -> "was killed after " + PROGRAM_LIMIT.toHours() + " hours";
+      case TIMED_OUT -> "was killed after " + limit;
       case POSTPONED -> "was killed, or found the data folder locked by another process";
     };
   }

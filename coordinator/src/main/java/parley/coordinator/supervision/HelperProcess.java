@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +34,53 @@ public record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration 
   private static final int KILLED = 128 + 9;
   private static final int TERMINATED = 128 + 15;
 
-  HelperProcess(Path folder, CompletionStage<?> cancelled) {
+  public HelperProcess(Path folder, CompletionStage<?> cancelled) {
     this(folder, cancelled, DEFAULT_LIMIT);
+  }
+
+  /**
+   * How long a process may run.
+   *
+   * @param renews whether the time begins again if the process has read or written 4 MiB in it
+   */
+  public record Limit(Duration time, boolean renews) {
+    /** For work that grows with the community. */
+    public static final Limit BY_PROGRESS = new Limit(Duration.ofMinutes(15), true);
+
+    /** More than the pings and timers of an idle process cause. */
+    private static final long PROGRESS_BYTES = 4 << 20;
+
+    /** Applies where the kernel does not count a process's I/O. */
+    private static final Duration UNOBSERVED_MAX = Duration.ofDays(1);
+
+    private boolean await(Process process) throws InterruptedException {
+      long bytes = 0;
+      while (!process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)) {
+        long before = bytes;
+        try {
+          bytes = renews ? transferredBytes(process) : 0;
+        } catch (IOException notCounted) {
+          return process.waitFor(UNOBSERVED_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        if (bytes - before < PROGRESS_BYTES) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private static long transferredBytes(Process process) throws IOException {
+      return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "io")).stream()
+          .filter(line -> line.matches("[rw]char: \\d+"))
+          .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+          .sum();
+    }
+
+    /** Completes "was killed after". */
+    @Override
+    public String toString() {
+      return renews ? time.toMinutes() + " minutes without progress" : time.toHours() + " hours";
+    }
   }
 
   /** Why a process has ended. */
@@ -70,6 +116,11 @@ public record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration 
   /** Runs the builder's command likewise, and kills it and its descendants at the time limit. */
   public Result run(ProcessBuilder builder, Duration limit)
       throws IOException, InterruptedException {
+    return run(builder, new Limit(limit, false));
+  }
+
+  /** Runs the builder's command likewise, with a limit that progress may renew. */
+  public Result run(ProcessBuilder builder, Limit limit) throws IOException, InterruptedException {
     // Each of these tools replaces itself with the next one.
     List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "nice"));
     command.addAll(List.of("flock", "--nonblock", "--no-fork"));
@@ -84,10 +135,7 @@ public record HelperProcess(Path folder, CompletionStage<?> cancelled, Duration 
       reader.start();
       cancelled.thenRun(() -> kill(process));
       process.getOutputStream().close();
-      outcome =
-          process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)
-              ? outcomeOf(process)
-              : Outcome.TIMED_OUT;
+      outcome = limit.await(process) ? outcomeOf(process) : Outcome.TIMED_OUT;
     } finally {
       kill(process);
       process.onExit().join();

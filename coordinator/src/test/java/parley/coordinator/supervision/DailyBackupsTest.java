@@ -1,8 +1,10 @@
 package parley.coordinator.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.BackupControl;
 import parley.common.BackupState;
 import parley.common.UpgradeBackup;
 import parley.common.config.BackupSettings;
@@ -46,7 +49,7 @@ class DailyBackupsTest {
         new DailyBackups(
             Path.of("parley"),
             host,
-            new BackupSettings(folder, 7, new Secret(command)),
+            new BackupSettings(folder, 7, new Secret(command), 120, new Secret("")),
             () -> nowMs);
   }
 
@@ -123,6 +126,32 @@ class DailyBackupsTest {
     }
     restart();
     assertThat(problem()).isEqualTo("no complete backup for 39 hours: no room");
+  }
+
+  @Test
+  void incrementsThatLackAFullBackupGetOneAtOnce() throws Exception {
+    runAfter(0);
+    new BackupControl(host.folder().path()).startOver();
+    assertThat(runAfter(0)).isEqualTo(ALL);
+    assertThat(runAfter(1)).isEmpty();
+  }
+
+  @Test
+  void onlyTheBackupIsLimitedByProgressAndOnlyTheCommandStopsIncrements() throws Exception {
+    BackupControl control = new BackupControl(host.folder().path());
+    backups.attempt(
+        (program, limit) -> {
+          String name = program.command().get(0);
+          assertThat(limit.renews()).isEqualTo(name.equals("parley"));
+          if (limit.renews()) {
+            control.lock().close();
+          } else {
+            assertThatThrownBy(control::lock).isInstanceOf(OverlappingFileLockException.class);
+          }
+          return succeed(name);
+        },
+        preempted);
+    control.lock().close();
   }
 
   @Test

@@ -37,6 +37,21 @@ class HelperProcessTest {
   }
 
   @Test
+  void limitIsRenewedOnlyWhileTheProgramMovesData() throws Exception {
+    String script =
+        "for i in $(seq 25); do head -c 5M /dev/zero >/dev/null; sleep 0.1; done; echo worked; exec"
+            + " sleep 600";
+    Result result =
+        new HelperProcess(folder, cancelled)
+            .run(
+                new ProcessBuilder("sh", "-c", script),
+                new HelperProcess.Limit(Duration.ofSeconds(2), true));
+
+    assertThat(result.output()).isEqualTo("worked");
+    assertThat(result.outcome()).isEqualTo(Outcome.TIMED_OUT);
+  }
+
+  @Test
   void childrenAreKilledWithTheirScript() throws Exception {
     assertThat(start("mkfifo", "started").waitFor()).isZero();
     var unused = start("cat", "started").onExit().thenRun(() -> cancelled.complete(null));

@@ -6,16 +6,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The {@code backup.*} settings of {@code parley.conf}, for daily backups.
+ * The {@code backup.*} settings of {@code parley.conf}.
  *
  * @param folder backup.folder: absolute, or relative to the data folder; empty if backups are off
  * @param days backup.days: how many daily backups are kept
  * @param command backup.command: copies the backups off the machine, and may contain credentials
+ * @param incrementSeconds backup.increment.seconds: the least time between increments; 0 for none
+ * @param destination backup.destination: a folder or a restic repository; may contain credentials
  */
-public record BackupSettings(String folder, int days, Secret command) {
+public record BackupSettings(
+    String folder, int days, Secret command, int incrementSeconds, Secret destination) {
   /** Matches a daily backup's name, such as {@code 000012-2030-01-31.backup}. */
   public static final Pattern FILE_NAME =
       Pattern.compile("(?<number>\\d{6,18})-(?<day>[-+\\d]+)\\.backup");
+
+  private static final Pattern KEEP_LAST = Pattern.compile("--keep-last[=\\s]+1\\b");
 
   static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
 
@@ -24,7 +29,15 @@ public record BackupSettings(String folder, int days, Secret command) {
         new BackupSettings(
             keys.text("backup.folder"),
             keys.number("backup.days", 7, 1, 365),
-            new Secret(keys.text("backup.command")));
+            new Secret(keys.text("backup.command")),
+            keys.number("backup.increment.seconds", 120, 0, 240),
+            new Secret(keys.text("backup.destination")));
+    if (!settings.destination.isEmpty()
+        && !(settings.isOn() && DestinationAddress.isValid(settings.destination.text()))) {
+      throw new ConfigException(
+          "%s: backup.destination needs backup.folder, and must be %s."
+              .formatted(file.path(), DestinationAddress.SYNTAX));
+    }
     if (!settings.isOn() && !settings.command.isEmpty()) {
       throw new ConfigException(
           file.path() + ": backup.command has nothing to copy; set backup.folder too.");
@@ -59,5 +72,10 @@ public record BackupSettings(String folder, int days, Secret command) {
         : Stream.of(command.text().split("&&", -1))
             .map(program -> List.of(program.strip().split("\\s+")))
             .toList();
+  }
+
+  /** Returns whether the command would let an empty host prune a restic repository to nothing. */
+  public boolean keepsOnlyLastSnapshot() {
+    return KEEP_LAST.matcher(command.text()).find();
   }
 }

@@ -270,14 +270,16 @@ public record Settings(
   }
 
   /**
-   * Returns the settings that may differ between hosts, in the syntax of the file. The value of
-   * backup.command may contain credentials, so it is {@link #HIDDEN} unless it is empty.
+   * Returns the settings that may differ between hosts, in the syntax of the file. A value that may
+   * contain credentials is {@link #HIDDEN} unless it is empty.
    */
   public Map<String, String> perHost() {
     return Map.ofEntries(
         Map.entry("backup.folder", backup.folder()),
         Map.entry("backup.days", Integer.toString(backup.days())),
         Map.entry("backup.command", backup.command().isEmpty() ? "" : HIDDEN),
+        Map.entry("backup.increment.seconds", Integer.toString(backup.incrementSeconds())),
+        Map.entry("backup.destination", backup.destination().isEmpty() ? "" : HIDDEN),
         Map.entry("clips", clips.mode().word()),
         Map.entry("timeline.memory.mb", Integer.toString(timelineMemoryMb)),
         Map.entry("frontend.memory.mb", Integer.toString(frontendMemoryMb)),

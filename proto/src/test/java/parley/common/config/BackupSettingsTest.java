@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupSettingsTest {
@@ -51,5 +52,15 @@ class BackupSettingsTest {
     assertThatThrownBy(() -> read(command))
         .hasMessageContaining("runs without a shell")
         .hasMessageNotContaining("hidden");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--keep-last 1 --prune, true", "--keep-last=1, true", "--keep-last 14, false"})
+  void recipeThatKeepsOneSnapshotIsRecognized(String options, boolean expected) {
+    assertThat(
+            new BackupSettings(
+                    "backups", 7, new Secret("restic forget " + options), 0, new Secret(""))
+                .keepsOnlyLastSnapshot())
+        .isEqualTo(expected);
   }
 }

@@ -45,6 +45,7 @@ import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 import parley.log.EntryCodec;
+import parley.timelineservice.backup.ContinuousBackups;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.PaxosConfig;
@@ -261,6 +262,7 @@ final class TimelineService {
     hostSettings.start(others::report);
     process.serving();
     JoinWatch.start(loop, process);
+    ContinuousBackups.start(process, loop, storage.reads(), clock);
     log.info(
         "Host {} serves as incarnation {}: promised {}, committed slot {}, applied index {}",
         self.id(),

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import parley.common.HostSettings;
 import parley.common.PictureFolder;
+import parley.common.RestoreReceipt;
 import parley.common.UpgradeBackup;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.config.HostFolder;
 import parley.common.tls.KeyProbe;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupHeader;
@@ -124,8 +126,9 @@ final class BackupCommand implements Callable<Integer> {
       // Standard output may be the backup itself.
       PrintWriter out =
           backup.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+      BackupHeader header = header(status, host.folder());
       if (pictures == null) {
-        int leftOut = write(backup, service, status, out).files().size();
+        int leftOut = write(backup, service, header, out).files().size();
         if (leftOut > 0) {
           out.printf(
               "Left out: %s of pictures and documents. Add --pictures FOLDER to back them up.%n",
@@ -133,7 +136,7 @@ final class BackupCommand implements Callable<Integer> {
         }
       } else {
         writeWithPictures(
-            backup, service, status, new PictureFolder(host.folder().pictures()), out);
+            backup, service, header, new PictureFolder(host.folder().pictures()), out);
       }
     }
     return 0;
@@ -184,8 +187,9 @@ final class BackupCommand implements Callable<Integer> {
     return new LogDownload(address, host.folder(), host.conf());
   }
 
-  static BackupHeader header(StatusReply status) {
+  static BackupHeader header(StatusReply status, HostFolder host) throws IOException {
     return BackupHeader.newBuilder()
+        .addAllAncestors(ancestors(host))
         .setId(newId())
         .setLogFormat(status.getStatus().getFormat())
         .setConsistent(UP_TO_DATE.contains(status.getRole()))
@@ -195,10 +199,13 @@ final class BackupCommand implements Callable<Integer> {
         .build();
   }
 
+  static List<Long> ancestors(HostFolder host) throws IOException {
+    return RestoreReceipt.read(host.timeline()).map(RestoreReceipt::ancestors).orElse(List.of());
+  }
+
   private LogSummary write(
-      BackupFile backup, LogDownload service, StatusReply status, PrintWriter out)
+      BackupFile backup, LogDownload service, BackupHeader header, PrintWriter out)
       throws IOException {
-    BackupHeader header = header(status);
     LogSummary logSummary =
         backup.write(header, header.getConsistent() ? service::copyLog : service::copyAvailable);
     String size = backup.isStream() ? "" : "; %,d bytes".formatted(backup.size());
@@ -215,7 +222,7 @@ final class BackupCommand implements Callable<Integer> {
   private void writeWithPictures(
       BackupFile backup,
       LogDownload service,
-      StatusReply status,
+      BackupHeader header,
       PictureFolder own,
       PrintWriter out)
       throws IOException {
@@ -223,7 +230,7 @@ final class BackupCommand implements Callable<Integer> {
     PictureFolder saved = new PictureFolder(pictures);
     PictureCopy copy = new PictureCopy(own, saved);
     copy.run();
-    LogSummary logSummary = write(backup, service, status, out);
+    LogSummary logSummary = write(backup, service, header, out);
     copy.run();
     out.println(copy);
     long missing = logSummary.missing(saved);
@@ -234,10 +241,7 @@ final class BackupCommand implements Callable<Integer> {
       own.reportMissing();
       throw new IOException(
           "%s is incomplete: host %d has lost or damaged the files of %s, unless members deleted them during the backup, and now looks for them on the others; run the backup again in a minute, or on another host. If it says the same then, no host has them"
-              .formatted(
-                  saved.path(),
-                  status.getStatus().getHost(),
-                  LogSummary.count(missing, "picture")));
+              .formatted(saved.path(), header.getHost(), LogSummary.count(missing, "picture")));
     }
   }
 

@@ -1,5 +1,6 @@
 package parley.timelineservice.backup;
 
+import com.google.common.base.Stopwatch;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -24,13 +25,12 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import parley.common.AtomicFiles;
 import parley.common.terminal.FileProblem;
 import parley.log.EntryCodec;
-import parley.log.MalformedEntries;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
-import parley.timelineservice.state.ApplyFailure;
 
 /**
  * A cluster's whole log in one file, from which replicas are restored. The file is compressed and
@@ -39,18 +39,26 @@ import parley.timelineservice.state.ApplyFailure;
  *
  * <p>The last slot is known only at the end. So in a file, the header is a gzip member of its own
  * with a fixed size, and is written again then. Every release reads that. A stream's header names
- * no last slot, and has another format number.
+ * no last slot, and has another format number. So has an increment, which holds only the slots
+ * after its predecessor.
  *
  * <p>Only its owner may read the file. It gets its own name only when it is whole. Backups travel,
  * so it has zeros in place of the tokens that push subscriptions hold.
  */
-final class BackupFile {
+final class BackupFile implements Backup {
 
   private static final String KIND = "parley backup";
   private static final int FILE_FORMAT = 1;
   private static final int STREAM_FORMAT = 2;
-  private static final FileAttribute<?> OWN =
+  private static final int INCREMENT_FORMAT = 3;
+  static final FileAttribute<?> OWN =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+  private enum Kind {
+    FULL,
+    WITH_SECRETS,
+    INCREMENT
+  }
 
   /** Passes on a whole log. */
   interface Log {
@@ -58,7 +66,7 @@ final class BackupFile {
   }
 
   /** Reads a new file back. */
-  private interface Check<T> {
+  interface Check<T> {
     T of(BackupFile file) throws IOException;
   }
 
@@ -66,17 +74,17 @@ final class BackupFile {
   private final Path name;
 
   private final FilePlace place;
-  private final boolean keepsSecrets;
+  private final Kind kind;
 
   /**
    * @throws IOException in one line for people, if there can be no file of this name
    */
   BackupFile(Path name) throws IOException {
-    this(name, new FilePlace(name), false);
+    this(name, new FilePlace(name), Kind.FULL);
   }
 
-  private BackupFile(Path name, FilePlace place, boolean keepsSecrets) throws IOException {
-    this.keepsSecrets = keepsSecrets;
+  private BackupFile(Path name, FilePlace place, Kind kind) throws IOException {
+    this.kind = kind;
     this.name = name;
     this.place = place;
     if (Files.isDirectory(place.path())) {
@@ -86,7 +94,11 @@ final class BackupFile {
 
   /** Returns a file that is written with its secrets, and so must stay on the cluster's hosts. */
   static BackupFile withSecrets(Path name) throws IOException {
-    return new BackupFile(name, new FilePlace(name), true);
+    return new BackupFile(name, new FilePlace(name), Kind.WITH_SECRETS);
+  }
+
+  static BackupFile increment(Path name) throws IOException {
+    return new BackupFile(name, new FilePlace(name), Kind.INCREMENT);
   }
 
   /** Returns whether it is a pipe or a device. That can be read only once, and keeps nothing. */
@@ -114,31 +126,28 @@ final class BackupFile {
     return isStream() ? writeOn(header, log) : writeAndCheck(header, log, BackupFile::verify);
   }
 
-  /**
-   * Writes a regular file likewise, but only reads it back and verifies its checksum.
-   *
-   * @return the file names of the log's pictures and documents
-   */
-  Set<String> writeWithoutReplay(BackupHeader header, Log log) throws IOException {
-    return writeAndCheck(header.toBuilder().setNotReplayed(true).build(), log, BackupFile::scan);
-  }
-
-  private <T> T writeAndCheck(BackupHeader header, Log log, Check<T> check) throws IOException {
+  /** Writes a regular file likewise, with another check in place of the replay. */
+  <T> T writeAndCheck(BackupHeader header, Log log, Check<T> check) throws IOException {
+    Stopwatch copying = Stopwatch.createStarted();
     Path path = place.path();
-    Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
+    Path unfinished = path.resolveSibling(path.getFileName() + AtomicFiles.UNFINISHED);
     Files.deleteIfExists(unfinished);
     Set<StandardOpenOption> options =
         Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     try {
       try (FileChannel file = FileChannel.open(unfinished, options, OWN)) {
         OutputStream out = Channels.newOutputStream(file);
-        out.write(headerMember(header, 0));
-        long lastSlot = compress(new byte[0], log, out);
+        out.write(headerMember(header));
+        long lastSlot = header.getPreviousSlot() + compress(new byte[0], log, out);
+        long endMs =
+            header.getEndMs() != 0
+                ? header.getEndMs()
+                : header.getTimeMs() + copying.elapsed().toMillis();
         file.position(0);
-        out.write(headerMember(header, lastSlot));
+        out.write(headerMember(header.toBuilder().setLastSlot(lastSlot).setEndMs(endMs).build()));
         file.force(true);
       }
-      T result = check.of(new BackupFile(unfinished));
+      T result = check.of(new BackupFile(unfinished, new FilePlace(unfinished), kind));
       Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
       sync(path.getParent());
       return result;
@@ -168,18 +177,29 @@ final class BackupFile {
     return requireConsistent(summary.build(header));
   }
 
-  /** Returns the header of a file, with the same length for every last slot. */
-  private static byte[] headerMember(BackupHeader header, long lastSlot) throws IOException {
+  /** Returns the header of a file. Its length does not depend on what is known only at the end. */
+  static byte[] headerMember(BackupHeader header) throws IOException {
     ByteArrayOutputStream message = new ByteArrayOutputStream();
-    header.toBuilder().setKind(KIND).setFormat(FILE_FORMAT).build().writeTo(message);
+    CodedOutputStream fields = CodedOutputStream.newInstance(message);
+    header.toBuilder()
+        .setKind(KIND)
+        .setFormat(header.getPreviousId() == 0 ? FILE_FORMAT : INCREMENT_FORMAT)
+        .clearNotReplayed()
+        .clearEndMs()
+        .clearLastSlot()
+        .build()
+        .writeTo(fields);
+    fields.writeBool(BackupHeader.NOT_REPLAYED_FIELD_NUMBER, header.getNotReplayed());
+    fields.writeSFixed64(BackupHeader.END_MS_FIELD_NUMBER, header.getEndMs());
+    fields.flush();
     // A varint, padded to its longest form.
     message.write(BackupHeader.LAST_SLOT_FIELD_NUMBER << 3);
     for (int shift = 0; shift < Long.SIZE - 1; shift += 7) {
-      message.write((int) (lastSlot >>> shift) | 0x80);
+      message.write((int) (header.getLastSlot() >>> shift) | 0x80);
     }
     message.write(0);
     ByteArrayOutputStream member = new ByteArrayOutputStream();
-    try (OutputStream out = new UncompressedGzip(member)) {
+    try (OutputStream out = new GzipMember(member, Deflater.NO_COMPRESSION)) {
       CodedOutputStream delimited = CodedOutputStream.newInstance(out);
       delimited.writeByteArrayNoTag(message.toByteArray());
       delimited.flush();
@@ -187,28 +207,35 @@ final class BackupFile {
     return member.toByteArray();
   }
 
-  private static final class UncompressedGzip extends GZIPOutputStream {
-    UncompressedGzip(OutputStream out) throws IOException {
-      super(out);
-      def.setLevel(Deflater.NO_COMPRESSION);
+  private static final class GzipMember extends GZIPOutputStream {
+    GzipMember(OutputStream out, int level) throws IOException {
+      super(out, 1 << 16);
+      def.setLevel(level);
+    }
+
+    /** Frees the compressor's native memory, and leaves the underlying stream open. */
+    @Override
+    public void close() throws IOException {
+      finish();
+      flush();
+      def.end();
     }
   }
 
   /** Writes some bytes and then the log as one gzip member. Returns the number of slots. */
-  private long compress(byte[] start, Log log, OutputStream to) throws IOException {
-    GZIPOutputStream out = new GZIPOutputStream(to, 1 << 16);
+  long compress(byte[] start, Log log, OutputStream to) throws IOException {
+    GzipMember out = new GzipMember(to, Deflater.DEFAULT_COMPRESSION);
     out.write(start);
     AtomicLong written = new AtomicLong();
     log.copyTo(
         slots -> {
           // One large write costs the compressor less than many small ones.
           ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
-          (keepsSecrets ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
+          (kind == Kind.WITH_SECRETS ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
           chunk.writeTo(out);
           written.addAndGet(slots.getSlotsCount());
         });
-    out.finish();
-    out.flush();
+    out.close(); // Not after a failure, because the member would look complete.
     return written.get();
   }
 
@@ -218,7 +245,7 @@ final class BackupFile {
         OutputStream out = other.isStream() ? other.place.writeOn() : other.create()) {
       in.transferTo(out);
     }
-    return new BackupFile(name, other.place, keepsSecrets);
+    return new BackupFile(name, other.place, kind);
   }
 
   private OutputStream create() throws IOException {
@@ -240,82 +267,20 @@ final class BackupFile {
     return saved.build();
   }
 
-  /** Returns the header. Only reading all of it shows that the file is whole. */
-  BackupHeader header() throws IOException {
+  @Override
+  public BackupHeader header() throws IOException {
     try (InputStream in = open()) {
       return header(in);
     }
   }
 
-  /**
-   * Reads the whole file once and verifies its checksum, without applying the log.
-   *
-   * @return the file names of the log's pictures and documents
-   * @throws IOException as {@link #verify}
-   */
-  Set<String> scan() throws IOException {
-    FileList files = new FileList();
-    read(files);
-    return files.names();
-  }
-
-  /**
-   * Does what {@link #replay} does, and also fails if the backup is less consistent than promised.
-   */
-  LogSummary verify() throws IOException {
-    return requireConsistent(replay());
-  }
-
-  private LogSummary requireConsistent(LogSummary summary) throws IOException {
-    if (summary.header().getConsistent() && summary.lost().isTorn()) {
-      throw damaged("values in force are erased in it (%s)".formatted(summary.lost().examples()));
-    }
-    return summary;
-  }
-
-  /**
-   * Reads the whole file once, and applies its log in memory.
-   *
-   * @return a summary of the log
-   * @throws IOException in one line for people, if the file is damaged, cut off or no backup
-   */
-  LogSummary replay() throws IOException {
-    LogSummary.Builder summary = new LogSummary.Builder();
-    try {
-      return summary.build(read(summary));
-    } catch (RuntimeException e) {
-      throw unusable(e);
-    }
-  }
-
-  /** Explains why a replay has failed. */
-  IOException unusable(RuntimeException e) {
-    if (e instanceof ApplyFailure failure) {
-      return failure.getCause() instanceof MalformedEntries
-          ? damaged(failure.problem())
-          : new IOException("%s cannot be replayed: %s".formatted(name, e.getMessage()), e);
-    }
-    return damaged(String.valueOf(e.getMessage()));
-  }
-
-  /**
-   * Passes on all slots.
-   *
-   * @return the header
-   * @throws IOException as {@link #verify}; the slots passed on are then worth nothing
-   */
-  BackupHeader read(SlotReceiver to) throws IOException {
+  @Override
+  public BackupHeader read(SlotReceiver to) throws IOException {
     try (InputStream in = open()) {
       BackupHeader header = header(in);
       long lastSlot = header.getLastSlot();
-      long slot = 0;
-      for (LogSlots slots = LogSlots.parseDelimitedFrom(in);
-          slots != null;
-          slots = LogSlots.parseDelimitedFrom(in)) {
-        to.onSlots(slots);
-        slot += slots.getSlotsCount();
-      }
-      if (header.getFormat() == FILE_FORMAT && slot != lastSlot) {
+      long slot = header.getPreviousSlot() + readSlots(in, to);
+      if (header.getFormat() != STREAM_FORMAT && slot != lastSlot) {
         throw damaged("it ends at slot " + slot + " of " + lastSlot);
       }
       return header;
@@ -324,6 +289,18 @@ final class BackupFile {
     } catch (ZipException | InvalidProtocolBufferException e) {
       throw damaged(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Passes on the slots of an uncompressed stream, and returns their number. */
+  static long readSlots(InputStream in, SlotReceiver to) throws IOException {
+    long count = 0;
+    for (LogSlots slots = LogSlots.parseDelimitedFrom(in);
+        slots != null;
+        slots = LogSlots.parseDelimitedFrom(in)) {
+      to.onSlots(slots);
+      count += slots.getSlotsCount();
+    }
+    return count;
   }
 
   private InputStream open() throws IOException {
@@ -353,10 +330,14 @@ final class BackupFile {
     if (header == null || !header.getKind().equals(KIND)) {
       throw noBackup();
     }
-    if (header.getFormat() != FILE_FORMAT && header.getFormat() != STREAM_FORMAT) {
+    if (header.getFormat() < FILE_FORMAT || header.getFormat() > INCREMENT_FORMAT) {
       throw new IOException(
           "%s is a backup of format %d, and this release reads up to format %d: take the release that wrote it"
-              .formatted(name, header.getFormat(), STREAM_FORMAT));
+              .formatted(name, header.getFormat(), INCREMENT_FORMAT));
+    }
+    if (header.getFormat() == INCREMENT_FORMAT && kind != Kind.INCREMENT) {
+      throw new IOException(
+          name + " is only an increment; name the backup folder, or a full backup");
     }
     return header;
   }
@@ -365,8 +346,9 @@ final class BackupFile {
     return new IOException(name + " is no backup of Parley, or damaged from its beginning on");
   }
 
-  IOException damaged(String why) {
-    return new IOException("%s is damaged: %s; take another backup".formatted(name, why));
+  @Override
+  public Path name() {
+    return name;
   }
 
   /** Makes the names in a folder durable. */

@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       RestoreCommand.class,
       RecoverCommand.class,
       RepairCommand.class,
+      DestinationDataCommand.class,
       GrowDataCommand.class
     })
 public final class BackupMain {

@@ -5,10 +5,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import parley.common.DiskReserve;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.coordinator.supervision.HostArguments;
+import parley.proto.store.BackupHeader;
 import parley.proto.store.StatusReply;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -42,26 +43,49 @@ final class DailyBackupCommand implements Callable<Integer> {
       throw new IOException(
           "backup.folder is the data folder %s; name another folder".formatted(host.data()));
     }
+    RemoteLog log = new RemoteLog(host, config);
     PrintWriter out = spec.commandLine().getOut();
-    long reserve =
-        new DiskReserve(config.settings().diskReserveBytes()).bytes(folder.getParent().toFile());
-    try (LogDownload service = BackupCommand.connect(host, config)) {
-      StatusReply status = service.status();
-      BackupCommand.refuseOld(status);
-      long missing =
-          new BackupFolder(folder, reserve, folder.toFile()::getUsableSpace, out)
-              .add(BackupCommand.header(status), service::copyLog, own, days);
-      if (missing > 0) {
-        // Lost files must not fail every backup from now on. The status counts them separately.
-        out.printf(
-            "The backup lacks %s that the host does not have.%n",
-            LogSummary.count(missing, "file"));
-        own.reportMissing();
-        if (status.getPicturesToCopy() > 0) {
-          throw new IOException("the host is still copying pictures from the others");
-        }
+    long missing = BackupFolder.of(folder, host.folder(), config.settings()).add(log, days, out);
+    if (missing > 0) {
+      // Lost files must not fail every backup from now on. The status counts them separately.
+      out.printf(
+          "The backup lacks %s that the host does not have.%n", LogSummary.count(missing, "file"));
+      own.reportMissing();
+      if (log.status().getPicturesToCopy() > 0) {
+        throw new IOException("the host is still copying pictures from the others");
       }
     }
     return 0;
+  }
+
+  /** Connects for each call, because the operator's key may change during a long backup. */
+  private record RemoteLog(HostArguments host, ClusterConfig config) implements LiveLog {
+    private LogDownload connect() throws IOException {
+      try {
+        return BackupCommand.connect(host, config);
+      } catch (ConfigException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+
+    StatusReply status() throws IOException {
+      try (LogDownload service = connect()) {
+        return service.status();
+      }
+    }
+
+    @Override
+    public BackupHeader header() throws IOException {
+      StatusReply status = status();
+      BackupCommand.refuseOld(status);
+      return BackupCommand.header(status, host.folder());
+    }
+
+    @Override
+    public void copy(long fromSlot, long upToSlot, SlotReceiver to) throws IOException {
+      try (LogDownload service = connect()) {
+        service.copyLog(fromSlot, upToSlot, to);
+      }
+    }
   }
 }

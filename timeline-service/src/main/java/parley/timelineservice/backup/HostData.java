@@ -1,6 +1,5 @@
 package parley.timelineservice.backup;
 
-import parley.common.RestoreReceipt;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -8,10 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
+import parley.common.RestoreReceipt;
 import parley.common.config.HostFolder;
 import parley.proto.store.BackupHeader;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.tables.DatabaseFile;
 
@@ -89,13 +92,17 @@ final class HostData {
    * Replaces the data, once the whole backup is replayed. If this was broken off anywhere, it can
    * be called again.
    */
-  LogSummary replaceBy(BackupFile backup, PrintWriter out) throws IOException {
+  LogSummary replaceBy(Backup backup, PrintWriter out) throws IOException {
     Path next = beside(".unfinished");
     delete(next);
     LogSummary summary;
     try {
       summary = replay(backup, next);
-      new RestoreReceipt(summary.header().toBuilder().setLastSlot(summary.lastSlot()).build()).write(next);
+      if (backup instanceof BackupChain && !summary.pictures().isEmpty()) {
+        summary = summary.retaining(remainingFiles(next));
+      }
+      new RestoreReceipt(summary.header().toBuilder().setLastSlot(summary.lastSlot()).build())
+          .write(next);
     } catch (IOException | RuntimeException e) {
       delete(next);
       throw e;
@@ -121,7 +128,7 @@ final class HostData {
     return summary;
   }
 
-  private LogSummary replay(BackupFile backup, Path target) throws IOException {
+  private LogSummary replay(Backup backup, Path target) throws IOException {
     SecureRandom random = new SecureRandom();
     try (ReplicaStorage storage =
         ReplicaStorage.restore(
@@ -135,6 +142,18 @@ final class HostData {
     } catch (RuntimeException e) {
       throw backup.unusable(e);
     }
+  }
+
+  /**
+   * Returns the pictures and documents that are left after the replay has repeated all erasures.
+   */
+  private Set<String> remainingFiles(Path target) throws IOException {
+    FileList files = new FileList();
+    try (ReplicaStorage storage =
+        TableRebuild.openOrRebuild(new DatabaseFile(target, host.acknowledged()))) {
+      RecoverCommand.copy(storage, storage.durableState().committedSlot(), List.of(), files);
+    }
+    return files.names();
   }
 
   /**

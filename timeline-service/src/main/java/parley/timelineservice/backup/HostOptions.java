@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.ProcessKind;
@@ -74,17 +75,27 @@ final class HostOptions {
 
   /** Asks a person to confirm. Without a terminal, the answer is no. */
   static void confirm(boolean yes, PrintWriter out, String question) throws IOException {
+    confirm(yes, "--yes", out, question);
+  }
+
+  /** Does the same for a question that another option answers. */
+  static void confirm(boolean yes, String option, PrintWriter out, String question)
+      throws IOException {
     if (yes) {
       return;
     }
     if (!Terminals.isInteractive()) {
-      throw new IOException(question + " Nothing was changed; --yes does it");
+      throw new IOException("%s Nothing was changed; %s does it".formatted(question, option));
     }
-    out.print(question + " [y/N] ");
-    out.flush();
-    String answer = Utf8Input.reader(System.in).readLine();
-    if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
+    if (!ask(out, question + " [y/N]").matches("(?i)y(es)?")) {
       throw new IOException("nothing was changed");
     }
+  }
+
+  /** Reads one answer from the terminal. */
+  static String ask(PrintWriter out, String question) throws IOException {
+    out.print(question + " ");
+    out.flush();
+    return Objects.requireNonNullElse(Utf8Input.reader(System.in).readLine(), "").strip();
   }
 }

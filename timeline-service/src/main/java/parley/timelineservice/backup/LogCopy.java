@@ -14,7 +14,7 @@ final class LogCopy implements SlotReceiver {
   private final long heldBytesMax;
   private final List<LogSlots> held = new ArrayList<>();
   private long heldBytes;
-  private long nextSlot = 1;
+  private long nextSlot;
 
   /** The end that the first chunk has named; -1 before it. */
   private long firstEnd = -1;
@@ -25,6 +25,13 @@ final class LogCopy implements SlotReceiver {
   private long backlog = Long.MAX_VALUE;
 
   LogCopy(SlotReceiver to, long heldBytesMax) {
+    this(to, heldBytesMax, 1, 0);
+  }
+
+  /** Continues an earlier copy, which needs the slots up to {@code end} to be consistent. */
+  LogCopy(SlotReceiver to, long heldBytesMax, long fromSlot, long end) {
+    this.nextSlot = fromSlot;
+    this.end = end;
     this.to = to;
     this.heldBytesMax = heldBytesMax;
   }

@@ -112,7 +112,12 @@ public final class LogDownload implements AutoCloseable {
    *     and does not catch up
    */
   public void copyLog(SlotReceiver to) throws IOException {
-    long missing = copyAvailable(to);
+    copyLog(1, 0, to);
+  }
+
+  /** Does the same from a slot on, as {@link LiveLog#copy} describes. */
+  void copyLog(long fromSlot, long upToSlot, SlotReceiver to) throws IOException {
+    long missing = complete(new LogCopy(to, HELD_BYTES_MAX, fromSlot, upToSlot));
     if (missing > 0) {
       throw new IOException(
           "the timeline service at %s lacks %s and does not catch up; use another host, or see parley status"
@@ -126,7 +131,10 @@ public final class LogDownload implements AutoCloseable {
    * @return how many slots it lacks. Values that they replace may be erased in the copy
    */
   public long copyAvailable(SlotReceiver to) throws IOException {
-    LogCopy copy = new LogCopy(to, HELD_BYTES_MAX);
+    return complete(new LogCopy(to, HELD_BYTES_MAX));
+  }
+
+  private long complete(LogCopy copy) throws IOException {
     long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(COPY_HOURS);
     int failures = 0;
     while (true) {

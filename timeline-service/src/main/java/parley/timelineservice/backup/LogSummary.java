@@ -106,6 +106,18 @@ record LogSummary(
     return pictures.stream().map(Picture::name).collect(Collectors.toSet());
   }
 
+  /** Returns this summary with only those pictures that have one of these file names. */
+  LogSummary retaining(Set<String> names) {
+    return new LogSummary(
+        header,
+        lastSlot,
+        pictures.stream()
+            .filter(file -> names.contains(Picture.name(file)))
+            .collect(Collectors.toSet()),
+        lost,
+        text);
+  }
+
   /** Returns how many files of the log's pictures are not in this folder. */
   long missing(PictureFolder folder) {
     return pictures.stream().filter(file -> folder.length(Picture.name(file)) == 0).count();

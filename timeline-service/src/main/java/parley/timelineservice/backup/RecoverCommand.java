@@ -17,6 +17,7 @@ import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
+import parley.timelineservice.paxos.Lineage;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.tables.DatabaseFile;
@@ -152,7 +153,12 @@ final class RecoverCommand implements Callable<Integer> {
           beforeSlot == null ? Optional.empty() : Optional.of(new LogCut(beforeSlot, state));
       LogSummary logSummary =
           backup.write(
-              BackupHeader.newBuilder().setId(BackupCommand.newId()).setHost(host).build(),
+              BackupHeader.newBuilder()
+                  .setId(BackupCommand.newId())
+                  .setHost(host)
+                  .setCluster(Lineage.history(state.founders()))
+                  .addAllAncestors(BackupCommand.ancestors(folder))
+                  .build(),
               cut.map(it -> it.of(whole)).orElse(whole));
       out.printf("Host %d holds %s.%n", host, logSummary);
       logSummary.lost().report(out);

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.config.HostFolder;
 import parley.coordinator.supervision.HostArguments;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Makes this host's data of a backup. The host is stopped, and what it held before is moved"
           + " aside, not deleted.",
+      "From a host's backup folder, it restores the newest state with its increments and pictures.",
       "Do this on every host, with the same file, then start them all: when they have found each"
           + " other, a new history begins. Cursors and page tokens of the old one are refused in"
           + " it."
@@ -34,6 +36,17 @@ final class RestoreCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec;
   @Mixin private HostOptions options;
+  @Mixin private StateOptions state;
+
+  @Option(
+      names = "--to-file",
+      paramLabel = "FILE",
+      description = "Changes no host. Writes the folder's state as one backup, for several hosts.")
+  private Path toFile;
+
+  /** Setup starts the host itself. */
+  @Option(names = "--for-setup", hidden = true)
+  private boolean forSetup;
 
   @Option(names = "--yes", description = "Do not ask before data is moved aside.")
   private boolean yes;
@@ -46,11 +59,22 @@ final class RestoreCommand implements Callable<Integer> {
               + " host is enough: the others copy them from it.")
   private Path pictures;
 
-  @Parameters(paramLabel = "FILE", description = "A backup.")
+  @Parameters(paramLabel = "FILE", description = "A backup, or a host's backup folder.")
   private Path file;
 
   @Override
   public Integer call() throws Exception {
+    boolean isFolder = Files.isDirectory(file);
+    if (!isFolder && (state.isGiven() || toFile != null)) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          "--until, --history, --partial and --to-file need a backup folder, and %s is none"
+              .formatted(file));
+    }
+    if (toFile != null) {
+      writeFile(new BackupFile(toFile));
+      return 0;
+    }
     if (pictures != null && !(Files.isDirectory(pictures) && Files.isReadable(pictures))) {
       throw new IOException(
           "--pictures %s is not a folder that this user can read, so nothing was changed; name the folder that parley backup wrote, or omit the option"
@@ -63,6 +87,13 @@ final class RestoreCommand implements Callable<Integer> {
               .formatted(host.hostId()));
     }
     HostData data = new HostData(host.folder());
+    if (isFolder) {
+      BackupChain chain = state.choose(file, spec.commandLine().getOut());
+      spec.commandLine().getOut().printf("Restoring %s.%n", chain);
+      pictures = pictures == null ? BackupFolder.picturesOf(file).path() : pictures;
+      restore(chain, host, data);
+      return 0;
+    }
     BackupFile given = new BackupFile(file);
     if (!given.isStream()) {
       restore(given, host, data);
@@ -78,7 +109,18 @@ final class RestoreCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void restore(BackupFile backup, HostArguments host, HostData data)
+  private void writeFile(BackupFile target) throws IOException {
+    PrintWriter out = target.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    BackupChain chain = state.choose(file, out);
+    out.printf("Writing %s.%n", chain);
+    LogSummary summary = chain.writeTo(target);
+    out.printf(
+        "%s: %s%nRestore it on every host, and on one with --pictures %s%n",
+        toFile, summary, BackupFolder.picturesOf(file).path());
+    summary.lost().report(out);
+  }
+
+  private void restore(Backup backup, HostArguments host, HostData data)
       throws IOException, ConfigException {
     PrintWriter out = spec.commandLine().getOut();
     if (data.exists() && !yes) {
@@ -88,21 +130,27 @@ final class RestoreCommand implements Callable<Integer> {
           out,
           "Host %d has data, which is moved to %s. Replace it by the backup (%s)?"
               .formatted(host.hostId(), data.aside(), backup.replay()));
-    } else {
+    } else if (backup instanceof BackupFile) {
       backup.scan();
     }
     LogSummary logSummary = data.replaceBy(backup, out);
     if (pictures != null) {
-      restorePictures(new PictureFolder(pictures), host, logSummary, out);
+      restorePictures(new PictureFolder(pictures), host.folder(), logSummary, out);
     } else {
       reportLeftOut(host, logSummary, out);
     }
     out.printf("Host %d holds %s.%n", host.hostId(), logSummary);
     logSummary.lost().report(out);
+    if (forSetup) {
+      return;
+    }
     out.println(
         ClusterConfig.load(host.conf()).voters().size() == 1
             ? "Now start it."
-            : "Restore the same file on every other host, then start them all.");
+            : backup instanceof BackupChain
+                ? "The other hosts need the same state: repeat this command with --to-file FILE,"
+                    + " restore that file on each, then start them all."
+                : "Restore the same file on every other host, then start them all.");
   }
 
   private static void reportLeftOut(HostArguments host, LogSummary logSummary, PrintWriter out) {
@@ -119,10 +167,10 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private static void restorePictures(
-      PictureFolder saved, HostArguments host, LogSummary logSummary, PrintWriter out)
+  static void restorePictures(
+      PictureFolder saved, HostFolder host, LogSummary logSummary, PrintWriter out)
       throws IOException {
-    PictureCopy copy = new PictureCopy(saved, new PictureFolder(host.folder().pictures()));
+    PictureCopy copy = new PictureCopy(saved, new PictureFolder(host.pictures()));
     // The folder also serves later backups, whose pictures may have been deleted since.
     copy.run(logSummary.files());
     out.println(copy);

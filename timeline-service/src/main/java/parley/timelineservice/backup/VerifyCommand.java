@@ -1,7 +1,18 @@
 package parley.timelineservice.backup;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import parley.common.PictureFolder;
+import parley.common.RestoreReceipt;
+import parley.common.terminal.FileProblem;
+import parley.common.terminal.Printable;
 import parley.proto.store.BackupHeader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,11 +30,17 @@ final class VerifyCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "A backup.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "A backup, or a host's backup folder with all its increments and pictures.")
   private Path file;
 
   @Override
   public Integer call() throws Exception {
+    if (Files.isDirectory(file)) {
+      verifyFolder(spec.commandLine().getOut());
+      return 0;
+    }
     LogSummary logSummary = new BackupFile(file).verify();
     BackupHeader header = logSummary.header();
     spec.commandLine()
@@ -37,5 +54,42 @@ final class VerifyCommand implements Callable<Integer> {
             header.getCluster());
     logSummary.lost().report(spec.commandLine().getOut());
     return 0;
+  }
+
+  private void verifyFolder(PrintWriter out) throws IOException {
+    List<String> problems = new ArrayList<>();
+    Set<String> files = new TreeSet<>();
+    for (FullBackup backup : StateOptions.backupsIn(file)) {
+      try {
+        BackupChain chain = BackupChain.of(backup, Long.MAX_VALUE);
+        LogSummary summary = chain.verify();
+        out.printf(
+            "History %016x, from %s to %s: %s%n",
+            chain.header().getCluster(),
+            LogSummary.time(RestoreReceipt.momentMs(new BackupFile(backup.file()).header())),
+            chain,
+            summary);
+        summary.lost().report(out);
+        files.addAll(summary.files());
+        chain.gap().ifPresent(problems::add);
+      } catch (IOException e) {
+        problems.add(FileProblem.words(e));
+      }
+    }
+    PictureFolder pictures = BackupFolder.picturesOf(file);
+    for (String name : files) {
+      if (pictures.peek(name).isEmpty()) {
+        problems.add(pictures.file(name) + " is missing or damaged");
+      }
+    }
+    problems.forEach(problem -> out.println(Printable.of(problem)));
+    if (!problems.isEmpty()) {
+      throw new IOException(
+          "%s has %s; fetch them from a copy, or restore what is intact"
+              .formatted(file, LogSummary.count(problems.size(), "missing or damaged file")));
+    }
+    out.printf(
+        "%s is whole, with %s of pictures and documents.%n",
+        file, LogSummary.count(files.size(), "file"));
   }
 }

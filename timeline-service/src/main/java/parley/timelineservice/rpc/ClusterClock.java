@@ -42,7 +42,7 @@ public final class ClusterClock {
   }
 
   /** Returns what this host's own clock shows. */
-  long localMs() {
+  public long localMs() {
     return clockMs.getAsLong();
   }
 
@@ -75,7 +75,7 @@ public final class ClusterClock {
    * Returns the cluster's time, in milliseconds since 1970. It never falls once the clocks of a
    * majority are known. A primary knows them.
    */
-  synchronized long ms() {
+  public synchronized long ms() {
     Map<Integer, Long> clocks = clocks();
     long[] sorted = clocks.values().stream().mapToLong(ms -> ms).sorted().toArray();
     int first = 0;

@@ -18,9 +18,10 @@ import parley.timelineservice.state.TimelineReads;
  * </ol>
  *
  * <p>The end moves with flushes, not with each slot, so a reader that outpaces the writers gets
- * there. If this replica has not applied the end yet, the stream stops early.
+ * there. If this replica has not applied the end yet, the stream stops early. For one thread at a
+ * time.
  */
-final class LogSource implements PacedStream.Source<LogSlots> {
+public final class LogSource implements PacedStream.Source<LogSlots> {
 
   static final int CHUNK_BYTES = 192 * 1024;
 
@@ -49,6 +50,12 @@ final class LogSource implements PacedStream.Source<LogSlots> {
     this.upToSlot = upToSlot;
     this.copiedFromSlot = copiedFromSlot;
     this.admission = admission;
+  }
+
+  /** Returns a replica's log from a slot on, for a reader in the same process. */
+  public static LogSource of(
+      TimelineReads reads, long fromSlot, long upToSlot, LongSupplier copiedFromSlot) {
+    return new LogSource(reads, fromSlot, upToSlot, copiedFromSlot, () -> {});
   }
 
   @Override

@@ -141,8 +141,8 @@ class BackupFileTest {
     BackupFile backup = new BackupFile(folder.resolve("backup"));
 
     assertThat(
-            backup.writeWithoutReplay(
-                BackupHeader.getDefaultInstance(), to -> to.onSlots(log.build())))
+            backup.writeAndCheck(
+                BackupHeader.getDefaultInstance(), to -> to.onSlots(log.build()), BackupFile::scan))
         .containsExactly(picture(2).name())
         .isEqualTo(backup.verify().files());
     assertThat(unpacked()).doesNotContain("refresh secret");
@@ -158,7 +158,9 @@ class BackupFileTest {
           to.onSlots(LogSlots.newBuilder().addSlots(LogSlot.getDefaultInstance()).build());
         };
     assertThatThrownBy(
-            () -> backup.writeWithoutReplay(BackupHeader.getDefaultInstance(), corruptedOnDisk))
+            () ->
+                backup.writeAndCheck(
+                    BackupHeader.getDefaultInstance(), corruptedOnDisk, BackupFile::scan))
         .hasMessageContaining("damaged");
     assertThat(folder).isEmptyDirectory();
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.common.PictureFolder;
+import parley.common.config.HostFolder;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -48,6 +49,7 @@ class BackupFolderTest {
   private long cluster = 1;
   private int logFormat = 24;
   private int days = 3;
+  private List<Long> ancestors = List.of();
   private boolean replayable = true;
   private final StringWriter out = new StringWriter();
 
@@ -55,7 +57,7 @@ class BackupFolderTest {
   void storePictures() throws IOException {
     path = root.resolve("host1");
     saved = new PictureFolder(path.resolve("pictures"));
-    host = new PictureFolder(root.resolve("own"));
+    host = new PictureFolder(root.resolve("own/pictures"));
     host.write(name(CAT), CAT);
     host.write(name(DOG), DOG);
   }
@@ -208,10 +210,24 @@ class BackupFolderTest {
   @Test
   void restoredClusterKeepsItsPredecessorsBackupOfTheSameDay() throws IOException {
     add("2030-01-01");
-    cluster++;
+    ancestors = List.of(cluster++);
     add("2030-01-01");
     add("2030-01-01");
     assertThat(replayed()).containsExactly(true, true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void onlyARestoredHostExpiresTheBackupsOfAnotherHistory(boolean isRestored) throws IOException {
+    days = 1;
+    add("2030-01-01", CAT);
+    ancestors = isRestored ? List.of(9L, cluster) : List.of();
+    cluster++;
+    add("2030-01-02");
+    add("2030-01-03");
+
+    assertThat(names()).hasSize(isRestored ? 1 : 2).endsWith("000003-2030-01-03.backup");
+    assertThat(saved.read(name(CAT)).isEmpty()).isEqualTo(isRestored);
   }
 
   @Test
@@ -288,12 +304,27 @@ class BackupFolderTest {
     BackupHeader header =
         BackupHeader.newBuilder()
             .setCluster(cluster)
+            .addAllAncestors(ancestors)
             .setLogFormat(logFormat)
             .setTimeMs(Instant.parse(day + "T12:00:00Z").toEpochMilli())
             .build();
-    return new BackupFolder(path, RESERVE, () -> free, new PrintWriter(out, true))
-        .add(header, to -> to.onSlots(log.build()), host, days);
+    LiveLog live =
+        new LiveLog() {
+          @Override
+          public BackupHeader header() {
+            return header;
+          }
+
+          @Override
+          public void copy(long fromSlot, long upToSlot, SlotReceiver to) throws IOException {
+            to.onSlots(log.build());
+          }
+        };
+    return new BackupFolder(new Disk(path, free, RESERVE), new HostFolder(root.resolve("own")))
+        .add(live, days, new PrintWriter(out, true));
   }
+
+  private record Disk(Path folder, long freeBytes, long reserveBytes) implements BackupDisk {}
 
   /** Returns for each backup, oldest first, whether it was replayed. */
   private List<Boolean> replayed() throws IOException {

@@ -169,8 +169,10 @@ class BackupMainTest {
     LogSlots.Builder log = LogSlots.newBuilder().setUpToSlot(1);
     log.addSlotsBuilder().setSlot(1).setEpoch("1@1").setEntries(ByteString.fromHex("0a00"));
     new BackupFile(file)
-        .writeWithoutReplay(
-            BackupHeader.newBuilder().setId(1).build(), to -> to.onSlots(log.build()));
+        .writeAndCheck(
+            BackupHeader.newBuilder().setId(1).build(),
+            to -> to.onSlots(log.build()),
+            BackupFile::scan);
 
     assertThat(onHost(1, "restore", file.toString(), "--yes").err()).contains(file + " is damaged");
     assertThat(stateOf(1).incarnation()).isEqualTo(11);
@@ -328,8 +330,10 @@ class BackupMainTest {
     LogSlots.Builder log = LogSlots.newBuilder();
     log.addSlotsBuilder().setSlot(1).setEpoch("1@1").setEntries(ByteString.copyFrom(raise));
     new BackupFile(file)
-        .writeWithoutReplay(
-            BackupHeader.newBuilder().setId(1).build(), to -> to.onSlots(log.build()));
+        .writeAndCheck(
+            BackupHeader.newBuilder().setId(1).build(),
+            to -> to.onSlots(log.build()),
+            BackupFile::scan);
     assertThat(run("verify", file.toString()).err()).contains("Use the release that wrote it");
     assertThat(onHost(2, "restore", file.toString()).err())
         .contains("Use the release that wrote it");

@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.FileTrees;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
@@ -66,16 +68,16 @@ class BackupSnapshotTest {
   private record Case(String kind, String user, String change) {}
 
   @TempDir private Path folder;
-  @AutoClose private TestReplica source;
+  @AutoClose private BackedUpHost host;
+  private TestReplica source;
   private BackupFile backup;
   private final Set<FieldDescriptor> usedFields = new HashSet<>();
 
   @BeforeEach
   void found() throws IOException {
     backup = new BackupFile(folder.resolve("backup"));
-    source = new TestReplica(folder.resolve("source"));
-    source.raiseFormat();
-    source.commitProven(new Command.CreateUser("ann"));
+    host = new BackedUpHost(folder.resolve("source"), 1);
+    source = host.replica;
     commit("set_password { name: 'ann' password: 'hash' }");
     commit("set_community { joiners: APPROVED } by: '(host 1)'");
   }
@@ -191,6 +193,98 @@ class BackupSnapshotTest {
       assertThat(restored.timeline.appliedSlot()).isGreaterThan(startSlot);
       assertThat(view(restored)).isEqualTo(views.get(restored.timeline.appliedSlot()));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void eachIncrementEndsAtOneIndex(long seed) throws IOException {
+    Random random = new Random(seed);
+    host.backUpNextDay();
+    List<Case> cases = setValues(60_000);
+    Collections.shuffle(cases, random);
+    Queue<Case> unchanged = new ArrayDeque<>(cases);
+    Map<Long, List<Object>> views = new HashMap<>();
+    LiveLog changing =
+        new LiveLog() {
+          @Override
+          public BackupHeader header() throws IOException {
+            return host.log.header();
+          }
+
+          @Override
+          public void copy(long fromSlot, long upToSlot, SlotReceiver to) throws IOException {
+            host.log.copy(
+                fromSlot,
+                upToSlot,
+                chunk -> {
+                  to.onSlots(chunk);
+                  for (int n = 1 + random.nextInt(3); n > 0 && !unchanged.isEmpty(); n--) {
+                    commit(unchanged.remove().change());
+                  }
+                  source.store();
+                  views.put(source.timeline.appliedSlot(), view(source));
+                });
+          }
+        };
+
+    for (long saved = 0; saved < source.timeline.appliedSlot(); ) {
+      saved = host.backups().addIncrement(host.control.base().orElseThrow(), changing, false);
+      assertThat(viewOfFolder()).isEqualTo(views.get(saved));
+    }
+    assertThat(unchanged).isEmpty();
+  }
+
+  private List<Object> viewOfFolder() throws IOException {
+    BackupChain chain = new StateOptions().choose(host.folder(), new PrintWriter(host.out));
+    assertThat(chain.writeTo(backup).lost().byOwner()).isEmpty();
+    FileTrees.delete(folder.resolve("restored"));
+    try (TestReplica restored = restore()) {
+      return view(restored);
+    }
+  }
+
+  /** Each round expires the only older backup, whose increments have passed the new one. */
+  @Test
+  void crashAtEachStepOfWritingAndRotatingLosesNoSavedChange() throws IOException {
+    host.days = 1;
+    Queue<Case> unchanged = new ArrayDeque<>(setValues(1));
+    // Its file does not exist, for which increments would wait.
+    commit(
+        unchanged.stream()
+            .filter(one -> one.change().startsWith("remove_picture"))
+            .findFirst()
+            .orElseThrow()
+            .change());
+    unchanged.removeIf(one -> one.change().startsWith("remove_picture"));
+    host.backUpNextDay();
+    int crashes = 0;
+    for (boolean crashed = true; crashed; crashes++) {
+      List<List<Object>> allowed = new ArrayList<>(List.of(view(source)));
+      commit(unchanged.remove().change());
+      host.upload("picture " + crashes);
+      host.nowMs += TimeUnit.DAYS.toMillis(1);
+      host.stepsBeforeCrash = crashes;
+      try {
+        host.backUp(
+            host.logThen(
+                () -> {
+                  host.post("meanwhile");
+                  source.store();
+                  allowed.add(view(source));
+                  host.poll();
+                  allowed.remove(0);
+                }));
+        crashed = false;
+      } catch (BackedUpHost.Crash e) {
+        assertThat(viewOfFolder()).as("after step %d", crashes).isIn(allowed);
+        host.restart();
+        host.backUp(host.log);
+      }
+      assertThat(viewOfFolder()).isEqualTo(view(source));
+      assertThat(BackedUpHost.run("verify", host.folder()).err()).isEmpty();
+      assertThat(FullBackup.newestFirst(host.folder())).hasSize(1);
+    }
+    assertThat(crashes).isGreaterThan(10);
   }
 
   /** Changes all values, and returns the log up to the slot before, as release 1.2 copies it. */

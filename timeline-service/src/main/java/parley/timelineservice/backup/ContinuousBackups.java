@@ -1,0 +1,131 @@
+package parley.timelineservice.backup;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.common.RepeatedTask;
+import parley.common.config.BackupSettings;
+import parley.common.config.ClusterConfig;
+import parley.common.config.DestinationAddress;
+import parley.common.config.Secret;
+import parley.coordinator.supervision.ClusterLock;
+import parley.coordinator.supervision.HelperProcess;
+import parley.coordinator.supervision.HostArguments;
+import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.supervision.TenthProcess;
+import parley.coordinator.zookeeper.ZooKeeperLock;
+import parley.timelineservice.backup.destination.Destination;
+import parley.timelineservice.replica.Replica;
+import parley.timelineservice.rpc.ClusterClock;
+import parley.timelineservice.state.TimelineReads;
+
+/**
+ * Runs the {@link IncrementWriter} and the {@link BackupCopier} in the timeline service. Each has a
+ * thread of its own, so a slow disk or destination delays no post.
+ */
+public final class ContinuousBackups {
+  private static final Logger log = LoggerFactory.getLogger(ContinuousBackups.class);
+  private static final long POLL_MS = 2_000;
+
+  private ContinuousBackups() {}
+
+  /** Starts both threads, unless backups are off or the host is an observer. */
+  public static void start(
+      HostProcess process, Replica replica, TimelineReads reads, ClusterClock clock) {
+    ClusterConfig config = process.config();
+    BackupSettings settings = config.settings().backup();
+    HostArguments host = process.arguments();
+    if (!settings.isOn() || !config.voters().contains(host.hostId())) {
+      return;
+    }
+    BackupFolder folder =
+        BackupFolder.of(
+            settings.folderOf(host.data(), host.hostId()), host.folder(), config.settings());
+    ProgressTracker progress = new ProgressTracker(host.folder(), settings);
+    TenthProcess tenth = new TenthProcess(host, new ZooKeeperLock(config));
+    IncrementWriter writer =
+        new IncrementWriter(
+            new LocalLog(
+                reads,
+                replica::status,
+                replica.metrics()::copiedFromSlot,
+                clock::ms,
+                host.folder()),
+            folder,
+            progress);
+    // Never interrupted, because that would close the log's file channel under the replica.
+    var unused =
+        Executors.newSingleThreadScheduledExecutor(
+                new ThreadFactoryBuilder()
+                    .setNameFormat("backup-increments")
+                    .setDaemon(true)
+                    .build())
+            .scheduleWithFixedDelay(
+                new RepeatedTask(
+                    "writing increments", () -> writer.poll(monotonicMs(), clock.localMs())),
+                POLL_MS,
+                POLL_MS,
+                TimeUnit.MILLISECONDS);
+    try {
+      BackupCopier copier =
+          new BackupCopier(host, folder, destination(host, config, tenth), progress);
+      tenth.start(
+          "backup-copies",
+          () -> {
+            while (true) {
+              tenth.pause(POLL_MS);
+              copier.poll(replica.status().cluster(), monotonicMs());
+            }
+          });
+    } catch (IOException | IllegalArgumentException e) {
+      log.warn("The credentials of backup.destination cannot be read", e);
+      progress.warn(
+          "copies",
+          "the credentials of backup.destination cannot be read; set it again with parley"
+              + " destination");
+    }
+  }
+
+  private static long monotonicMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private static Optional<Destination> destination(
+      HostArguments host, ClusterConfig config, TenthProcess tenth) throws IOException {
+    Secret place = config.settings().backup().destination();
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    Path cache = host.data().resolve("restic-cache-" + host.hostId());
+    // A single host has room for restic beside a backup or a conversion.
+    Destination.Runner runner = config.hosts().size() == 1 ? atOnce(cache) : inTurn(tenth);
+    return Optional.of(
+        Destination.at(
+            DestinationAddress.load(place.text(), host.conf()), host.conf(), cache, runner));
+  }
+
+  static Destination.Runner atOnce(Path cache) {
+    return program ->
+        new HelperProcess(cache, new CompletableFuture<>())
+            .run(program, HelperProcess.Limit.BY_PROGRESS);
+  }
+
+  private static Destination.Runner inTurn(TenthProcess tenth) {
+    return program -> {
+      AtomicReference<HelperProcess.Result> result = new AtomicReference<>();
+      if (!tenth.tryRun(
+          ClusterLock.Claim.IN_TURN,
+          helper -> result.set(helper.run(program, HelperProcess.Limit.BY_PROGRESS)))) {
+        throw new IOException("restic got no turn, because this host or ZooKeeper does not serve");
+      }
+      return result.get();
+    };
+  }
+}
