@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
+import parley.client.cli.shared.PasswordInput;
 import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;

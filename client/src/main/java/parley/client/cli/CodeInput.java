@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import parley.client.cli.shared.PasswordInput;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;

@@ -28,6 +28,8 @@ import parley.client.cli.grow.GrowCommand;
 import parley.client.cli.grow.JoinCommand;
 import parley.client.cli.load.LoadCommand;
 import parley.client.cli.load.ReplayCommand;
+import parley.client.cli.setup.DestinationCommand;
+import parley.client.cli.setup.DrillCommand;
 import parley.client.cli.setup.SetupCommand;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Style;
@@ -106,6 +108,8 @@ final class Parley implements Runnable {
     COMMANDS.put("wait", WaitCommand.class);
     COMMANDS.put("certs", CertsCommand.class);
     COMMANDS.put("push-key", PushKeyCommand.class);
+    COMMANDS.put("destination", DestinationCommand.class);
+    COMMANDS.put("drill", DrillCommand.class);
     COMMANDS.put("grow", GrowCommand.class);
     COMMANDS.put("replace", ChangeCommand.Replace.class);
     COMMANDS.put("observer", ChangeCommand.Observer.class);

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.PasswordInput;
 import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.Accounts;

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import parley.client.cli.shared.PasswordInput;
 import parley.client.cli.shared.UserError;
 
 /** A piped password is the same however an editor saved it. */

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.cli.grow.Link.Step;
+import parley.client.cli.setup.HostUser;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -199,7 +200,7 @@ record GrowFiles(Path conf, Path data) {
   }
 
   static boolean isRoot() throws IOException {
-    return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+    return HostUser.isRoot();
   }
 
   /** Installs the staged files that a filter selects, and then zoo.cfg, which activates them. */

@@ -2,13 +2,12 @@ package parley.client.cli.grow;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import parley.client.cli.setup.HostUser;
 import parley.client.cli.setup.LocalHost;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
@@ -76,15 +75,7 @@ record InstalledPrograms(Path home, GrowFiles files, Duration timeout, Consumer<
 
   /** Runs a storage step, which dies with this command, so that it cannot disturb the next run. */
   private void runAsHost(Object... arguments) throws IOException, InterruptedException, UserError {
-    List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig=KILL"));
-    Object owner = Files.getAttribute(files.data(), "unix:uid");
-    if (GrowFiles.isRoot() && !owner.equals(0)) {
-      command.addAll(
-          List.of(
-              "--reuid=" + owner,
-              "--regid=" + Files.getAttribute(files.data(), "unix:gid"),
-              "--clear-groups"));
-    }
+    List<String> command = new HostUser(files.data()).commandPrefix();
     command.addAll(List.of(home.resolve("scripts/parley").toString(), "grow-data"));
     Stream.of(arguments).map(Object::toString).forEach(command::add);
     LocalHost.run(command);

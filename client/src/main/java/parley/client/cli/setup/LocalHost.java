@@ -19,6 +19,7 @@ import parley.client.cli.shared.UserError;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.common.config.ConfigException;
+import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
@@ -42,7 +43,7 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
     this(home, files, List.of());
   }
 
-  /** Returns the host with this number. Only host 1 can be stopped. */
+  /** Returns the host with this number. */
   public static LocalHost of(Path home, Path conf, Path data, int host) {
     return new LocalHost(
         home, new SetupFiles(conf, data), List.of("--host", Integer.toString(host)));
@@ -90,9 +91,17 @@ public record LocalHost(Path home, SetupFiles files, List<String> scriptOptions)
       run(List.of("systemctl", "stop", "parley"));
     }
     // Even with systemd, somebody may have used the start script.
-    if (Files.exists(files.folder().run())) {
+    if (HostFolder.hosts(files.data()).stream()
+        .anyMatch(id -> Files.exists(HostFolder.of(files.data(), id).run()))) {
       run(script("stop_zk_and_services.sh"));
     }
+  }
+
+  static boolean isRunning(HostFolder host) throws IOException, InterruptedException {
+    Path lock = host.run().resolve("coordinator.lock");
+    return Files.exists(lock)
+        && execute(List.of("flock", "--nonblock", "--shared", lock.toString(), "true")).status()
+            != 0;
   }
 
   /** Explains how to start the host after a reboot, unless systemd or its container does that. */

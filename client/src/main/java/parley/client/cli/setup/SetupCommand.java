@@ -1,21 +1,20 @@
 package parley.client.cli.setup;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.ExitCode;
-import parley.client.cli.shared.LineQueue;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
-import parley.common.terminal.Printable;
+import parley.common.config.DestinationAddress;
+import parley.common.config.SetupHost;
 import parley.common.terminal.Terminals;
-import parley.common.terminal.Utf8Input;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,10 +30,11 @@ import picocli.CommandLine.Option;
     name = "setup",
     description = {
       "Starts a closed community with HTTPS on this machine.",
-      "Asks for the domain, the first administrator and link previews. Prints a link with which"
-          + " that person finishes the setup in a browser. The domain must point to this machine,"
-          + " and ports 80 and 443 must be reachable. Requesting the certificate accepts the terms"
-          + " of Let's Encrypt, or of the https.authority in parley.conf.",
+      "Asks for the domain, the first administrator, link previews and where to copy backups."
+          + " Prints a link with which that person finishes the setup in a browser. The domain must"
+          + " point to this machine, and ports 80 and 443 must be reachable. Requesting the"
+          + " certificate accepts the terms of Let's Encrypt, or of the https.authority in"
+          + " parley.conf.",
       "It is safe to repeat, and never changes a cluster that was configured in another way. Only"
           + " the link goes to standard output."
     },
@@ -60,6 +60,19 @@ public final class SetupCommand implements Callable<Integer> {
               + " values.")
   private Boolean linkPreviews;
 
+  @Option(
+      names = "--destination",
+      paramLabel = "PLACE",
+      description = "Where to keep a copy of the backups: " + DestinationAddress.SYNTAX + ".")
+  private String place;
+
+  @Option(
+      names = "--restore",
+      paramLabel = "PLACE",
+      description = "Brings a community back from its destination, instead of starting a new one.")
+  private String restoreFrom;
+
+  @CommandLine.Mixin private RestoreOptions state;
   @CommandLine.Mixin private FolderOptions folders;
 
   @Option(
@@ -70,13 +83,25 @@ public final class SetupCommand implements Callable<Integer> {
       description = "Seconds to wait for a slow start, and for the certificate (${DEFAULT-VALUE}).")
   private Duration timeout;
 
-  private LineQueue answers;
+  private Dialog dialog;
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
+    dialog = new Dialog(spec.commandLine().getErr());
+    if (restoreFrom == null && !state.arguments().isEmpty()) {
+      throw wrongUsage("--until, --history and --partial need --restore");
+    } else if (restoreFrom != null
+        && (restoreFrom.isEmpty() || administrator != null || place != null)) {
+      throw wrongUsage("--restore needs a place, and takes no --administrator or --destination");
+    }
     try {
       SetupFiles files = SetupFiles.open(folders.conf(), folders.data());
-      setUp(files, new LocalHost(folders.home(), files));
+      LocalHost host = new LocalHost(folders.home(), files);
+      if (restoreFrom == null) {
+        setUp(files, host);
+      } else {
+        restore(files, host);
+      }
       return ExitCode.OK;
     } catch (ConfigException e) {
       throw new UserError(e.getMessage(), e);
@@ -92,8 +117,10 @@ public final class SetupCommand implements Callable<Integer> {
     if (!wasPublic) {
       administrator();
       askForLinkPreviews(files.config().settings().linkPreviews());
+      askForDestination(files);
     }
     NetworkChecks.resolve(newDomain).ifPresent(this::tell);
+    Optional<DestinationAccess> destination = prepareDestination(files);
 
     if (!wasPublic) {
       host.stop();
@@ -115,14 +142,73 @@ public final class SetupCommand implements Callable<Integer> {
     }
 
     // A restart also makes the host retry a certificate at once.
-    if (!wasPublic || changesDomain || host.httpsProblem().isPresent()) {
+    if (!wasPublic || changesDomain || destination.isPresent() || host.httpsProblem().isPresent()) {
       tell("Getting a certificate for %s…".formatted(newDomain));
       host.stop();
       files.makePublic(newDomain);
+      if (destination.isPresent()) {
+        destination.get().configure();
+        destination.get().printPaper(newDomain);
+      }
       host.startAndAwait(timeout, this::tell);
       host.awaitHttps(timeout);
     }
     report(host, wanted.settings().httpsAddress(newDomain), isInUse);
+  }
+
+  private void restore(SetupFiles files, LocalHost host)
+      throws ConfigException, IOException, InterruptedException, UserError {
+    MachineRestore restore =
+        new MachineRestore(
+            files,
+            new DestinationAccess(folders.home(), files, restoreFrom, dialog),
+            state,
+            dialog);
+    host.stop();
+    restore.fetch();
+    String oldDomain = files.config().settings().httpsName();
+    String newDomain = files.preview(domain(oldDomain)).settings().httpsName();
+    NetworkChecks.resolve(newDomain).ifPresent(this::tell);
+    if (!newDomain.equals(oldDomain) || !SetupHost.matches(files.config())) {
+      files.makePrivate();
+      files.makePublic(newDomain);
+    }
+    files.set("https.listen", "all");
+    if (linkPreviews != null) {
+      files.setLinkPreviews(linkPreviews);
+    }
+    restore.restore();
+    tell("Starting Parley…");
+    host.startAndAwait(timeout, this::tell);
+    host.awaitHttps(timeout);
+    host.bootAdvice().ifPresent(this::tell);
+    tell(
+        "The community is back at %s, and its backups continue. The administrators' page lists what to repeat."
+            .formatted(files.config().settings().httpsAddress(newDomain)));
+  }
+
+  /** Asks only a person, because a script that pipes its answers does not expect the question. */
+  private void askForDestination(SetupFiles files)
+      throws ConfigException, IOException, InterruptedException {
+    if (place == null
+        && dialog.hasAsked()
+        && Terminals.isIn()
+        && files.config().settings().backup().destination().isEmpty()) {
+      tell(
+          "A copy of the backups in another place outlives this machine. That is %s. Restic encrypts the copy, and so also gets the settings and keys."
+              .formatted(DestinationAddress.SYNTAX));
+      place = dialog.ask("Where should copies go? [nowhere]");
+    }
+  }
+
+  private Optional<DestinationAccess> prepareDestination(SetupFiles files)
+      throws IOException, InterruptedException, UserError {
+    if (place == null || place.isEmpty() || place.equals("nowhere")) {
+      return Optional.empty();
+    }
+    DestinationAccess destination = new DestinationAccess(folders.home(), files, place, dialog);
+    destination.prepare(false);
+    return Optional.of(destination);
   }
 
   /** Creates the closed community if there is none, and returns whether people already use it. */
@@ -149,7 +235,7 @@ public final class SetupCommand implements Callable<Integer> {
   }
 
   private void report(LocalHost host, String address, boolean isInUse)
-      throws IOException, InterruptedException, ParleyException {
+      throws ConfigException, IOException, InterruptedException, ParleyException {
     host.bootAdvice().ifPresent(this::tell);
     if (isInUse) {
       tell(
@@ -159,9 +245,12 @@ public final class SetupCommand implements Callable<Integer> {
     }
     try (ParleyClient operator = host.connect()) {
       String link = new FirstAdministrator(operator).replaceLink(administrator);
-      tell(
-          "This machine has the only copy of the data. To copy its daily backups elsewhere, set"
-              + " backup.command in parley.conf.");
+      if (host.files().config().settings().backup().destination().isEmpty()) {
+        tell(
+            "This machine has the only copy of the data: if its disk is lost, all accounts, posts"
+                + " and backups are lost. To keep a copy elsewhere, run: sudo parley destination"
+                + " PLACE");
+      }
       tell(
           "Parley is ready, and only invited people can join. Open this link to choose the password for %s. It works once, for one day:"
               .formatted(administrator));
@@ -201,14 +290,14 @@ public final class SetupCommand implements Callable<Integer> {
     if (linkPreviews != null || isOn) {
       return;
     }
-    if (answers == null) {
+    if (!dialog.hasAsked()) {
       tell("Link previews are off. To turn them on, run setup again with --link-previews.");
       return;
     }
     tell(
         "For a link preview, this machine fetches the linked page, so that site sees its IP"
             + " address.");
-    String answer = readAnswer("Show link previews? [y/N]");
+    String answer = dialog.ask("Show link previews? [y/N]");
     if (!answer.matches("(?i)(y|yes|n|no)?")) {
       throw wrongUsage("'%s' is neither yes nor no; answer y or n".formatted(answer));
     }
@@ -216,26 +305,11 @@ public final class SetupCommand implements Callable<Integer> {
   }
 
   private String ask(String question, String option) throws IOException, InterruptedException {
-    String answer = readAnswer(question);
+    String answer = dialog.ask(question);
     if (answer.isEmpty()) {
       throw wrongUsage("answer the question, or pass %s NAME".formatted(option));
     }
     return answer;
-  }
-
-  /** Returns an empty answer at the end of the input. */
-  private String readAnswer(String question) throws IOException, InterruptedException {
-    PrintWriter err = spec.commandLine().getErr();
-    err.print(question + " ");
-    err.flush();
-    if (answers == null) {
-      answers = new LineQueue(Utf8Input.reader(System.in));
-    }
-    String answer = answers.next();
-    if (answer == null || !Terminals.isIn()) {
-      err.println();
-    }
-    return answer == null ? "" : answer.strip();
   }
 
   private CommandLine.ParameterException wrongUsage(String message) {
@@ -243,6 +317,6 @@ public final class SetupCommand implements Callable<Integer> {
   }
 
   private void tell(String line) {
-    spec.commandLine().getErr().println(Printable.of(line));
+    dialog.tell(line);
   }
 }

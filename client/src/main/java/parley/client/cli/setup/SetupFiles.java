@@ -35,14 +35,8 @@ record SetupFiles(Path conf, Path data) {
 
   /** Fails unless the installation is new, or an earlier setup has configured it. */
   static SetupFiles open(Path conf, Path data) throws ConfigException, IOException, UserError {
-    if (Files.exists(conf) && !Files.isWritable(conf)) {
-      throw new UserError(
-          "this user cannot change %s; run: sudo parley setup".formatted(conf.toRealPath()));
-    }
-    ClusterConfig config = ClusterConfig.load(conf);
-    SetupFiles files =
-        new SetupFiles(
-            conf.toRealPath(), Files.exists(data) ? data.toRealPath() : data.toAbsolutePath());
+    SetupFiles files = of(conf, data, "setup");
+    ClusterConfig config = files.config();
     if (SetupHost.matches(config)) {
       return files;
     }
@@ -57,6 +51,18 @@ record SetupFiles(Path conf, Path data) {
               .formatted(files.data()));
     }
     return files;
+  }
+
+  /** Returns the files of any installation, for a command that may change them. */
+  static SetupFiles of(Path conf, Path data, String command)
+      throws ConfigException, IOException, UserError {
+    if (Files.exists(conf) && !Files.isWritable(conf)) {
+      throw new UserError(
+          "this user cannot change %s; run: sudo parley %s".formatted(conf.toRealPath(), command));
+    }
+    ClusterConfig.load(conf); // Explains a missing folder.
+    return new SetupFiles(
+        conf.toRealPath(), Files.exists(data) ? data.toRealPath() : data.toAbsolutePath());
   }
 
   Path settings() {
@@ -116,14 +122,18 @@ record SetupFiles(Path conf, Path data) {
     }
     replace(settings(), text);
 
+    makeSingleHost(Utf8Input.text(zooCfg()));
+  }
+
+  /** Writes zoo.cfg from a text, with this machine in place of its hosts. */
+  void makeSingleHost(String zooCfg) throws ConfigException, IOException {
     // Without the key, any local user could read the log through the internal ports.
     if (!Files.exists(ClusterKey.file(conf))) {
       ClusterKey.make(conf);
     }
     Files.setOwner(ClusterKey.file(conf), Files.getOwner(data));
 
-    String others =
-        Utf8Input.text(zooCfg()).replace(MARKER, "").replaceAll("(?m)^\\h*server\\..*\\R?", "");
+    String others = zooCfg.replace(MARKER, "").replaceAll("(?m)^\\h*server\\..*\\R?", "");
     replace(
         zooCfg(),
         "%s\n\n%s\nserver.%s=%s:%s\n"
@@ -143,7 +153,22 @@ record SetupFiles(Path conf, Path data) {
 
   /** Takes effect at the next start. */
   void setLinkPreviews(boolean isOn) throws IOException {
-    replace(settings(), with(Utf8Input.text(settings()), "link.previews", isOn ? "yes" : "no"));
+    set("link.previews", isOn ? "yes" : "no");
+  }
+
+  /** Also turns backups on. */
+  void setDestination(String place) throws ConfigException, IOException {
+    if (!config().settings().backup().isOn()) {
+      set("backup.folder", "backups");
+    }
+    set("backup.destination", place);
+  }
+
+  void set(String key, String value) throws IOException {
+    if (Files.notExists(settings())) {
+      Files.createFile(settings());
+    }
+    replace(settings(), with(Utf8Input.text(settings()), key, value));
   }
 
   private String withHttps(String name, String listen) throws IOException {
@@ -154,7 +179,8 @@ record SetupFiles(Path conf, Path data) {
   private static String with(String text, String key, String value) {
     String line = key + "=" + value;
     Matcher present =
-        Pattern.compile("(?m)^\\h*" + Pattern.quote(key) + "([=:\\h].*)?$").matcher(text);
+        Pattern.compile("(?m)^\\h*" + Pattern.quote(key) + "([=:\\h](.*\\\\\\R)*.*)?$")
+            .matcher(text);
     return present.find()
         ? present.replaceFirst(Matcher.quoteReplacement(line))
         : text.stripTrailing() + "\n" + line + "\n";

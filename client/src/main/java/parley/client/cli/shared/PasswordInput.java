@@ -1,4 +1,4 @@
-package parley.client.cli;
+package parley.client.cli.shared;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,13 +9,11 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
-import parley.client.cli.shared.LineQueue;
-import parley.client.cli.shared.UserError;
 import parley.common.terminal.Terminals;
 import parley.common.terminal.Utf8Input;
 
 /** Reads passwords: from a person, without showing them, or from standard input, one a line. */
-final class PasswordInput {
+public final class PasswordInput {
 
   private static final char SHOW_NOTHING = 0;
 
@@ -26,17 +24,17 @@ final class PasswordInput {
   private LineQueue lines;
 
   /** Tells whether a person types the input. */
-  boolean isTyped() {
+  public boolean isTyped() {
     return typed;
   }
 
   /** Asks for a line that a person sees while typing it, such as a code. Ctrl-D gives "". */
-  String askVisibly(String what) throws IOException, InterruptedException, UserError {
+  public String askVisibly(String what) throws IOException, InterruptedException, UserError {
     return (typed ? read(what + ": ", null).orElse("") : nextLine(what)).strip();
   }
 
   /** Asks for an existing password. */
-  String ask(String what) throws IOException, InterruptedException, UserError {
+  public String ask(String what) throws IOException, InterruptedException, UserError {
     String password =
         typed
             ? read(what + ": ", SHOW_NOTHING)
@@ -49,7 +47,7 @@ final class PasswordInput {
   }
 
   /** Asks for a new password. A person has to type it twice. */
-  String askNew(String what) throws IOException, InterruptedException, UserError {
+  public String askNew(String what) throws IOException, InterruptedException, UserError {
     String password = ask(what);
     if (password.getBytes(StandardCharsets.UTF_8).length < BYTES_MIN) {
       throw new UserError(

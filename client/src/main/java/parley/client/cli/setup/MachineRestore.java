@@ -1,0 +1,125 @@
+package parley.client.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import parley.client.cli.shared.UserError;
+import parley.common.BackupCopy;
+import parley.common.FileTrees;
+import parley.common.RestoreReceipt;
+import parley.common.config.ConfigException;
+import parley.common.config.ConfigurationArchive;
+import parley.common.config.DestinationAddress;
+import parley.common.config.SetupHost;
+
+/**
+ * Brings a community's data, backups and configuration from a destination to an empty machine. The
+ * work folder stays until the end, so an interrupted run continues without fetching again.
+ */
+final class MachineRestore {
+  private static final String WORK = "restoring";
+
+  /** Files that must stay this machine's. */
+  private static final Set<String> OWN_FILES =
+      Set.of(
+          "zoo.cfg",
+          "public.conf",
+          DestinationAddress.SECRETS_FILE,
+          DestinationAddress.SSH_KEY_FILE,
+          DestinationAddress.SSH_KEY_FILE + ".pub");
+
+  private final SetupFiles files;
+  private final DestinationAccess destination;
+  private final RestoreOptions state;
+  private final Dialog dialog;
+  private final Path fetched;
+  private final ConfigurationArchive archive;
+
+  MachineRestore(
+      SetupFiles files, DestinationAccess destination, RestoreOptions state, Dialog dialog)
+      throws IOException, UserError {
+    this.files = files;
+    this.destination = destination;
+    this.state = state;
+    this.dialog = dialog;
+    fetched = files.data().resolve(WORK).resolve("fetched");
+    archive = new ConfigurationArchive(fetched.resolve(ConfigurationArchive.NAME));
+    boolean resumes =
+        Files.exists(fetched) && RestoreReceipt.read(files.folder().timeline()).isPresent();
+    if (!files.folder().lacksDatabase() && !resumes) {
+      throw new UserError(
+          "%s already holds a community, so nothing was changed. To replace it, stop Parley and move that folder away. To finish an earlier restore, run parley setup"
+              .formatted(files.folder().path()));
+    }
+  }
+
+  /** Fetches the copy, and installs its settings and keys. The host must be stopped. */
+  void fetch() throws IOException, InterruptedException, UserError, ConfigException {
+    if (!files.folder().lacksDatabase()) {
+      return;
+    }
+    destination.askForCredentials();
+    destination.adoptFolder();
+    destination.run("fetch", state.arguments(), destination.workFolder(WORK));
+    BackupCopy copy = BackupCopy.read(fetched).orElseThrow();
+    if (Files.exists(archive.file())) {
+      archive.unpack(ConfigurationArchive.CONF, files.conf(), files.data(), OWN_FILES);
+      files.makeSingleHost(archive.text("zoo.cfg"));
+      files.set("service.address", "");
+      files.set("service.command", "");
+    } else {
+      dialog.tell(
+          "This destination has no settings or keys. If you used email or single sign-on, set them"
+              + " up again.");
+      files.set("backup.days", Integer.toString(copy.days()));
+    }
+    destination.configure();
+    Path folder = Path.of(files.config().settings().backup().folder());
+    if (folder.isAbsolute() && !Files.isDirectory(folder)) {
+      dialog.tell(
+          "backup.folder %s does not exist here, so backups go to the data folder."
+              .formatted(folder));
+      files.set("backup.folder", "backups");
+    }
+  }
+
+  /** Restores the data. The fetched backups become the host's own, and expire as usual. */
+  void restore() throws IOException, InterruptedException, UserError, ConfigException {
+    HostUser user = new HostUser(files.data());
+    Path backups = fetched.resolve("backups");
+    Path restored = fetched.resolve("restored");
+    if (files.folder().lacksDatabase() || Files.notExists(restored)) {
+      state.setHistory(BackupCopy.read(fetched).orElseThrow().history());
+      List<String> command =
+          new ArrayList<>(
+              List.of(
+                  "restore",
+                  "--yes",
+                  "--for-setup",
+                  "--conf=" + files.conf(),
+                  "--data=" + files.data(),
+                  "--host=1",
+                  backups.toString()));
+      command.addAll(state.arguments());
+      if (!destination.runParley(user, command)) {
+        throw new UserError("the restore failed; correct the problem above, and try again");
+      }
+      Files.write(restored, new byte[0]);
+    }
+    if (Files.exists(archive.file())) {
+      archive.unpack(ConfigurationArchive.HTTPS, files.folder().https(), files.data(), Set.of());
+    }
+    Path own = files.config().settings().backup().folderOf(files.data(), SetupHost.HOST.id());
+    if (Files.notExists(own)) {
+      if (Files.notExists(own.getParent())) {
+        user.own(Files.createDirectories(own.getParent()));
+      }
+      // Unlike Java, mv moves a folder to another disk.
+      LocalHost.run(List.of("mv", "-T", backups.toString(), own.toString()));
+    }
+    FileTrees.delete(fetched.getParent());
+  }
+}

@@ -1,0 +1,40 @@
+package parley.client.cli.setup;
+
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * Selects the state that comes back from a destination. {@code parley restore} checks the values.
+ */
+final class RestoreOptions {
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Restore the last state up to this time, such as '2030-01-31 14:05'.")
+  private String until;
+
+  @Option(
+      names = "--history",
+      paramLabel = "ID",
+      description = "The history to restore, if the destination has several.")
+  private String history;
+
+  @Option(
+      names = "--partial",
+      description = "Do not ask before restoring the state before a damaged or missing file.")
+  private boolean partial;
+
+  void setHistory(String chosen) {
+    history = chosen;
+  }
+
+  List<String> arguments() {
+    return Stream.of(
+            until == null ? "" : "--until=" + until,
+            history == null ? "" : "--history=" + history,
+            partial ? "--partial" : "")
+        .filter(word -> !word.isEmpty())
+        .toList();
+  }
+}
