@@ -21,8 +21,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.acceptance.cluster.HostProbe.PeerRole;
+import parley.client.ClusterProbe;
+import parley.client.ClusterStatus;
 import parley.client.ReplicaStatus;
 import parley.client.ServerAddress;
+import parley.client.Trust;
 import parley.common.config.ProcessKind;
 
 /**
@@ -456,6 +459,17 @@ public final class LocalCluster implements AutoCloseable {
 
   public void awaitServing() {
     PATIENCE.await("all hosts serve", this::serving);
+  }
+
+  /** Returns the last slot that any host knows as committed. */
+  public long committedSlot() {
+    try (ClusterProbe probe = new ClusterProbe(List.of(frontend(1)), Trust.ANYBODY)) {
+      return probe.status(Duration.ofSeconds(30)).hosts().stream()
+          .flatMap(host -> host.replica().stream())
+          .mapToLong(ClusterStatus.Replica::committedSlot)
+          .max()
+          .orElseThrow();
+    }
   }
 
   public void awaitLevel() {

@@ -66,6 +66,8 @@ final class Campaign {
     Random random = new Random(seed);
     Judge judge = new Judge(hosts);
     List<String> violations = new ArrayList<>();
+    BackupChains chains = new BackupChains(hosts, progress);
+    chains.awaitFullBackups();
     try (ProcessCounter processCounter = new ProcessCounter(hosts, COUNT_EVERY);
         ObjectLoad objects = new ObjectLoad(hosts, seed);
         StreamLoad streams = new StreamLoad(hosts);
@@ -101,6 +103,7 @@ final class Campaign {
           System.out.println(watched.table());
           violations.addAll(watched.violations());
         });
+    violations.addAll(chains.restore());
     progress.say("judging the history");
     Findings findings =
         judge.judge(

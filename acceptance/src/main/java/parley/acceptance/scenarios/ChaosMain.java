@@ -109,7 +109,7 @@ final class ChaosMain implements Callable<Integer> {
         if (hosts.wires().isEmpty()) {
           progress.say("left out: interfaces that go down, as loopback addresses have none");
         }
-        hosts.addSettings("web.plaintext=yes");
+        hosts.addSettings("web.plaintext=yes", BackupChains.SETTINGS);
         start(hosts);
         OptionalInt host = spared == null ? OptionalInt.empty() : OptionalInt.of(spared);
         good = new Campaign(hosts, chosen, host, history, progress).run(time);

@@ -30,12 +30,10 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
+import parley.common.BackupLag;
 import parley.common.BackupState;
 
-/**
- * Follows design/operators/backups.md with a real restic, from the settings to the loss of every
- * disk.
- */
+/** Runs backups on three hosts with a real restic, from the settings to the loss of every disk. */
 @Tag("operations")
 class DailyBackupIT {
   /** Backups have low priority, and may wait for class archives. */
@@ -84,6 +82,7 @@ class DailyBackupIT {
       assertThat(counter.highest()).isEqualTo(10);
     }
     awaitStatus("host 3: last backup 0 h");
+    awaitStatus("--keep-last 1");
     requireOldBackupIsReported();
 
     hosts.stop();
@@ -109,6 +108,55 @@ class DailyBackupIT {
           () -> Monitoring.metrics(hosts, host).contains("parley_pictures_lost 0.0"));
     }
     document.requireOnEveryHost();
+  }
+
+  @Test
+  void threeHostsTakeTurnsAtOneRepositoryAndRestoreTheSameState() throws Exception {
+    assumeThat(Path.of("/usr/bin/restic")).exists();
+    configure("backup.increment.seconds=2");
+    onHost1("destination", "--same-disk", "local:" + folder.resolve("repository"));
+    PostedDocument document;
+    try (ProcessCounter counter = new ProcessCounter(hosts, Duration.ofMillis(100))) {
+      start();
+      awaitCopies(1);
+      document = new PostedDocument(hosts);
+      hosts.awaitLevel();
+      awaitCopies(hosts.committedSlot());
+      counter.requireNoViolation();
+    }
+    hosts.stop();
+
+    hosts
+        .script(
+            "parley",
+            "drill",
+            "--keep",
+            "--conf=" + hosts.conf(),
+            "--data=" + folder.resolve("new"))
+        .awaitSuccess(TIMEOUT);
+    Path fetched = folder.resolve("new/drill/fetched/backups");
+    String file = folder.resolve("state").toString();
+    onHost1("restore", fetched.toString(), "--to-file", file);
+    for (int host : HOSTS) {
+      hosts.loseDisk(host);
+      onHost(host, "restore", host == 1 ? fetched.toString() : file);
+    }
+    start();
+    document.requireOnEveryHost();
+  }
+
+  private void awaitCopies(long slot) {
+    for (int host : HOSTS) {
+      PATIENCE.await(
+          "host %d has copied slot %d".formatted(host, slot),
+          () -> {
+            var progress = BackupLag.read(home(host)).progress();
+            return progress.getSavedSlot() >= slot
+                && progress.getWaitingMs() == 0
+                && progress.getCopyingMs() == 0
+                && !progress.getPruned().isEmpty();
+          });
+    }
   }
 
   @Test
@@ -153,9 +201,14 @@ class DailyBackupIT {
   }
 
   private void onHost1(String... command) throws Exception {
+    onHost(1, command);
+  }
+
+  private void onHost(int host, String... command) throws Exception {
     String[] arguments =
-        Stream.concat(Stream.of(command), Stream.of(hosts.hostOptions(1))).toArray(String[]::new);
-    hosts.scriptOn(1, "parley", arguments).await(TIMEOUT).orThrow();
+        Stream.concat(Stream.of(command), Stream.of(hosts.hostOptions(host)))
+            .toArray(String[]::new);
+    hosts.scriptOn(host, "parley", arguments).await(TIMEOUT).orThrow();
   }
 
   private void requireOldBackupIsReported() throws Exception {

@@ -28,6 +28,7 @@ public final class Million {
   /** In the order in which they run. DELETION to REJOIN leave their hosts busy for minutes. */
   private enum Row {
     BACKUP,
+    INCREMENT,
     AGE,
     AGE_BACKUP,
     EXACT,
@@ -72,7 +73,8 @@ public final class Million {
     void of(Subject subject) throws IOException, InterruptedException;
   }
 
-  private static final Set<Row> ON_ONE_HOST = Set.of(Row.BACKUP, Row.AGE, Row.AGE_BACKUP);
+  private static final Set<Row> ON_ONE_HOST =
+      Set.of(Row.BACKUP, Row.INCREMENT, Row.AGE, Row.AGE_BACKUP);
 
   /**
    * These get hosts of their own, with an installation's compilers and no yardstick beside them.
@@ -115,6 +117,9 @@ public final class Million {
     Figures whole = new Figures(population.people(), progress);
     if (rows.contains(Row.BACKUP)) {
       whole.attempt(Row.BACKUP.label(), () -> measureBackups(build, whole));
+    }
+    if (rows.contains(Row.INCREMENT)) {
+      whole.attempt(Row.INCREMENT.label(), () -> measureIncrements(build, whole, yardstick));
     }
     AgeCosts age = new AgeCosts(communities, build, AgeCosts.slotsFor(population), whole, seconds);
     if (rows.contains(Row.AGE)) {
@@ -232,14 +237,30 @@ public final class Million {
 
   private void measureBackups(Path build, Figures figures)
       throws IOException, InterruptedException {
-    KeptCommunity kept = kept(build, population);
-    kept.generateIfMissing(population);
     try (MockMailServer mail = new MockMailServer();
         LocalCluster hosts = LocalCluster.create(build)) {
-      kept.copyTo(hosts, 1);
-      configure(hosts, mail, true);
+      fillFirstHost(hosts, build, population, mail);
       new BackupCosts(hosts, figures, "").measure();
     }
+  }
+
+  private void measureIncrements(Path build, Figures whole, Figures yardstick)
+      throws IOException, InterruptedException {
+    try (MockMailServer mail = new MockMailServer();
+        LocalCluster large = LocalCluster.create(build);
+        LocalCluster small = LocalCluster.create(build)) {
+      fillFirstHost(large, build, population, mail);
+      fillFirstHost(small, build, population.yardstick(), mail);
+      new IncrementCosts(large, whole).compareWith(new IncrementCosts(small, yardstick));
+    }
+  }
+
+  private void fillFirstHost(LocalCluster hosts, Path build, Population size, MockMailServer mail)
+      throws IOException, InterruptedException {
+    KeptCommunity kept = kept(build, size);
+    kept.generateIfMissing(size);
+    kept.copyTo(hosts, 1);
+    configure(hosts, mail, true);
   }
 
   private KeptCommunity kept(Path build, Population size) {

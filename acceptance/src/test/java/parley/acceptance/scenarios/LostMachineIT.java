@@ -1,0 +1,179 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.acceptance.scenarios.Machine.DOMAIN;
+import static parley.acceptance.scenarios.Machine.TIMEOUT;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.InLaboratory;
+import parley.acceptance.cluster.Network;
+import parley.acceptance.cluster.ProgressWait;
+import parley.common.BackupLag;
+
+/**
+ * Loses a machine under load, and brings its community back on an empty Debian, as backups.md says.
+ */
+@ExtendWith(DebianImage.Bookworm.class)
+@InLaboratory
+@Tag("operations")
+class LostMachineIT {
+  private static final String PLACE = "local:/mnt/parley";
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(TIMEOUT).lookingEvery(Duration.ofSeconds(1));
+
+  @TempDir Path folder;
+  private Network network;
+  private Pebble authority;
+
+  @Test
+  void communityComesBackThroughResticAndThenThroughAFolder() throws Exception {
+    try (Network wires = Network.ofThisProcess();
+        Pebble pebble = new Pebble(folder, wires.address(1))) {
+      network = wires;
+      authority = pebble;
+      authority.start(86_400);
+      DebianMachine old = machine(1);
+      old.run(
+          "sed -i s/^backup.increment.seconds=.*/backup.increment.seconds=5/"
+              + " /etc/parley/parley.conf");
+      String setup =
+          "parley setup --administrator alice --domain " + DOMAIN + " --destination " + PLACE;
+      assertThat(old.fail(setup)).contains("own disk");
+      onLaboratory("mount", "-t", "tmpfs", "-o", "mode=755", "nas", old.file("mnt").toString());
+      String paper = old.run(setup + " 2>&1");
+      assertThat(paper).contains("sudo parley setup --restore " + PLACE);
+      String password = paper.replaceFirst("(?s).*Password of the repository: (\\S+).*", "$1");
+      int copied = loseUnderLoad(old);
+
+      DebianMachine next = successor(old, 2);
+      String listing = "ls -lnR --full-time /mnt";
+      String before = next.run(listing);
+      assertThat(next.fail("echo wrong | parley drill " + PLACE)).contains("wrong password");
+      assertThat(next.run("echo %s | parley drill %s".formatted(password, PLACE)))
+          .contains("keys for " + DOMAIN, "has passed");
+      assertThat(next.run(listing)).isEqualTo(before);
+      assertThat(next.file("var/lib/parley")).isEmptyDirectory();
+
+      String restore = "echo %s | parley setup --restore %s".formatted(password, PLACE);
+      System.out.println(paper + "\n" + next.run(restore + " 2>&1"));
+      List<Integer> posts = posts(next);
+      assertThat(posts)
+          .hasSizeGreaterThanOrEqualTo(copied)
+          .isEqualTo(IntStream.rangeClosed(1, posts.size()).boxed().toList());
+      assertThat(next.accepts(443)).isTrue();
+      for (String file :
+          List.of("etc/parley/cluster.p12", "var/lib/parley/host1/https/" + DOMAIN + ".pem")) {
+        assertThat(next.file(file)).hasSameBinaryContentAs(old.file(file));
+      }
+      assertThat(next.fail(restore)).contains("already holds a community");
+      awaitCopied(next);
+      assertThat(next.run("parley status --timeout 30"))
+          .containsIgnoringCase("restored")
+          .doesNotContain("another history", "only one copy");
+
+      next.run("parley destination /mnt/plain");
+      PATIENCE.await(
+          "the folder has a copy",
+          () -> next.run("parley destination").contains("/mnt/plain: history"));
+      powerOff(next);
+      assertThat(next.run("find /mnt/plain")).doesNotContain(".zip", ".p12");
+      DebianMachine last = successor(old, 3);
+      last.run("parley setup --restore /mnt/plain --domain " + DOMAIN);
+      assertThat(posts(last)).isEqualTo(posts);
+      assertThat(last.file("var/lib/parley/host1/https/" + DOMAIN + ".pem")).exists();
+      awaitCopied(last);
+    }
+  }
+
+  /** Returns how many posts were acknowledged before the host reported them as copied. */
+  private int loseUnderLoad(DebianMachine machine) throws Exception {
+    awaitCopied(machine);
+    CommandRun load =
+        machine.start(
+            "for ((i = 1; ; i++)); do echo number-$i; sleep 0.05; done | parley post alice");
+    PATIENCE.await("members post", () -> posts(machine).size() > 100);
+    int acknowledged = posts(machine).size();
+    awaitCopied(machine);
+    assertThat(load.isRunning()).isTrue();
+    powerOff(machine);
+    return acknowledged;
+  }
+
+  /** Waits until no change from before this call is only on the machine. */
+  private static void awaitCopied(DebianMachine machine) throws Exception {
+    Path host = machine.file("var/lib/parley/host1");
+    long askedMs = System.currentTimeMillis();
+    PATIENCE.await(
+        "the changes have left the machine",
+        () -> {
+          var progress = BackupLag.read(host).progress();
+          return !progress.getPruned().isEmpty()
+              && LongStream.of(
+                      progress.getUnsavedMs(), progress.getWaitingMs(), progress.getCopyingMs())
+                  .allMatch(ms -> ms == 0 || ms > askedMs);
+        });
+  }
+
+  private static List<Integer> posts(DebianMachine machine) throws Exception {
+    return Pattern.compile("number-(\\d+)")
+        .matcher(machine.run("parley timeline alice --posts -n 100000"))
+        .results()
+        .map(post -> Integer.parseInt(post.group(1)))
+        .toList();
+  }
+
+  /** Kills each process whose root is the machine's. Those that are left restart the others. */
+  private static void powerOff(DebianMachine machine) {
+    new ProgressWait(TIMEOUT)
+        .await(
+            "the machine is off",
+            () -> {
+              List<ProcessHandle> running =
+                  ProcessHandle.allProcesses()
+                      .filter(
+                          process ->
+                              Files.exists(
+                                  Path.of("/proc/" + process.pid(), "root", marker(machine))))
+                      .toList();
+              running.forEach(ProcessHandle::destroyForcibly);
+              return running.isEmpty();
+            });
+  }
+
+  private static String marker(DebianMachine machine) {
+    return machine.output().getFileName() + "-host" + machine.host();
+  }
+
+  private DebianMachine machine(int host) throws Exception {
+    DebianMachine machine =
+        DebianMachine.create(new DebianImage.Bookworm(), network, host, authority, folder);
+    machine.addRecord(authority, DOMAIN, machine.address());
+    Files.createFile(machine.file(marker(machine)));
+    return machine;
+  }
+
+  /** Returns an empty machine with the same disk for copies, and another id for Parley's user. */
+  private DebianMachine successor(DebianMachine first, int host) throws Exception {
+    DebianMachine next = machine(host);
+    next.run(
+        "sed -i -E 's/^parley:x:[0-9]+/parley:x:%d/' /etc/passwd; chown parley /var/lib/parley /var/cache/parley /etc/parley/state"
+            .formatted(900 + host));
+    onLaboratory("mount", "--bind", first.file("mnt").toString(), next.file("mnt").toString());
+    return next;
+  }
+
+  private void onLaboratory(String... command) throws Exception {
+    CommandRun.start(List.of(command), folder).awaitSuccess(TIMEOUT);
+  }
+}
