@@ -99,10 +99,11 @@ class LostMachineIT {
   /** Returns how many posts were acknowledged before the host reported them as copied. */
   private int loseUnderLoad(DebianMachine machine) throws Exception {
     awaitCopied(machine);
+    machine.run("echo violet kettle 83 moon | parley account bob");
     CommandRun load =
         machine.start(
-            "for ((i = 1; ; i++)); do echo number-$i; sleep 0.05; done | parley post alice");
-    PATIENCE.await("members post", () -> posts(machine).size() > 100);
+            "for ((i = 1; ; i++)); do echo number-$i; sleep 0.05; done | parley post bob");
+    PATIENCE.await("members post", () -> posts(machine).size() > 100 || !load.isRunning());
     int acknowledged = posts(machine).size();
     awaitCopied(machine);
     assertThat(load.isRunning()).isTrue();
@@ -127,7 +128,7 @@ class LostMachineIT {
 
   private static List<Integer> posts(DebianMachine machine) throws Exception {
     return Pattern.compile("number-(\\d+)")
-        .matcher(machine.run("parley timeline alice --posts -n 100000"))
+        .matcher(machine.run("parley timeline bob --posts -n 100000"))
         .results()
         .map(post -> Integer.parseInt(post.group(1)))
         .toList();

@@ -192,7 +192,8 @@ final class ResticDestination implements Destination {
 
   private ProcessBuilder restic(List<String> arguments) throws IOException {
     FileTrees.createPrivate(cache);
-    List<String> command = new ArrayList<>(List.of("restic", "--quiet", "--cache-dir=" + cache));
+    List<String> command =
+        new ArrayList<>(List.of("restic", "--quiet", "--cache-dir=" + cache.resolve("restic")));
     if (address.sshServer().isPresent()) {
       // Restic splits the option at spaces and commas, so it must contain no path of the operator.
       Files.deleteIfExists(cache.resolve("key"));
