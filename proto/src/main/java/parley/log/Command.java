@@ -138,6 +138,10 @@ public sealed interface Command {
     R of(CloseThread close);
 
     R of(SetAsset set);
+
+    R of(NoteRestore note);
+
+    R of(SignOutEverybody step);
   }
 
   /** Returns the answer for this kind of command. */
@@ -1169,6 +1173,31 @@ public sealed interface Command {
       return content.size();
     }
 
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Records that the cluster was restored from the backup with this id.
+   *
+   * @param momentMs the moment that was restored; 0 if unknown
+   */
+  record NoteRestore(long backup, long momentMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Begins to sign everybody out after a restore, or stores the progress.
+   *
+   * @param replaces the index of the {@link NoteRestore}, or of the previous step
+   * @param nextUser all users with lower ids have been signed out
+   */
+  record SignOutEverybody(long replaces, int nextUser, boolean finished) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -74,6 +74,8 @@ public enum Lifetime {
           SET_MEMBERSHIP,
           CLOSE_THREAD,
           SET_ASSET,
+          NOTE_RESTORE,
+          SIGN_OUT_EVERYBODY,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

@@ -64,6 +64,8 @@ public final class NoticeChanges {
           VOTE,
           CLOSE_THREAD,
           SET_ASSET,
+          NOTE_RESTORE,
+          SIGN_OUT_EVERYBODY,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

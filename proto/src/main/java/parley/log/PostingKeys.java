@@ -112,6 +112,8 @@ public final class PostingKeys {
           DROP,
           CLOSE_THREAD,
           SET_ASSET,
+          NOTE_RESTORE,
+          SIGN_OUT_EVERYBODY,
           SET_RETENTION,
           MARK_EXPIRED,
           SET_DELETION,

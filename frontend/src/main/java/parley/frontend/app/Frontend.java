@@ -57,6 +57,7 @@ import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.replicas.Replicas;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
+import parley.frontend.v1.community.RestoreWorker;
 import parley.frontend.v1.pictures.LoggedPictures;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.retention.RetentionWorker;
@@ -397,6 +398,7 @@ public final class Frontend implements AutoCloseable {
     PrimaryRole role = new PrimaryRole(loop, links.timeline(), links.replicas());
     PostTimer.start(steps, role);
     RetentionWorker.start(steps, role);
+    RestoreWorker.start(steps, role, cluster);
     integrations
         .pages()
         .ifPresent(

@@ -231,6 +231,16 @@ record HostMetrics(
           "Time without a complete daily backup; NaN if the host makes none.",
           reply.hasBackups() ? (double) reply.getBackups().getAgeSeconds() : Double.NaN);
       gauge(
+          "backup_uncopied_seconds",
+          "Age of the oldest change that has not left the machine; NaN if the host copies none.",
+          reply.getBackups().hasUncopiedSeconds()
+              ? (double) reply.getBackups().getUncopiedSeconds()
+              : Double.NaN);
+      gauge(
+          "backup_copy_overdue",
+          "1 if a change has waited too long to leave the machine.",
+          reply.getBackups().getCopyOverdue() ? 1 : 0);
+      gauge(
           "backups_ended",
           "1 if no host makes daily backups any more, until an operator confirms that.",
           reply.getBackupsEnded() ? 1 : 0);

@@ -35,6 +35,7 @@ public final class FormatFeatures {
       case EntryCodec.RETENTION_FORMAT -> "there is no retention, and the push key stays";
       case EntryCodec.PENDING_DELETION_FORMAT -> "a deletion can't wait or be undone";
       case EntryCodec.SHEET_FORMAT -> "a post can't have a sign-up sheet";
+      case EntryCodec.RESTORE_FORMAT -> "members can only be signed out one by one";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

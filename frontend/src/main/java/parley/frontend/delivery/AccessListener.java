@@ -17,7 +17,7 @@ public interface AccessListener {
   default void onTokensRevoked(String user, Predicate<TokenDigest> revoked) {}
 
   /** A user has this standing from now on. */
-  void onStandingChanged(String user, Standing standing);
+  default void onStandingChanged(String user, Standing standing) {}
 
   /** See {@link TimelineEvent.StaffChanged}. */
   default void onStaffChanged(String user, boolean isStaff) {}
@@ -30,4 +30,7 @@ public interface AccessListener {
 
   /** {@link AppliedTimeline#settings} has changed. */
   default void onSettingsChanged() {}
+
+  /** See {@link TimelineEvent.SignOutAdvanced}. */
+  default void onSignOutAdvanced() {}
 }

@@ -241,6 +241,8 @@ public final class AppliedTimeline {
           listener -> listener.onRecordChanged(changed.name(), changed.kind(), changed.key()));
     } else if (event instanceof TimelineEvent.ReportClosed closed) {
       notices.forEach(listener -> listener.onRemoved("", closed.report()));
+    } else if (event instanceof TimelineEvent.SignOutAdvanced) {
+      access.forEach(AccessListener::onSignOutAdvanced);
     }
   }
 

@@ -99,6 +99,9 @@ public sealed interface TimelineEvent {
   /** The report at this index was closed, which ends the notifications about it. */
   record ReportClosed(long report) implements TimelineEvent {}
 
+  /** Signing everybody out has begun, or has taken a step. */
+  record SignOutAdvanced() implements TimelineEvent {}
+
   /**
    * From this index on, the two users are hidden from each other, and neither follows the other. If
    * {@code off}, this block ends. The follows do not come back.

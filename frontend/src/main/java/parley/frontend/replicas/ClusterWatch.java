@@ -178,6 +178,11 @@ public final class ClusterWatch {
         reply -> asker.accept(reply.map(StatusReply::getMetrics).orElse("")));
   }
 
+  /** Asks each host's timeline service for its status. A silent one's answer is empty. */
+  public void askEach(Consumer<Optional<StatusReply>> asker) {
+    replicas.hosts().forEach(host -> askReplica(host, false, asker));
+  }
+
   private void askReplica(int host, boolean withMetrics, Consumer<Optional<StatusReply>> asker) {
     StoreGrpc.newStub(replicas.channel(host))
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)

@@ -112,6 +112,7 @@ public final class EventDecoder {
       case REMOVE_TOKEN ->
           new TimelineEvent.AccountChanged(
               command.user(), false, ((Command.RemoveToken) command)::includes);
+      case SIGN_OUT_EVERYBODY -> new TimelineEvent.SignOutAdvanced();
       case SET_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), true);
       case REMOVE_SECOND_FACTORS -> new TimelineEvent.SecondFactorsChanged(command.user(), false);
       case SET_STAFF ->
@@ -156,6 +157,7 @@ public final class EventDecoder {
           VOTE,
           CLOSE_THREAD,
           SET_ASSET,
+          NOTE_RESTORE,
           SET_RETENTION,
           SET_RETENTION_CLOCK,
           MARK_EXPIRED,

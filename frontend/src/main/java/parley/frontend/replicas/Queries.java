@@ -37,6 +37,7 @@ import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
+import parley.proto.store.RestoreStatus;
 import parley.proto.store.RetentionReply;
 import parley.proto.store.RetentionRequest;
 import parley.proto.store.StoreGrpc;
@@ -233,6 +234,11 @@ public final class Queries {
                 .setWithFinished(true)
                 .setInvitation(only))
         .map(view -> view.reply().getInvitationsList());
+  }
+
+  /** Reads the last restore in the log. Its index is 0 if there is none. */
+  public static Query<RestoreStatus> lastRestore() {
+    return community(CommunityRequest.newBuilder()).map(view -> view.reply().getRestore());
   }
 
   /** Reads records or their owners. A kind that not all hosts know yet has none. */

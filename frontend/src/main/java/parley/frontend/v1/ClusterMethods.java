@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -10,10 +11,12 @@ import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
+import parley.frontend.v1.community.RestoreWorker;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.TokenScope;
 import parley.proto.store.BackupStatus;
+import parley.proto.store.RestoreStatus;
 import parley.proto.store.StatusReply;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
@@ -46,6 +49,8 @@ public record ClusterMethods(
   private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int LOOK_MS = 50;
+
+  private static final long RESTORE_NOTICE_MS = TimeUnit.DAYS.toMillis(7);
 
   void get(UnaryCall<GetClusterRequest, Cluster> call, GetClusterRequest request) {
     watch.ask(view -> call.guard(() -> answer(call, view)));
@@ -96,6 +101,12 @@ public record ClusterMethods(
             .setAnsweringHost(ownHost)
             .setServiceNotice(serviceNotice.get());
     view.own().joining().map(ClusterMethods::joining).ifPresent(cluster::setJoining);
+    view.hosts().stream()
+        .map(ClusterWatch.Host::reply)
+        .filter(ClusterMethods::hasRecentRestore)
+        // Other hosts may lag, or still have the previous history.
+        .max(Comparator.comparing(reply -> reply.getStatus().getServing()))
+        .ifPresent(reply -> cluster.setRestore(restore(reply.getRestore())));
     if (view.lastChange() != null) {
       cluster.setLastChange(event(view.lastChange()));
     }
@@ -138,13 +149,34 @@ public record ClusterMethods(
     return joining.build();
   }
 
+  private static boolean hasRecentRestore(StatusReply reply) {
+    long ageMs = reply.getStatus().getTimeMs() - reply.getRestore().getTimeMs();
+    return reply.hasRestore() && (reply.getRestore().getIndex() == 0 || ageMs < RESTORE_NOTICE_MS);
+  }
+
+  private static Cluster.Restore restore(RestoreStatus status) {
+    Cluster.Restore.Builder restore =
+        Cluster.Restore.newBuilder()
+            .setSigningOut(RestoreWorker.isSigningOut(status))
+            .setSignedOut(status.getSignOut().getFinished());
+    PostMapping.timeIfAny(status.getNote().getMomentMs()).ifPresent(restore::setRestoredTime);
+    return restore.build();
+  }
+
   private static Cluster.Backups backups(BackupStatus backups) {
-    return Cluster.Backups.newBuilder()
+    Cluster.Backups.Builder message = Cluster.Backups.newBuilder();
+    if (backups.hasUncopiedSeconds()) {
+      message.setUncopiedSeconds(backups.getUncopiedSeconds());
+    }
+    return message
         .setDays(backups.getDays())
         .setExists(backups.getExists())
         .setAgeSeconds(backups.getAgeSeconds())
         .setOverdue(backups.getOverdue())
         .setHasCommand(backups.getHasCommand())
+        .setIncrementSeconds(backups.getIncrementSeconds())
+        .setHasDestination(backups.getHasDestination())
+        .setCopyOverdue(backups.getCopyOverdue())
         .build();
   }
 

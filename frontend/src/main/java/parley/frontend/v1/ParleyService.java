@@ -32,6 +32,7 @@ import parley.frontend.v1.community.MailInvitationsMethod;
 import parley.frontend.v1.community.QrCodeMethod;
 import parley.frontend.v1.community.ReportMethods;
 import parley.frontend.v1.community.ResetSecondFactorsMethod;
+import parley.frontend.v1.community.SignOutEverybodyMethod;
 import parley.frontend.v1.email.AccountMails;
 import parley.frontend.v1.email.EmailMethods;
 import parley.frontend.v1.email.ProviderAddressMethod;
@@ -185,6 +186,7 @@ public final class ParleyService implements AutoCloseable {
               CommunityMethods.CALLS,
               s -> new CommunityMethods(s.services, s.pushKeys, s.personal, s.conversions.queue())),
           new Feature<>(ResetSecondFactorsMethod.CALLS, s -> new ResetSecondFactorsMethod()),
+          new Feature<>(SignOutEverybodyMethod.CALLS, s -> new SignOutEverybodyMethod()),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(
               MailInvitationsMethod.CALLS,

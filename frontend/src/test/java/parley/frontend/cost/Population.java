@@ -51,6 +51,7 @@ final class Population {
     population.addMembers();
     population.fans.forEach(population::addFan);
     population.addStandings();
+    population.addRestore();
     population.addRelations();
     population.addGroups();
     population.addModeration();
@@ -83,6 +84,12 @@ final class Population {
         "firstMention",
         post("bob", "hello @star @ann", new More(0, "", List.of("star", "ann"), "")));
     name("secondMention", post("bob", "again @star", new More(0, "", List.of("star"), "")));
+  }
+
+  /** The sign-out has finished, because its background work would end the callers' tokens. */
+  private void addRestore() {
+    long restore = store.commitDeed(new Command.NoteRestore(1, 0), 0);
+    store.commitDeed(new Command.SignOutEverybody(restore, 0, true), 0);
   }
 
   private void addFan(String fan) {

@@ -38,6 +38,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
+import parley.common.RestoreReceipt;
 import parley.frontend.call.AccessToken;
 import parley.frontend.pictures.PictureFile;
 import parley.log.Command;
@@ -54,6 +55,8 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TokenRights;
 import parley.proto.store.Applied;
+import parley.proto.store.BackupHeader;
+import parley.proto.store.BackupStatus;
 import parley.proto.store.BatchRequest;
 import parley.proto.store.Claim;
 import parley.proto.store.Claimed;
@@ -80,6 +83,7 @@ import parley.proto.store.Submit;
 import parley.proto.store.Submitted;
 import parley.proto.store.WatchRequest;
 import parley.timelineservice.query.MemoryTimeline;
+import parley.timelineservice.query.RestoreQuery;
 import parley.timelineservice.rpc.DirectQueries;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
@@ -454,6 +458,27 @@ public final class FakeStore implements AutoCloseable {
     identity++;
   }
 
+  /** Gives hosts the receipt of a restore. */
+  public synchronized void leaveReceipt(long backup, long momentMs, int... ids) {
+    BackupHeader header =
+        BackupHeader.newBuilder()
+            .setId(backup)
+            .setCluster(identity - 1)
+            .setTimeMs(momentMs)
+            .build();
+    for (int id : ids) {
+      hosts.get(id).receipt = Optional.of(new RestoreReceipt(header));
+    }
+  }
+
+  public synchronized void setBackups(int host, BackupStatus backups) {
+    hosts.get(host).backups = Optional.of(backups);
+  }
+
+  public synchronized boolean hasPush(String user) {
+    return state.graph().community().phones().has(user);
+  }
+
   public synchronized long identity() {
     return identity;
   }
@@ -711,6 +736,8 @@ public final class FakeStore implements AutoCloseable {
     final List<Tail> tails = new ArrayList<>();
     final Map<String, ByteString> pictures = new HashMap<>();
     private final List<ServerCallStreamObserver<StatusUpdate>> watches = new ArrayList<>();
+    private Optional<RestoreReceipt> receipt = Optional.empty();
+    private Optional<BackupStatus> backups = Optional.empty();
     private StatusUpdate last;
     private long lastNanos;
     long cutOffAt = Long.MAX_VALUE;
@@ -784,8 +811,12 @@ public final class FakeStore implements AutoCloseable {
     public void status(StatusRequest request, StreamObserver<StatusReply> out) {
       synchronized (FakeStore.this) {
         calls.add("Status");
+        StatusReply.Builder reply = StatusReply.newBuilder();
+        RestoreQuery.of(state.graph().community().lastRestore(), receipt, identity)
+            .ifPresent(reply::setRestore);
+        backups.ifPresent(reply::setBackups);
         out.onNext(
-            StatusReply.newBuilder()
+            reply
                 .setStatus(status())
                 .setRole(status().getServing() ? "primary" : "standby")
                 .setUsers(2)

@@ -737,7 +737,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "UpdateNotices|SetLogo|(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors";
+      "UpdateNotices|SetLogo|(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|RenewPushKey|ListDeeds|.*Retention.*|ResetSecondFactors|SignOutEverybody";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE =

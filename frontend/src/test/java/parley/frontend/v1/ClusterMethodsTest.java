@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.ParleyClient;
+import parley.proto.store.BackupStatus;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
 
@@ -89,6 +90,39 @@ class ClusterMethodsTest {
       assertThat(ask(cluster.parleyClient(1)).getHostsList())
           .hasSize(3)
           .allMatch(host -> host.getWebAddress().isEmpty());
+    }
+  }
+
+  @Test
+  void reportsTheAgeOfTheOldestUncopiedChange() throws Exception {
+    try (FakeCluster cluster = new FakeCluster()) {
+      cluster
+          .store()
+          .setBackups(
+              1,
+              BackupStatus.newBuilder()
+                  .setIncrementSeconds(60)
+                  .setHasDestination(true)
+                  .setUncopiedSeconds(990)
+                  .setCopyOverdue(true)
+                  .build());
+      cluster.store().setBackups(2, BackupStatus.getDefaultInstance());
+      ParleyClient client = cluster.parleyClient(1);
+      Cluster status = runUntil(() -> ask(client), answer -> !roles(answer).contains(""));
+
+      assertThat(status.getHosts(0).getBackups())
+          .isEqualTo(
+              Cluster.Backups.newBuilder()
+                  .setIncrementSeconds(60)
+                  .setHasDestination(true)
+                  .setUncopiedSeconds(990)
+                  .setCopyOverdue(true)
+                  .build());
+      assertThat(status.getHosts(1).getBackups().hasUncopiedSeconds()).isFalse();
+      assertThat(cluster.browser(1).get("/metrics").body())
+          .contains("parley_backup_uncopied_seconds 990", "parley_backup_copy_overdue 1");
+      assertThat(cluster.browser(2).get("/metrics").body())
+          .contains("parley_backup_uncopied_seconds NaN", "parley_backup_copy_overdue 0");
     }
   }
 }

@@ -252,6 +252,7 @@ class GateTest {
       401 401 403 403 200 GET /v1/retention/preview ?days=30
       401 401 403 403 200 PUT /v1/retention {"days":30}
       401 401 403 403 200 POST /v1/retention/resume {}
+      401 401 403 403 412 POST /v1/restore/sign-out {}
       401 401 403 403 200 PUT /v1/users/{name}/standing {"standing":"MEMBER"}
       401 401 403 403 200 PUT /v1/users/{name}/staff {"staff":false}
       401 401 403 403 200 POST /v1/invitations
@@ -538,7 +539,7 @@ class GateTest {
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes ResetSecondFactors
-          UpdateNotices SetLogo
+          UpdateNotices SetLogo SignOutEverybody
           ListReports CloseReport RenewPushKey ListDeeds GetRetentionPreview SetRetention ResumeRetention\
           """);
 
@@ -659,8 +660,9 @@ class GateTest {
             .as(method.getBareMethodName())
             .isIn(
                 Code.OK,
-                // This community has no HTTPS name.
+                // This community has no HTTPS name, and was never restored.
                 method.equals(ParleyGrpc.getCreatePasskeyChallengeMethod())
+                        || method.equals(ParleyGrpc.getSignOutEverybodyMethod())
                     ? Code.FAILED_PRECONDITION
                     : Code.INVALID_ARGUMENT,
                 maySignIn ? Code.UNAUTHENTICATED : Code.PERMISSION_DENIED);

@@ -381,6 +381,7 @@ public final class TimelineQueries {
           .forEach(one -> reply.addInvitations(describe(one, request, visibility)));
     }
     if (visibility.administers()) {
+      RestoreQuery.of(community.lastRestore()).ifPresent(reply::setRestore);
       long upTo = request.getReportsUpTo() == 0 ? Long.MAX_VALUE : request.getReportsUpTo();
       int limit =
           request.hasReportsLimit()

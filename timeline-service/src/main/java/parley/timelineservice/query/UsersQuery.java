@@ -148,7 +148,7 @@ final class UsersQuery {
       Stream.of(Standing.WAITING, Standing.SUSPENDED, Standing.ADMINISTRATOR)
           .filter(standing -> standing.message() == request.getStanding())
           .forEach(standing -> within(graph.sets().with(Kind.valueOf(standing.name()))));
-    } else {
+    } else if (!request.getWithTokens()) {
       require(id -> visibility.standing(id) != Standing.WAITING);
     }
     if (request.getStaff()) {
@@ -181,6 +181,9 @@ final class UsersQuery {
     if (request.getWithPush()) {
       within(graph.sets().with(Kind.PUSH));
       require(id -> visibility.isOwn(graph.name(id)));
+    }
+    if (request.getWithTokens()) {
+      require(id -> Deed.isHost(request.getCaller()) && graph.packedAccount(id).hasTokens());
     }
     if (request.getSignedOn()) {
       within(Deed.isHost(request.getCaller()) ? graph.sets().with(Kind.SIGNED_ON) : NOBODY);

@@ -1,6 +1,5 @@
 package parley.timelineservice.rpc;
 
-import parley.common.BackupLag;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -15,13 +14,16 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import parley.common.BackupLag;
 import parley.common.BackupState;
 import parley.common.HostSettings;
 import parley.common.PerHost;
+import parley.common.RestoreReceipt;
 import parley.common.terminal.FileProblem;
 import parley.proto.store.Applied;
 import parley.proto.store.CopyLogRequest;
@@ -38,6 +40,7 @@ import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.WatchRequest;
 import parley.timelineservice.pictures.PictureStore;
+import parley.timelineservice.query.RestoreQuery;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaMetrics;
 import parley.timelineservice.state.TimelineReads;
@@ -244,6 +247,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
     String obstacle = access.keyMismatch().get().orElse(now.obstacle());
     addBackups(status);
+    addRestore(status);
     addHostSettings(status);
     if (request.getWithMetrics()) {
       status.setMetrics(metrics.text());
@@ -306,6 +310,19 @@ final class StoreService extends QueryService implements AutoCloseable {
     } catch (IOException e) {
       status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));
     }
+  }
+
+  private void addRestore(StatusReply.Builder status) {
+    Optional<RestoreReceipt> receipt = Optional.empty();
+    try {
+      receipt = RestoreReceipt.read(settings.timeline());
+    } catch (IOException e) {
+      status.addWarnings(
+          "cannot read timeline/restored, which names the last restore: " + FileProblem.words(e));
+    }
+    RestoreQuery.of(
+            reads.graph().community().lastRestore(), receipt, publisher.present().getCluster())
+        .ifPresent(status::setRestore);
   }
 
   private void addHostSettings(StatusReply.Builder status) {

@@ -684,6 +684,17 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
+  public List<Change> of(Command.NoteRestore note) {
+    LastRestore old = community.lastRestore();
+    return join(List.of(inForce()), join(ended(old.index()), ended(old.signOutIndex())));
+  }
+
+  @Override
+  public List<Change> of(Command.SignOutEverybody step) {
+    return join(List.of(inForce()), ended(community.lastRestore().signOutIndex()));
+  }
+
+  @Override
   public List<Change> of(Command.SetAsset set) {
     Community.StoredAsset old = community.assets().get(set.kind());
     return join(List.of(inForce()), old == null ? List.of() : erased(old.index()));

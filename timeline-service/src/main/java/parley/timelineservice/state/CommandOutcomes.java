@@ -844,6 +844,21 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   @Override
+  public Outcome of(Command.NoteRestore note) {
+    return community.lastRestore().isOf(note.backup()) ? Outcome.ALREADY_POSTED : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.SignOutEverybody step) {
+    LastRestore last = community.lastRestore();
+    boolean begins = !entry.deed().isNone();
+    if (step.replaces() == 0 || step.replaces() != (begins ? last.index() : last.signOutIndex())) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
+    return begins && last.signOutIndex() != 0 ? Outcome.ALREADY_POSTED : Outcome.DONE;
+  }
+
+  @Override
   public Outcome of(Command.SetAsset set) {
     return Outcome.DONE;
   }

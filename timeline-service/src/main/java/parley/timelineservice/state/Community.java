@@ -117,6 +117,7 @@ public final class Community {
   private final Map<String, Set<Long>> reportsByUser = new LinkedHashMap<>();
   private final Map<String, Integer> timesReported = new LinkedHashMap<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
+  private volatile LastRestore lastRestore = LastRestore.NONE;
   private long bytes;
 
   Community(StateChecksum checksum, Groups groups) {
@@ -157,6 +158,10 @@ public final class Community {
 
   public Retention retention() {
     return retention;
+  }
+
+  public LastRestore lastRestore() {
+    return lastRestore;
   }
 
   public Sheets sheets() {
@@ -443,6 +448,12 @@ public final class Community {
       return () -> closures.remove(close.index(), closure);
     } else if (command instanceof Command.SetAsset set) {
       assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set));
+      return () -> {};
+    } else if (command instanceof Command.NoteRestore note) {
+      lastRestore = new LastRestore(index, entry.deed().timeMs(), note);
+      return () -> {};
+    } else if (command instanceof Command.SignOutEverybody step) {
+      lastRestore = lastRestore.after(index, step);
       return () -> {};
     } else if (command instanceof Command.SetStaff set) {
       staff.put(set.name(), index);

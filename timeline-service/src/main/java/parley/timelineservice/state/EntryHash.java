@@ -362,6 +362,16 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.NoteRestore note) {
+    return hash(sender, 1310, note.backup(), note.momentMs());
+  }
+
+  @Override
+  public Long of(Command.SignOutEverybody step) {
+    return hash(of(1311, "", step.replaces()), step.nextUser(), step.finished() ? 1 : 0, 0);
+  }
+
+  @Override
   public Long of(Command.SetAsset set) {
     return of(902, "", set.kind());
   }

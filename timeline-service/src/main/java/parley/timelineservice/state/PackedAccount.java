@@ -202,6 +202,11 @@ public final class PackedAccount {
         number(READ_MARKS), number(READ_MARKS + 1), number(READ_MARKS + 2));
   }
 
+  /** Returns whether it has a token, which may have expired. */
+  public boolean hasTokens() {
+    return bytes[TOKEN_SOURCES_AT] != 0;
+  }
+
   /** Returns whether a token that was created at this index still exists. Every write asks. */
   boolean hasTokenAt(long index) {
     int count = bytes[TOKEN_SOURCES_AT];

@@ -142,6 +142,7 @@ final class Permissions {
             && community.isClosed()
             && !set.settings().closed()
             && set.replaces() == community.settings().index()
+        || command instanceof Command.NoteRestore
         || command instanceof Command.AddLinks add && isAdministrator(add.forUser())
         || command instanceof Command.RemoveSecondFactors remove
             && (isAdministrator(remove.name())

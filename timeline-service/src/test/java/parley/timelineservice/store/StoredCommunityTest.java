@@ -27,6 +27,7 @@ import parley.log.Standing;
 import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
+import parley.timelineservice.state.LastRestore;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads.Lists;
 import parley.timelineservice.state.Visibility;
@@ -267,6 +268,37 @@ class StoredCommunityTest {
       assertThat(graph.community().users(Standing.ADMINISTRATOR)).containsExactly("ann");
       assertThat(graph.community().status("sue").rule()).isEqualTo(ANN.rule());
       assertThat(graph.groups().of(graph.id("cy"))).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRestoreAndItsSignOutTakeEffectOnceAcrossARestart(boolean isOrderly) {
+    Command note = new Command.NoteRestore(7, 100);
+    LastRestore before;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      var community = replica.reads.graph().community();
+      replica.commit(ClosedCommunity.HOST, note);
+      long restore = community.lastRestore().index();
+      replica.commitProven(new Command.SignOutEverybody(restore, 0, false));
+      assertThat(community.lastRestore().signOutIndex()).as("without an administrator").isZero();
+      replica.commit(ANN, new Command.SignOutEverybody(restore, 0, false));
+      replica.commitProven(new Command.SignOutEverybody(restore + 1, 2, false));
+      before = community.lastRestore();
+      assertThat(before.signOut().nextUser()).isEqualTo(2);
+      if (isOrderly) {
+        replica.store();
+      }
+    }
+    try (TestReplica replica = open()) {
+      replica.commit(ClosedCommunity.HOST, note);
+      replica.commit(ANN, new Command.NoteRestore(8, 200));
+      replica.commit(ANN, new Command.SignOutEverybody(before.index(), 0, false));
+      replica.commitProven(before.signOut());
+
+      assertThat(replica.reads.graph().community().lastRestore()).isEqualTo(before);
     }
   }
 }

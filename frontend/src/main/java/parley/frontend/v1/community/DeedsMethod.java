@@ -1,5 +1,6 @@
 package parley.frontend.v1.community;
 
+import java.time.Instant;
 import java.util.List;
 import parley.frontend.call.Audience;
 import parley.frontend.v1.pages.PageSize;
@@ -138,6 +139,10 @@ public record DeedsMethod(Pages pages) {
       return deed(Action.RESET_SECOND_FACTORS, "removed the second factors of " + user);
     } else if (command instanceof Command.RemoveToken) {
       return deed(Action.SIGN_OUT, "signed %s out everywhere".formatted(user));
+    } else if (command instanceof Command.NoteRestore note) {
+      return describe(note);
+    } else if (command instanceof Command.SignOutEverybody) {
+      return deed(Action.SIGN_OUT_EVERYBODY, "signed everybody out");
     } else if (command instanceof Command.SetProfile) {
       return deed(Action.UPDATE_PROFILE, "changed the profile of " + user);
     } else if (command instanceof Command.SetGroup set) {
@@ -181,6 +186,15 @@ public record DeedsMethod(Pages pages) {
         };
     return deed(Action.CLOSE_REPORT, "closed report " + close.index() + result)
         .setReportResult(Report.Result.valueOf(close.result().name()));
+  }
+
+  private static Deed.Builder describe(Command.NoteRestore note) {
+    if (note.momentMs() == 0) {
+      return deed(Action.RESTORE, "restored the community to an earlier state");
+    }
+    Instant moment = Instant.ofEpochSecond(note.momentMs() / 1_000);
+    return deed(Action.RESTORE, "restored the community to its state of " + moment)
+        .setRestoredTime(PostMapping.time(note.momentMs()));
   }
 
   private static CommunitySettings settingsAt(Call call, long index) {
