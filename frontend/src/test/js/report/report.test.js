@@ -37,6 +37,8 @@ for (const [entry, expected] of [
     },
     'ann changed the settings / All members can create groups. / Rule 1: removed / Rule 3: “Be kind”',
   ],
+  [{ action: 'RESTORE' }, 'The community was restored to an earlier state.'],
+  [{ action: 'SIGN_OUT_EVERYBODY' }, 'ann signed everyone out'],
   [{ text: 'used an older host', rule: 2 }, 'ann used an older host / Rule 2'],
 ]) {
   test(`the audit log says: ${expected}`, async () => {

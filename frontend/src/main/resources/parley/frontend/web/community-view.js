@@ -1,5 +1,5 @@
 /** The view of the community. Members read what it says about itself. Administrators also decide and manage here. */
-import { loadNotice, overdueNotice } from './backup/notices.js';
+import { loadNotices } from './backup/notices.js';
 import {
   administers,
   audience,
@@ -240,7 +240,7 @@ export async function communityView(parameters) {
     h('h1', { tabindex: '-1', class: 'community-name' }, heading),
     manages && h('nav', { class: 'views', 'aria-label': t('Community') }, tabs),
     isClosed() && (!show || show === 'settings') && warnings(),
-    manages && loadNotice(overdueNotice),
+    manages && loadNotices(),
     content,
   );
   const onCommunity = () => {

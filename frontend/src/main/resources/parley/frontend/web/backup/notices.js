@@ -2,8 +2,12 @@
 import { h } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { cluster } from '../net.js';
+import { restoreNotice } from './restore.js';
 
-/** @typedef {{days: number, exists?: boolean, ageSeconds?: string, overdue?: boolean, hasCommand?: boolean}} Backups */
+/**
+ * @typedef {{days: number, exists?: boolean, ageSeconds?: string, overdue?: boolean, hasCommand?: boolean,
+ *     incrementSeconds?: number, hasDestination?: boolean, uncopiedSeconds?: string, copyOverdue?: boolean}} Backups
+ */
 /** @typedef {{backups?: Backups}} Host */
 
 /** @param {Host[]} hosts */
@@ -20,10 +24,15 @@ function ago(seconds) {
 }
 
 /** @param {Host[]} hosts */
-export const overdueNotice = hosts =>
-  backupsOf(hosts).some(backups => backups.overdue)
-    ? h('p', { class: 'caution' }, t('A daily backup is overdue. Tell the person who runs the server.'))
+export function overdueNotice(hosts) {
+  const all = backupsOf(hosts);
+  if (all.some(backups => backups.overdue)) {
+    return h('p', { class: 'caution' }, t('A daily backup is overdue. Tell the person who runs the server.'));
+  }
+  return all.some(backups => backups.copyOverdue)
+    ? h('p', { class: 'caution' }, t('Copying the backups is overdue. Tell the person who runs the server.'))
     : '';
+}
 
 /** @param {Host[]} hosts */
 export function retentionNotice(hosts) {
@@ -36,8 +45,26 @@ export function retentionNotice(hosts) {
           '{count, plural, one {What you delete stays in this server’s daily backups for about # day.} other {What you delete stays in this server’s daily backups for about # days.}}',
           { count },
         ),
+        backupsOf(hosts).some(backups => backups.incrementSeconds) && [
+          ' ',
+          t('Even a post that you delete after a few minutes can be in the backups.'),
+        ],
       )
     : '';
+}
+
+/** Describes the host whose copy is the most recent. @param {Backups[]} all */
+function copySummary(all) {
+  const ages = all.flatMap(backups => backups.uncopiedSeconds ?? []).map(Number);
+  const age = Math.min(...ages);
+  return (
+    ages.length > 0 && [
+      ' ',
+      age
+        ? t('Oldest change that isn’t copied off the server yet: {ago}.', { ago: ago(age) })
+        : t('All changes are copied off the server.'),
+    ]
+  );
 }
 
 /** Describes the newest backup of any host, and the risk of a single host. @param {Host[]} hosts */
@@ -52,15 +79,18 @@ export function backupSummary(hosts) {
     'p',
     {},
     ages.length ? t('Last backup: {ago}.', { ago: ago(Math.min(...ages)) }) : t('No backup is complete yet.'),
-    isSingle && !all[0].hasCommand && [' ', t('Parley doesn’t copy the backups to another machine.')],
+    copySummary(all),
+    isSingle &&
+      !all[0].hasCommand &&
+      !all[0].hasDestination && [' ', t('Parley doesn’t copy the backups to another machine.')],
   );
 }
 
-/** Returns an element that shows a notice once the hosts have answered. @param {(hosts: Host[]) => Node | string} notice */
-export function loadNotice(notice) {
+/** Returns an element that shows the administrators' notices once the hosts have answered. */
+export function loadNotices() {
   const element = h('div', {});
   cluster().then(
-    ({ hosts = [] }) => element.append(notice(hosts)),
+    ({ hosts = [], restore }) => element.append(overdueNotice(hosts), restoreNotice(restore)),
     () => element.remove(), // The page has its own notice for a lost connection.
   );
   return element;

@@ -357,6 +357,8 @@ export function explain(reason, metadata) {
         : t('This passkey didn’t work. It may have been removed. Try again, or use another way.');
     case 'PASSKEY_NEEDS_PASSWORD':
       return t('This passkey works only together with your password. Enter your username and password first.');
+    case 'NOT_RESTORED':
+      return t('This is only possible after a restore.');
     case 'PASSKEY_NOT_FOUND':
       return t('This passkey was already removed.');
     case 'PASSKEYS_UNAVAILABLE':

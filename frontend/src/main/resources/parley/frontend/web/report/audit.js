@@ -1,4 +1,5 @@
 /** Shows an entry of the audit log in the reader's language. */
+import { restoredText } from '../backup/restore.js';
 import { hostLabel, isMailReset, isOperator } from '../community.js';
 import { h } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
@@ -24,6 +25,7 @@ import { ruleList } from './rules.js';
  * @property {Changes} [changes] older hosts send none
  * @property {number[]} [changedRules]
  * @property {number} [retentionDays]
+ * @property {string} [restoredTime]
  * @property {string} [thread]
  * @property {number} [rule]
  * @property {string} [time]
@@ -59,6 +61,8 @@ const SENTENCES = {
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
   RESET_SECOND_FACTORS: ({ by, user }) => rich('{by} removed the second factor of {user}', { by, user }),
   SIGN_OUT: ({ by, user }) => rich('{by} signed {user} out on all devices', { by, user }),
+  RESTORE: (_, { restoredTime }) => [restoredText(restoredTime)],
+  SIGN_OUT_EVERYBODY: ({ by }) => rich('{by} signed everyone out', { by }),
   WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
   WITHDRAW_LINK: ({ by }) => rich('{by} withdrew one link of an invitation', { by }),
   DELETE_POST: ({ by, user }) => rich('{by} deleted a post by {user}', { by, user }),
