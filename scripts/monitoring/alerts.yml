@@ -118,6 +118,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has completed no backup for more than 36 hours. `parley status` says why."
 
+      - alert: ParleyBackupCopyLate
+        expr: parley_backup_copy_overdue > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is late in copying its backups off the machine. `parley status` says why."
+
       - alert: ParleyBackupsEnded
         expr: max(parley_backups_ended) > 0
         for: 15m

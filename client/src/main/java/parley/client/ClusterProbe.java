@@ -112,7 +112,20 @@ public final class ClusterProbe implements AutoCloseable {
             .filter(Cluster.Host::hasBackups)
             .map(ClusterProbe::backups)
             .toList(),
-        notices(views));
+        notices(views),
+        views.stream()
+            .filter(Cluster::hasRestore)
+            .map(view -> restore(view.getRestore()))
+            .findFirst());
+  }
+
+  private static ClusterStatus.Restore restore(Cluster.Restore restore) {
+    return new ClusterStatus.Restore(
+        restore.hasRestoredTime()
+            ? Optional.of(Instant.ofEpochSecond(restore.getRestoredTime().getSeconds()))
+            : Optional.empty(),
+        restore.getSigningOut(),
+        restore.getSignedOut());
   }
 
   private static List<String> notices(List<Cluster> views) {
@@ -171,7 +184,12 @@ public final class ClusterProbe implements AutoCloseable {
         backups.getExists()
             ? Optional.of(Duration.ofSeconds(backups.getAgeSeconds()))
             : Optional.empty(),
-        backups.getHasCommand());
+        backups.getHasCommand(),
+        backups.getHasDestination(),
+        backups.hasUncopiedSeconds()
+            ? Optional.of(Duration.ofSeconds(backups.getUncopiedSeconds()))
+            : Optional.empty(),
+        backups.getCopyOverdue());
   }
 
   /** Commits a write through each frontend. The write changes nothing that users see. */

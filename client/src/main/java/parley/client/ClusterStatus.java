@@ -15,6 +15,7 @@ import java.util.Optional;
  *     if unknown
  * @param backups of the hosts that answer and make daily backups; empty for strangers
  * @param notices lines for people, such as which host holds the service address
+ * @param restore the last restore, for seven days; empty for strangers
  */
 public record ClusterStatus(
     List<Host> hosts,
@@ -23,7 +24,8 @@ public record ClusterStatus(
     Optional<Change> lastChange,
     int copies,
     List<Backups> backups,
-    List<String> notices) {
+    List<String> notices,
+    Optional<Restore> restore) {
 
   /**
    * The daily backups of one host.
@@ -31,8 +33,33 @@ public record ClusterStatus(
    * @param days how many it keeps
    * @param age of the last complete one; empty before the first
    * @param hasCommand whether a command copies them off the machine
+   * @param hasDestination whether the host itself copies them off the machine
+   * @param uncopied the age of the oldest change that has not left the machine; zero for none, and
+   *     empty if unknown
+   * @param copyOverdue whether that age needs an operator's attention
    */
-  public record Backups(int host, int days, Optional<Duration> age, boolean hasCommand) {}
+  public record Backups(
+      int host,
+      int days,
+      Optional<Duration> age,
+      boolean hasCommand,
+      boolean hasDestination,
+      Optional<Duration> uncopied,
+      boolean copyOverdue) {
+    /** Creates the state of backups without a destination. */
+    public Backups(int host, int days, Optional<Duration> age, boolean hasCommand) {
+      this(host, days, age, hasCommand, false, Optional.empty(), false);
+    }
+  }
+
+  /**
+   * A restore of the cluster.
+   *
+   * @param restoredTime the moment that was restored; empty if unknown
+   * @param signingOut whether everybody is being signed out
+   * @param signedOut whether that has finished
+   */
+  public record Restore(Optional<Instant> restoredTime, boolean signingOut, boolean signedOut) {}
 
   /** An event, with the time of the cluster's clock. */
   public record Change(Instant time, String text) {}
@@ -169,6 +196,18 @@ public record ClusterStatus(
     hosts = List.copyOf(hosts);
     backups = List.copyOf(backups);
     notices = List.copyOf(notices);
+  }
+
+  /** Creates a status without a restore. */
+  public ClusterStatus(
+      List<Host> hosts,
+      long users,
+      long posts,
+      Optional<Change> lastChange,
+      int copies,
+      List<Backups> backups,
+      List<String> notices) {
+    this(hosts, users, posts, lastChange, copies, backups, notices, Optional.empty());
   }
 
   /** Creates a status without notices. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +23,7 @@ import parley.acceptance.cluster.StoredPost;
 import parley.acceptance.fake.DamagedTables;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
+import parley.common.RestoreReceipt;
 import parley.common.config.HostFolder;
 
 /** Tests the recovery from a lost majority, as design/operators/recovery.md describes it. */
@@ -67,6 +69,7 @@ interface Recoveries extends Scenario {
     PATIENCE.await("all hosts serve", hosts()::serving);
 
     document.requireOnEveryHost();
+    requireRestoreIsVisible();
     List<String> restored = postsBy("keeper", 2);
     assertThat(restored).startsWith("before").doesNotContain("lost");
     assertThat(posted).startsWith(restored.toArray(String[]::new));
@@ -127,6 +130,28 @@ interface Recoveries extends Scenario {
         "the damaged file is deleted",
         () -> Files.notExists(timeline.resolve("timeline.mv.db.damaged")));
     assertThat(postsBy("mender", 2)).endsWith(change);
+  }
+
+  private void requireRestoreIsVisible() throws Exception {
+    Path timeline = HostFolder.of(hosts().data(1), 1).timeline();
+    long momentMs = RestoreReceipt.momentMs(RestoreReceipt.read(timeline).orElseThrow().header());
+    String moment = Instant.ofEpochSecond(momentMs / 1_000).toString();
+    String entry = "restored the community to its state of " + moment;
+    PATIENCE.await(
+        "the audit log names the restore", () -> output("community", "--log").contains(entry));
+    assertThat(output("community", "--log")).containsOnlyOnce(entry);
+    assertThat(output("status", "--json")).contains("\"restoredTime\":\"" + moment);
+  }
+
+  private String output(String... command) throws Exception {
+    List<String> all = new ArrayList<>(List.of(command));
+    all.addAll(
+        List.of("--server", hosts().frontend(1).toString(), "--data", hosts().data(1).toString()));
+    return hosts()
+        .scriptOn(1, "parley", all.toArray(String[]::new))
+        .await(OPERATION_TIMEOUT)
+        .orThrow()
+        .output();
   }
 
   private static void post(Outbox outbox, String text, List<String> posted) throws Exception {

@@ -81,6 +81,20 @@ tests:
             exp_annotations:
               summary: No host has the files of 2 pictures or documents. Copy them from a backup.
 
+  - name: a late copy alerts, unless it catches up soon
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_copy_overdue{instance="a"}', values: '1x10'}
+      - {series: 'parley_backup_copy_overdue{instance="b"}', values: '1x3 0x6'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: ParleyBackupCopyLate}
+      - eval_time: 6m
+        alertname: ParleyBackupCopyLate
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a is late in copying its backups off the machine. `parley status` says why."
+
   - name: backups that have ended alert until an operator confirms it
     interval: 1m
     input_series:

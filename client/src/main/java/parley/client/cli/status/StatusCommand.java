@@ -147,6 +147,7 @@ public final class StatusCommand implements Callable<Integer> {
         status.lastChange(),
         status.copies(),
         status.backups(),
-        notices);
+        notices,
+        status.restore());
   }
 }

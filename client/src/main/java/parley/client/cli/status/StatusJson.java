@@ -1,6 +1,7 @@
 package parley.client.cli.status;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,9 +21,19 @@ final class StatusJson {
       ChangeFields lastChange,
       List<HostFields> hosts,
       List<BackupFields> backups,
-      List<String> notices) {}
+      List<String> notices,
+      RestoreFields restore) {}
 
-  private record BackupFields(int host, int days, Long ageSeconds, boolean hasCommand) {}
+  private record RestoreFields(String restoredTime, boolean signingOut, boolean signedOut) {}
+
+  private record BackupFields(
+      int host,
+      int days,
+      Long ageSeconds,
+      boolean hasCommand,
+      boolean hasDestination,
+      Long uncopiedSeconds,
+      boolean copyOverdue) {}
 
   private record JoiningFields(String step, int percent, Long secondsLeft) {}
 
@@ -66,7 +77,8 @@ final class StatusJson {
             cluster.backups().isEmpty()
                 ? null
                 : cluster.backups().stream().map(StatusJson::fields).toList(),
-            cluster.notices().isEmpty() ? null : cluster.notices()));
+            cluster.notices().isEmpty() ? null : cluster.notices(),
+            cluster.restore().map(StatusJson::fields).orElse(null)));
   }
 
   private static BackupFields fields(ClusterStatus.Backups backups) {
@@ -74,7 +86,17 @@ final class StatusJson {
         backups.host(),
         backups.days(),
         backups.age().map(Duration::toSeconds).orElse(null),
-        backups.hasCommand());
+        backups.hasCommand(),
+        backups.hasDestination(),
+        backups.uncopied().map(Duration::toSeconds).orElse(null),
+        backups.copyOverdue());
+  }
+
+  private static RestoreFields fields(ClusterStatus.Restore restore) {
+    return new RestoreFields(
+        restore.restoredTime().map(Instant::toString).orElse(null),
+        restore.signingOut(),
+        restore.signedOut());
   }
 
   private static JoiningFields fields(ClusterStatus.Joining joining) {

@@ -1,6 +1,8 @@
 package parley.client.cli.status;
 
+import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,15 +75,16 @@ final class StatusTable {
               + " in with parley account NAME");
     }
     if (cluster.copies() == 1
-        && cluster.backups().stream().noneMatch(ClusterStatus.Backups::hasCommand)) {
+        && cluster.backups().stream().noneMatch(its -> its.hasCommand() || its.hasDestination())) {
       lines.add(
           cluster.backups().isEmpty()
               ? "There is only one copy of the data. Keep backups on another machine: see"
                   + " backup.folder in parley.conf, or parley backup."
-              : "There is only one copy of the data, and its backups are on the same host. Set"
-                  + " backup.command to copy them elsewhere.");
+              : "There is only one copy of the data, and its backups are on the same host. To copy"
+                  + " them elsewhere, run: sudo parley destination PLACE");
     }
     cluster.backups().forEach(backups -> lines.add(backups(backups)));
+    cluster.restore().ifPresent(restore -> lines.add(restore(restore)));
     cluster.notices().forEach(notice -> lines.add(Printable.of(notice)));
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
@@ -101,7 +104,7 @@ final class StatusTable {
   }
 
   private static String backups(ClusterStatus.Backups backups) {
-    return "host %d: %s; backups are kept for %s"
+    return "host %d: %s; backups are kept for %s%s"
         .formatted(
             backups.host(),
             backups
@@ -110,7 +113,34 @@ final class StatusTable {
                     age ->
                         "last backup %d h %d min ago".formatted(age.toHours(), age.toMinutesPart()))
                 .orElse("no complete backup yet"),
-            count(backups.days(), "day"));
+            count(backups.days(), "day"),
+            backups.uncopied().map(StatusTable::uncopied).orElse(""));
+  }
+
+  private static String uncopied(Duration age) {
+    if (age.isZero()) {
+      return "; all changes have left the machine";
+    }
+    String text =
+        age.toHours() == 0
+            ? "%d min %d s".formatted(age.toMinutes(), age.toSecondsPart())
+            : "%d h %d min".formatted(age.toHours(), age.toMinutesPart());
+    return "; changes of the last %s have not left the machine".formatted(text);
+  }
+
+  private static String restore(ClusterStatus.Restore restore) {
+    String state =
+        restore
+            .restoredTime()
+            .map(time -> "its state of %s UTC".formatted(TIME.format(time.atZone(ZoneOffset.UTC))))
+            .orElse("an earlier state");
+    String next = "The web UI's Community page lists what to repeat.";
+    if (restore.signedOut()) {
+      next = "Everybody has been signed out.";
+    } else if (restore.signingOut()) {
+      next = "Everybody is being signed out.";
+    }
+    return "The community was restored to %s. %s".formatted(state, next);
   }
 
   private static String count(long number, String what) {

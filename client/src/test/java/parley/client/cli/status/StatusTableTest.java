@@ -56,8 +56,38 @@ class StatusTableTest {
 
     assertThat(new StatusTable(Style.PLAIN).of(single))
         .contains(
-            "host 1: last backup 3 h 5 min ago; backups are kept for 7 days", "Set backup.command");
+            "host 1: last backup 3 h 5 min ago; backups are kept for 7 days",
+            "sudo parley destination PLACE");
     assertThat(StatusJson.of(single)).contains("\"days\":7,\"ageSeconds\":11100");
+  }
+
+  @Test
+  void namesTheRestoredMomentAndTheOldestUncopiedChange() {
+    var backups =
+        new ClusterStatus.Backups(
+            1, 7, Optional.empty(), false, true, Optional.of(Duration.ofSeconds(130)), false);
+    var restore =
+        new ClusterStatus.Restore(Optional.of(Instant.parse("2027-01-15T08:00:00Z")), false, true);
+    ClusterStatus single =
+        new ClusterStatus(
+            List.of(host(1, "", "leader", 1, PRIMARY)),
+            1,
+            1,
+            Optional.empty(),
+            1,
+            List.of(backups),
+            List.of(),
+            Optional.of(restore));
+
+    assertThat(new StatusTable(Style.PLAIN).of(single))
+        .contains(
+            "changes of the last 2 min 10 s have not left the machine",
+            "restored to its state of 2027-01-15 08:00:00 UTC. Everybody has been signed out.")
+        .doesNotContain("one copy");
+    assertThat(StatusJson.of(single))
+        .contains(
+            "\"hasDestination\":true,\"uncopiedSeconds\":130",
+            "\"restore\":{\"restoredTime\":\"2027-01-15T08:00:00Z\"");
   }
 
   @Test
