@@ -136,17 +136,19 @@ interface Recoveries extends Scenario {
     Path timeline = HostFolder.of(hosts().data(1), 1).timeline();
     long momentMs = RestoreReceipt.momentMs(RestoreReceipt.read(timeline).orElseThrow().header());
     String moment = Instant.ofEpochSecond(momentMs / 1_000).toString();
+    String first = hosts().frontend(1).toString();
     String entry = "restored the community to its state of " + moment;
     PATIENCE.await(
-        "the audit log names the restore", () -> output("community", "--log").contains(entry));
-    assertThat(output("community", "--log")).containsOnlyOnce(entry);
-    assertThat(output("status", "--json")).contains("\"restoredTime\":\"" + moment);
+        "the audit log names the restore",
+        () -> output(first, "community", "--log").contains(entry));
+    assertThat(output(first, "community", "--log")).containsOnlyOnce(entry);
+    assertThat(output(hosts().frontends(), "status", "--json"))
+        .contains("\"restoredTime\":\"" + moment);
   }
 
-  private String output(String... command) throws Exception {
+  private String output(String server, String... command) throws Exception {
     List<String> all = new ArrayList<>(List.of(command));
-    all.addAll(
-        List.of("--server", hosts().frontend(1).toString(), "--data", hosts().data(1).toString()));
+    all.addAll(List.of("--server", server, "--data", hosts().data(1).toString()));
     return hosts()
         .scriptOn(1, "parley", all.toArray(String[]::new))
         .await(OPERATION_TIMEOUT)
