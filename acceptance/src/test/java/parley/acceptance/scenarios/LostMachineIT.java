@@ -89,9 +89,10 @@ class LostMachineIT {
       powerOff(next);
       assertThat(next.run("find /mnt/plain")).doesNotContain(".zip", ".p12");
       DebianMachine last = successor(old, 3);
-      last.run("parley setup --restore /mnt/plain --domain " + DOMAIN);
+      last.addRecord(authority, "new.parley.test", last.address());
+      last.run("parley setup --restore /mnt/plain --domain new.parley.test");
       assertThat(posts(last)).isEqualTo(posts);
-      assertThat(last.file("var/lib/parley/host1/https/" + DOMAIN + ".pem")).exists();
+      assertThat(last.file("var/lib/parley/host1/https/new.parley.test.pem")).exists();
       awaitCopied(last);
     }
   }
