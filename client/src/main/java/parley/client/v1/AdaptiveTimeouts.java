@@ -7,8 +7,10 @@ package parley.client.v1;
 final class AdaptiveTimeouts {
   private static final long FACTOR_MAX = 8;
 
-  /** Each such part of an answer's delay adds one to the factor. */
-  private static final long STEP_MS = 150;
+  private static final long QUICK_MS = 150;
+
+  /** Half a probe's timeout. Shorter delays must not slow the failover from a lost host. */
+  private static final long SLOW_MS = 650;
 
   private long factor = 1;
 
@@ -17,9 +19,15 @@ final class AdaptiveTimeouts {
     return usualMs * factor;
   }
 
-  /** Rises at once with a slow answer, and halves with each quick one. */
+  /**
+   * Doubles the timeouts if an answer has nearly missed its own, and halves them if it was quick.
+   */
   void onAnswer(long delayMs) {
-    factor = Math.min(FACTOR_MAX, Math.max(1 + delayMs / STEP_MS, factor / 2));
+    if (delayMs >= scale(SLOW_MS)) {
+      onTimeout();
+    } else if (delayMs < QUICK_MS) {
+      factor = Math.max(1, factor / 2);
+    }
   }
 
   void onTimeout() {

@@ -9,8 +9,8 @@ class AdaptiveTimeoutsTest {
   private final AdaptiveTimeouts timeouts = new AdaptiveTimeouts();
 
   @Test
-  void quickAnswersKeepTheUsualTimeout() {
-    timeouts.onAnswer(100);
+  void moderateDelaysKeepTheUsualTimeout() {
+    timeouts.onAnswer(600);
     assertEquals(1_300, timeouts.scale(1_300));
   }
 
@@ -23,8 +23,8 @@ class AdaptiveTimeoutsTest {
   }
 
   @Test
-  void aSlowAnswerCountsUntilThreeQuickOnesFollow() {
-    timeouts.onAnswer(1_200);
+  void slowAnswersCountUntilQuickOnesFollow() {
+    List.of(700L, 1_400L, 2_800L, 300L).forEach(timeouts::onAnswer);
     for (long expected : List.of(8, 4, 2, 1, 1)) {
       assertEquals(expected, timeouts.scale(1));
       timeouts.onAnswer(1);
