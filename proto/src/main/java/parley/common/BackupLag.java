@@ -49,7 +49,8 @@ public record BackupLag(BackupProgress progress) {
             .getBackupsBuilder()
             .setIncrementSeconds(progress.getIncrementSeconds())
             .setHasDestination(progress.getHasDestination());
-    if (backups.getHasDestination() || backups.getHasCommand()) {
+    boolean hasLog = progress.getSavedSlot() > 0 || progress.getUnsavedMs() != 0;
+    if (hasLog && (backups.getHasDestination() || backups.getHasCommand())) {
       Duration limit =
           isContinuous && backups.getHasDestination() ? INCREMENT_LAG_MAX : BackupState.AGE_MAX;
       backups

@@ -32,7 +32,7 @@ public final class SetupHost {
     // With a rescued copy, the timeline service refuses to start, and has better advice.
     if (isPublic && folder.lacksDatabase() && !folder.hasRescuedCopy() && matches(config)) {
       throw new ConfigException(
-          "%s: the community's data is missing, and an empty community would be open to everybody. Restore a backup with parley restore. To start over, move %s away if it exists, and run parley setup."
+          "%s: the community's data is missing, and an empty community would be open to everybody. Restore a backup with parley restore, or a destination with parley setup --restore. To start over, move %s away if it exists, and run parley setup."
               .formatted(folder.timeline(), folder.path()));
     }
   }

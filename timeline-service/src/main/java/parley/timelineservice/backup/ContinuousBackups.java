@@ -108,7 +108,11 @@ public final class ContinuousBackups {
     Destination.Runner runner = config.hosts().size() == 1 ? atOnce(cache) : inTurn(tenth);
     return Optional.of(
         Destination.at(
-            DestinationAddress.load(place.text(), host.conf()), host.conf(), cache, runner));
+            DestinationAddress.load(place.text(), host.conf()),
+            host.conf(),
+            host.data(),
+            cache,
+            runner));
   }
 
   static Destination.Runner atOnce(Path cache) {

@@ -4,8 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import parley.common.BackupControl;
 import parley.common.BackupCopy;
@@ -14,6 +16,7 @@ import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
 import parley.common.config.HostFolder;
+import parley.coordinator.supervision.HelperProcess;
 import parley.timelineservice.backup.destination.Destination;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,6 +30,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "destination-data", hidden = true)
 final class DestinationDataCommand {
+  /** A person waits, and newer releases of restic retry wrong credentials for 15 minutes. */
+  private static final HelperProcess.Limit LIMIT =
+      new HelperProcess.Limit(Duration.ofMinutes(2), true);
+
   private final DestinationAddress address = DestinationAddress.of(System.getenv());
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
@@ -34,13 +41,18 @@ final class DestinationDataCommand {
   @Option(names = "--conf", required = true)
   private Path conf;
 
-  /** A private folder, which the caller deletes. */
+  /** A private folder in the data folder, which the caller deletes. */
   @Option(names = "--work", required = true)
   private Path work;
 
   private Destination destination() {
     Path cache = work.resolve("cache");
-    return Destination.at(address, conf, cache, ContinuousBackups.atOnce(cache));
+    return Destination.at(
+        address,
+        conf,
+        work.getParent(),
+        cache,
+        program -> new HelperProcess(cache, new CompletableFuture<>()).run(program, LIMIT));
   }
 
   private PrintWriter out() {
@@ -78,12 +90,7 @@ final class DestinationDataCommand {
               LogSummary.count(backup.incrementCount(), "increment"));
     }
     List<BackupCopy> copies = copies();
-    copies.forEach(
-        copy ->
-            out()
-                .printf(
-                    "%s: history %s, host %d, up to %s%n",
-                    address, copy.history(), copy.host(), LogSummary.time(copy.timeMs())));
+    copies.forEach(this::print);
     if (copies.isEmpty()) {
       out()
           .println(
@@ -91,6 +98,16 @@ final class DestinationDataCommand {
                   ? "There is no destination. Add one with parley destination PLACE."
                   : address + " has no copy yet.");
     }
+  }
+
+  private void print(BackupCopy copy) {
+    out()
+        .printf(
+            "%s: history %s, host %d, %s%n",
+            address,
+            copy.history(),
+            copy.host(),
+            new StateOptions.Extent(copy.slot(), copy.timeMs()));
   }
 
   private static Optional<String> ownHistory(Path host) throws IOException {
@@ -121,8 +138,10 @@ final class DestinationDataCommand {
       throw new IOException(
           "there are no backups of history %s; parley destination lists them".formatted(history));
     }
+    local.forEach(backup -> out().println(backup.file()));
+    remote.forEach(this::print);
     HostOptions.confirm(
-        yes, out(), "Delete all backups of history %s for good?".formatted(history));
+        yes, out(), "These may be the last backups of a community. Delete them for good?");
     Closeable lock = new BackupControl(host).lock();
     try (lock) {
       BackupFolder.of(folder, new HostFolder(host), ClusterConfig.load(conf).settings())
@@ -150,7 +169,11 @@ final class DestinationDataCommand {
     String history =
         state.chooseHistory(
             copies.stream()
-                .collect(Collectors.toMap(BackupCopy::history, BackupCopy::timeMs, Math::max)),
+                .collect(
+                    Collectors.toMap(
+                        BackupCopy::history,
+                        copy -> new StateOptions.Extent(copy.slot(), copy.timeMs()),
+                        StateOptions.Extent::longer)),
             out());
     BackupCopy copy =
         copies.stream()

@@ -141,6 +141,11 @@ final class RestoreCommand implements Callable<Integer> {
     }
     out.printf("Host %d holds %s.%n", host.hostId(), logSummary);
     logSummary.lost().report(out);
+    if (backup instanceof BackupChain) {
+      out.println(
+          "Later suspensions, deletions and sign-outs are undone. Administrators find what to"
+              + " repeat under Community.");
+    }
     if (forSetup) {
       return;
     }

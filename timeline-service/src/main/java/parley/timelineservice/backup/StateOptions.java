@@ -67,6 +67,21 @@ final class StateOptions {
     }
   }
 
+  /**
+   * How far a history is saved. Its length tells a community from an empty host that came later.
+   */
+  record Extent(long slots, long timeMs) {
+    Extent longer(Extent other) {
+      return other.slots > slots ? other : this;
+    }
+
+    @Override
+    public String toString() {
+      return "%s to the log up to %s"
+          .formatted(LogSummary.count(slots, "write"), LogSummary.time(timeMs));
+    }
+  }
+
   boolean isGiven() {
     return untilMs != Long.MAX_VALUE || !history.isEmpty() || partial;
   }
@@ -125,22 +140,22 @@ final class StateOptions {
     }
     throw new IOException(
         problems.isEmpty()
-            ? "%s has no backup up to %s; parley verify lists its times"
-                .formatted(folder, LogSummary.time(untilMs))
+            ? "history %s has no backup up to %s; parley verify lists all histories and times in a folder, which parley drill --keep fetches from a destination"
+                .formatted(history, LogSummary.time(untilMs))
             : "no backup can be restored: " + problems.lastEntry().getValue());
   }
 
   /** Keeps a backup without a header, because it may be the one that is wanted. */
   private List<FullBackup> candidates(List<FullBackup> all, PrintWriter out) throws IOException {
-    Map<String, Long> histories = new TreeMap<>();
+    Map<String, Extent> histories = new TreeMap<>();
     for (FullBackup backup : all) {
       Optional<BackupHeader> header = backup.anyHeader();
       if (header.isPresent()) {
         BackupHeader last = backup.tip(header.get()).orElse(header.get());
         histories.merge(
             BackupCopy.historyName(header.get().getCluster()),
-            RestoreReceipt.momentMs(last),
-            Math::max);
+            new Extent(last.getLastSlot(), RestoreReceipt.momentMs(last)),
+            Extent::longer);
       }
     }
     String chosen = histories.isEmpty() ? "" : chooseHistory(histories, out);
@@ -155,19 +170,17 @@ final class StateOptions {
         .toList();
   }
 
-  /** Picks one of some histories, each with the time of its newest state, and remembers it. */
-  String chooseHistory(Map<String, Long> histories, PrintWriter out) throws IOException {
+  /** Picks one of some histories, and remembers it. */
+  String chooseHistory(Map<String, Extent> histories, PrintWriter out) throws IOException {
     if (history.isEmpty() && histories.size() == 1) {
       history = histories.keySet().iterator().next();
     }
     if (!histories.containsKey(history)) {
       out.println("Each founding and each restore begins a history. There are backups of:");
       histories.entrySet().stream()
-          .sorted(Map.Entry.comparingByValue())
-          .forEach(
-              each ->
-                  out.printf("  %s, up to %s%n", each.getKey(), LogSummary.time(each.getValue())));
-      history = Terminals.isInteractive() ? HostOptions.ask(out, "Which history?") : "";
+          .sorted(Comparator.comparingLong(each -> each.getValue().timeMs()))
+          .forEach(each -> out.printf("  %s, %s%n", each.getKey(), each.getValue()));
+      history = Terminals.isInteractive() ? HostOptions.ask(out, "ID of the history to use:") : "";
     }
     if (!histories.containsKey(history)) {
       throw new IOException("nothing was changed; choose one of these histories with --history ID");

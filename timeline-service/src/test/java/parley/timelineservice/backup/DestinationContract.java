@@ -112,6 +112,7 @@ abstract class DestinationContract {
   @Test
   void newlyFoundedHostNeitherPrunesNorHidesTheOldCopy() throws Exception {
     try (BackedUpHost empty = new BackedUpHost(root.resolve("new"), 0xB)) {
+      destination.prepare();
       empty.days = 1;
       empty.nowMs += TimeUnit.DAYS.toMillis(400);
       empty.backUpNextDay();

@@ -17,6 +17,7 @@ class FolderDestinationTest extends DestinationContract {
         new DestinationAddress(place.toString(), Map.of()),
         root,
         root,
+        root,
         program -> {
           throw new AssertionError("a folder needs no process");
         });

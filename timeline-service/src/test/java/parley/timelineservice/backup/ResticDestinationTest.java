@@ -21,7 +21,8 @@ class ResticDestinationTest extends DestinationContract {
     address =
         new DestinationAddress(
             "local:" + place, Map.of(DestinationAddress.PASSWORD, "only for this test"));
-    return Destination.at(address, root, root.resolve("cache"), ContinuousBackups.atOnce(root));
+    return Destination.at(
+        address, root, root, root.resolve("cache"), ContinuousBackups.atOnce(root));
   }
 
   /** Restic names a small file's blob by its SHA-256, as Parley does. */

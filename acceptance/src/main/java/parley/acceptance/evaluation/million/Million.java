@@ -272,7 +272,7 @@ public final class Million {
     Disruptions disruptions = subject.disruptions;
     testbed.awaitServing();
     switch (row) {
-      case BACKUP, AGE, AGE_BACKUP ->
+      case BACKUP, INCREMENT, AGE, AGE_BACKUP ->
           throw new IllegalArgumentException(row + " needs a single host");
       case EXACT -> new ExactAnswers(testbed).check();
       case PAGES -> new ReadCosts(testbed).pages();

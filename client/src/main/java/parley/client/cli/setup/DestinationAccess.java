@@ -140,8 +140,18 @@ final class DestinationAccess {
     }
   }
 
+  /**
+   * Gets access to an existing destination. Stored credentials count only for the configured one.
+   */
+  void open() throws IOException, InterruptedException, UserError, ConfigException {
+    if (!files.config().settings().backup().destination().text().equals(address.place())) {
+      address = new DestinationAddress(address.place(), System.getenv());
+    }
+    askForCredentials();
+  }
+
   /** Asks for what restic needs and is not known. Creates the key for SFTP. */
-  void askForCredentials() throws IOException, InterruptedException, UserError {
+  private void askForCredentials() throws IOException, InterruptedException, UserError {
     if (!address.isEncrypted()) {
       return;
     }
@@ -264,19 +274,21 @@ final class DestinationAccess {
       throw new UserError(
           step.equals("prepare")
               ? "the destination was not added. " + accessAdvice()
-              : "the %s step failed; correct the problem above, and try again".formatted(step));
+              : "stopped for the reason above");
     }
   }
 
   private String accessAdvice() throws IOException {
     return (address.localPath().isPresent()
-            ? "The user %s must be able to write there. "
+            ? "If permission is denied, let the user %s write there. "
                 .formatted(Files.getOwner(files.data()).getName())
             : "")
         + (address.sshServer().isPresent()
-            ? "The server must accept the key %s.pub. ".formatted(sshKey())
+            ? "If the server denies access, add the key %s.pub there. ".formatted(sshKey())
             : "")
-        + (address.isEncrypted() ? "For an existing repository, set RESTIC_PASSWORD." : "");
+        + (address.isEncrypted()
+            ? "If the repository's password is wrong, set RESTIC_PASSWORD."
+            : "");
   }
 
   /** Runs a command at this terminal, and returns whether it has succeeded. */

@@ -63,7 +63,7 @@ public final class DrillCommand implements Callable<Integer> {
     DestinationAccess destination =
         new DestinationAccess(
             folders.home(), files, chosen, new Dialog(spec.commandLine().getErr()));
-    destination.askForCredentials();
+    destination.open();
     FileTrees.delete(files.data().resolve("drill"));
     Path work = destination.workFolder("drill");
     try {

@@ -61,7 +61,7 @@ final class MachineRestore {
     if (!files.folder().lacksDatabase()) {
       return;
     }
-    destination.askForCredentials();
+    destination.open();
     destination.adoptFolder();
     destination.run("fetch", state.arguments(), destination.workFolder(WORK));
     BackupCopy copy = BackupCopy.read(fetched).orElseThrow();

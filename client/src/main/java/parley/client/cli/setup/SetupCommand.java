@@ -183,7 +183,7 @@ public final class SetupCommand implements Callable<Integer> {
     host.awaitHttps(timeout);
     host.bootAdvice().ifPresent(this::tell);
     tell(
-        "The community is back at %s, and its backups continue. The administrators' page lists what to repeat."
+        "The community is back at %s, and its backups continue."
             .formatted(files.config().settings().httpsAddress(newDomain)));
   }
 

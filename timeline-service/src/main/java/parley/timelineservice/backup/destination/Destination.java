@@ -42,11 +42,13 @@ public sealed interface Destination permits FolderDestination, ResticDestination
   /**
    * Returns the destination at an address, without contacting it.
    *
+   * @param data the data folder, in which all commands remember the keys of SFTP servers
    * @param cache a private folder for this object alone
    */
-  static Destination at(DestinationAddress address, Path conf, Path cache, Runner runner) {
+  static Destination at(
+      DestinationAddress address, Path conf, Path data, Path cache, Runner runner) {
     return address.isEncrypted()
-        ? new ResticDestination(address, conf, cache, runner)
+        ? new ResticDestination(address, conf, data, cache, runner)
         : new FolderDestination(Path.of(address.place()));
   }
 

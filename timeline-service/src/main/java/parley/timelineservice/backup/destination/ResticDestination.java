@@ -50,13 +50,15 @@ final class ResticDestination implements Destination {
 
   private final DestinationAddress address;
   private final Path conf;
+  private final Path data;
   private final Path cache;
   private final Runner runner;
   private boolean mayHaveStaleLock = true;
 
-  ResticDestination(DestinationAddress address, Path conf, Path cache, Runner runner) {
+  ResticDestination(DestinationAddress address, Path conf, Path data, Path cache, Runner runner) {
     this.address = address;
     this.conf = conf;
+    this.data = data;
     this.cache = cache;
     this.runner = runner;
   }
@@ -65,13 +67,8 @@ final class ResticDestination implements Destination {
   public void prepare() throws IOException, InterruptedException {
     // Restic 0.14 has one exit status for all failures. It never initializes a repository twice.
     HelperProcess.Result init = runner.run(restic(List.of("init")));
-    try {
-      snapshots();
-    } catch (IOException e) {
-      if (!e.getMessage().contains("wrong password")) {
-        requireSuccess("init", init, init.output());
-      }
-      throw e;
+    if (!init.output().matches("(?s).* already (exists|initialized).*")) {
+      requireSuccess("init", init, init.output());
     }
     String text = UUID.randomUUID().toString();
     Files.writeString(cache.resolve(PROBE), text);
@@ -196,9 +193,8 @@ final class ResticDestination implements Destination {
         new ArrayList<>(List.of("restic", "--quiet", "--cache-dir=" + cache.resolve("restic")));
     if (address.sshServer().isPresent()) {
       // Restic splits the option at spaces and commas, so it must contain no path of the operator.
-      Files.deleteIfExists(cache.resolve("key"));
-      Files.createSymbolicLink(
-          cache.resolve("key"), conf.toAbsolutePath().resolve(DestinationAddress.SSH_KEY_FILE));
+      link("key", conf.resolve(DestinationAddress.SSH_KEY_FILE));
+      link("known_hosts", data.resolve("backup.known-hosts"));
       command.add(
           "--option=sftp.command=ssh -i key -o BatchMode=yes -o UserKnownHostsFile=known_hosts -o StrictHostKeyChecking=accept-new -o ConnectTimeout=30 -o ServerAliveInterval=30 %s -s sftp"
               .formatted(address.sshServer().get()));
@@ -211,13 +207,16 @@ final class ResticDestination implements Destination {
     return program;
   }
 
+  private void link(String name, Path target) throws IOException {
+    Files.deleteIfExists(cache.resolve(name));
+    Files.createSymbolicLink(cache.resolve(name), target.toAbsolutePath());
+  }
+
   private void requireSuccess(String command, HelperProcess.Result result, String output)
       throws IOException {
     if (result.outcome() != HelperProcess.Outcome.SUCCEEDED) {
       String ending =
-          result.outcome() == HelperProcess.Outcome.TIMED_OUT
-              ? "was killed after " + HelperProcess.Limit.BY_PROGRESS
-              : "failed";
+          result.outcome() == HelperProcess.Outcome.TIMED_OUT ? "made no progress" : "failed";
       throw new IOException(
           "restic %s %s at %s: %s"
               .formatted(
