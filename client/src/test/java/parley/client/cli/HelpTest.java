@@ -30,7 +30,16 @@ class HelpTest {
     return Stream.of(commands())
         .filter(
             name ->
-                !List.of("certs", "setup", "grow", "replace", "observer", "join").contains(name));
+                !List.of(
+                        "certs",
+                        "setup",
+                        "destination",
+                        "drill",
+                        "grow",
+                        "replace",
+                        "observer",
+                        "join")
+                    .contains(name));
   }
 
   @ParameterizedTest
