@@ -54,6 +54,7 @@ class LostMachineIT {
       String paper = old.run(setup + " 2>&1");
       assertThat(paper).contains("sudo parley setup --restore " + PLACE);
       String password = paper.replaceFirst("(?s).*Password of the repository: (\\S+).*", "$1");
+      assertThat(old.run("stat -c %U:%a /etc/parley/backup.secrets")).isEqualTo("parley:600");
       int copied = loseUnderLoad(old);
 
       DebianMachine next = successor(old, 2);

@@ -12,7 +12,6 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import parley.common.AtomicFiles;
 import parley.common.terminal.Utf8Input;
 
 /**
@@ -77,14 +76,13 @@ public record DestinationAddress(String place, Map<String, String> credentials) 
     return new DestinationAddress(environment.getOrDefault(REPOSITORY, ""), environment);
   }
 
-  /** Stores the credentials in a configuration folder, and returns their file. */
-  public Path store(Path conf) throws IOException {
+  /** Returns the content of {@link #SECRETS_FILE}. */
+  public byte[] secrets() throws IOException {
     Properties values = new Properties();
     values.putAll(credentials);
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     values.store(text, "The credentials for backup.destination.");
-    AtomicFiles.write(conf.resolve(SECRETS_FILE), text.toByteArray());
-    return conf.resolve(SECRETS_FILE);
+    return text.toByteArray();
   }
 
   /** Returns this address with further or newer credentials. */

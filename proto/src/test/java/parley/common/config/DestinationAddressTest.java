@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,8 +51,7 @@ class DestinationAddressTest {
             "rest:https://ann:secret@nas.test/",
             Map.of("RESTIC_PASSWORD", " ü=\\x", "PATH", "/bin"));
 
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(address.store(conf))))
-        .isEqualTo("rw-------");
+    Files.write(conf.resolve(DestinationAddress.SECRETS_FILE), address.secrets());
     assertThat(DestinationAddress.load("", conf).credentials())
         .isEqualTo(Map.of("RESTIC_PASSWORD", " ü=\\x"));
     assertThat(address).hasToString("rest:https://ann:***@nas.test/");

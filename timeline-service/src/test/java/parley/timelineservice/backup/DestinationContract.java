@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.BackupCopy;
+import parley.common.ConfigurationArchive;
 import parley.common.FileTrees;
-import parley.common.config.ConfigurationArchive;
 import parley.timelineservice.backup.destination.Destination;
 import parley.timelineservice.testing.CommandRun;
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import parley.client.cli.shared.UserError;
+import parley.common.AtomicFiles;
 import parley.common.FileTrees;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
@@ -61,10 +62,7 @@ final class DestinationAccess {
               String.join(
                   "-", Splitter.fixedLength(4).split(BaseEncoding.base32().encode(random))));
       // Stored first, so that no failure leaves a repository with an unknown password.
-      user.own(
-          DestinationAddress.load(address.place(), files.conf())
-              .with(password)
-              .store(files.conf()));
+      store(DestinationAddress.load(address.place(), files.conf()).with(password));
       address = address.with(password);
     }
     askForCredentials();
@@ -212,9 +210,15 @@ final class DestinationAccess {
   /** Makes the host use this destination from its next start on. */
   void configure() throws IOException, ConfigException {
     if (address.isEncrypted()) {
-      user.own(address.store(files.conf()));
+      store(address);
     }
     files.setDestination(address.place());
+  }
+
+  private void store(DestinationAddress stored) throws IOException {
+    Path file = files.conf().resolve(DestinationAddress.SECRETS_FILE);
+    AtomicFiles.write(file, stored.secrets());
+    user.own(file);
   }
 
   /** Prints what an operator needs when this machine is gone. */

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 import parley.client.cli.shared.UserError;
 import parley.common.BackupCopy;
+import parley.common.ConfigurationArchive;
 import parley.common.FileTrees;
 import parley.common.RestoreReceipt;
 import parley.common.config.ConfigException;
-import parley.common.config.ConfigurationArchive;
 import parley.common.config.DestinationAddress;
 import parley.common.config.SetupHost;
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.common.AtomicFiles;
 import parley.common.BackupCopy;
+import parley.common.ConfigurationArchive;
 import parley.common.FileTrees;
-import parley.common.config.ConfigurationArchive;
 import parley.common.config.DestinationAddress;
 import parley.coordinator.supervision.HelperProcess;
 

@@ -1,4 +1,4 @@
-package parley.common.config;
+package parley.common;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import parley.common.AtomicFiles;
+import parley.common.config.HostFolder;
 
 /**
  * A zip file with a host's configuration, keys and certificates, for an encrypted destination. An
