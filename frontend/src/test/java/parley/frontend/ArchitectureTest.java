@@ -266,6 +266,22 @@ class ArchitectureTest {
           .because(
               "the posts of groups need a member's token and the header: PendingCall.reader()");
 
+  /** PostReferences only adds the mentions to an edit on its way. */
+  @ArchTest
+  static final ArchRule publishedPostsChangeOnOnePath =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.(PostPipeline|PostReferences.*)")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "an edit or a reminder is created",
+                  access ->
+                      Set.of("EditPost", "SheetStep")
+                              .contains(access.getTargetOwner().getSimpleName())
+                          && Set.of("amending", "<init>").contains(access.getName())))
+          .because("closed threads and a group's rules apply to each change: PostPipeline.change");
+
   @ArchTest
   static final ArchRule onlyTheAppKnowsTheProcess =
       noClasses()

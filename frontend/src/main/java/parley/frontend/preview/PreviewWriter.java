@@ -15,10 +15,11 @@ import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.pictures.UnreadablePictureException;
 import parley.frontend.replicas.PictureSender;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PublishedPost;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.LinkPreview;
-import parley.log.More;
 import parley.log.Picture;
 
 /** Fetches the preview of one post, and stores it. Blocks, as {@link HostSteps} does. */
@@ -28,8 +29,6 @@ record PreviewWriter(
 
   /** An edit of this post, or of one in the same bucket, makes the log refuse an attempt. */
   private static final int ATTEMPTS_MAX = 5;
-
-  private record Current(Command.Post post, long readIndex) {}
 
   /**
    * Does nothing unless the post still needs a preview of this link. An author's edit or deletion
@@ -52,24 +51,21 @@ record PreviewWriter(
     for (int i = 0; i < ATTEMPTS_MAX && isDue; i++) {
       isDue =
           read(index, link)
-              .map(current -> amendment(index, current, preview))
-              .filter(edit -> host.fits(GroupRef.NONE, edit))
+              .map(
+                  current ->
+                      PostPipeline.amendment(current, current.more().withLinkPreview(preview)))
+              .filter(edit -> host.fits(GroupRef.NONE, edit.commands().get(0)))
               .map(edit -> host.submit(edit).isConflict())
               .orElse(false);
     }
   }
 
-  private Optional<Current> read(long index, String link) {
+  private Optional<PublishedPost> read(long index, String link) {
     host.sync();
     long readIndex = host.onLoop(host.services().timeline()::appliedIndex);
     return host.publicPost(index)
         .filter(post -> LinkPreview.missingIn(post).equals(Optional.of(link)))
-        .map(post -> new Current(post, readIndex));
-  }
-
-  private static Command amendment(long index, Current current, LinkPreview preview) {
-    More more = More.decode(current.post().more()).withLinkPreview(preview);
-    return Command.EditPost.amending(index, current.post(), more, current.readIndex());
+        .map(post -> new PublishedPost(index, post, GroupRef.NONE, readIndex));
   }
 
   private Optional<TranscodedPicture> transcode(PageSource.Download candidate) {

@@ -6,13 +6,9 @@ import com.google.protobuf.util.Timestamps;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import parley.frontend.call.AudienceErrors;
-import parley.frontend.call.CommandResult;
-import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
@@ -25,14 +21,14 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.Draft;
 import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
-import parley.frontend.v1.writing.PostingRights;
+import parley.frontend.v1.writing.PublishedPost;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
-import parley.log.Outcome;
 import parley.log.Poll;
 import parley.log.TokenScope;
 import parley.proto.store.PollResults;
@@ -87,10 +83,8 @@ public record EditMethod(Pages pages) {
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
-      Lookup.Found answer = call.ask(call.readerAs(author.name()), Lookup.rules(List.of(index)));
       LoggedPost found =
-          answer
-              .logged(index)
+          call.ask(call.readerAs(author.name()), Lookup.post(index))
               .filter(it -> it.post().author().equals(author.name()))
               .orElseThrow(() -> gone);
       Command.Post post = found.post();
@@ -107,11 +101,6 @@ public record EditMethod(Pages pages) {
           && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
         return new LoggedPost(index, post, group);
       }
-      // Otherwise people could go on quarrelling in their old replies.
-      Optional<Denial> denial = Denial.inThread(answer.rules(index));
-      if (denial.isPresent()) {
-        throw AudienceErrors.of("", denial.get());
-      }
       checkVersion(request, post);
       DraftRules.checkNotEmpty(text, more, "write something, add a picture, or delete the post");
       if (before.poll().isPresent()
@@ -119,13 +108,11 @@ public record EditMethod(Pages pages) {
         requireNoVotes(call, author, index);
       }
       more = more.poll().map(Poll::revised).map(more::withPoll).orElse(more);
-      if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
-        more = more.withAnnouncement(true, mayAnnounce(call, author, group));
-      }
-      Command command = new Command.EditPost(post.author(), index, text, more, readIndex);
-      CommandResult edit = call.submit(PostPipeline.write(command).in(group));
-      if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER).checkOrConflict()) {
-        Command.Post after = post.after((Command.EditPost) edit.command());
+      Optional<Command> edit =
+          PostPipeline.change(
+              call, new PublishedPost(found, readIndex), new PostChange.Edit(text, more));
+      if (edit.isPresent()) {
+        Command.Post after = post.after((Command.EditPost) edit.get());
         return new LoggedPost(
             index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
       }
@@ -152,12 +139,6 @@ public record EditMethod(Pages pages) {
               + " start a new poll";
       throw CallError.unmet("POLL", "text", new ApiError(ErrorReason.POLL_HAS_VOTES, why));
     }
-  }
-
-  /** A former administrator or manager may still edit, but no longer notifies everybody. */
-  static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
-    return PostingRights.predict(call, author.name(), new Destination(group, true), false)
-        == Outcome.DONE;
   }
 
   private static void checkVersion(UpdatePostRequest request, Command.Post post) {

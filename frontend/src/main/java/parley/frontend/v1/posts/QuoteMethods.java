@@ -2,7 +2,6 @@ package parley.frontend.v1.posts;
 
 import java.util.List;
 import parley.frontend.call.InputRules;
-import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
@@ -18,7 +17,8 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.Command;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PublishedPost;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
@@ -100,10 +100,7 @@ public record QuoteMethods(Pages pages) {
         throw noQuote;
       }
       More detached = more.withQuoteDetached();
-      call.submit(
-              Write.of(Command.EditPost.amending(index, found.post(), detached, readIndex))
-                  .byFrontend()
-                  .in(found.group()))
+      call.submit(PostPipeline.amendment(new PublishedPost(found, readIndex), detached))
           .failWith(noQuote, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
           .checkOrConflict();
       call.sync();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
@@ -18,7 +17,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
-import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PostChange;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
@@ -181,10 +180,16 @@ public record SheetMethods() {
     while (true) {
       Tally tally = readOwn(call, user, request.getIndex(), "change it");
       parley.log.Poll wanted = request.hasEvent() ? withEvent(call, tally, request) : tally.poll();
+      boolean onlyEnds = wanted.equals(tally.poll());
       if (request.getEnd() && !tally.hasEnded(call)) {
         wanted = wanted.endedAt(call.services().time().nowMs());
       }
-      if (wanted.equals(tally.poll()) || maybeEdit(call, user, tally, wanted)) {
+      PostChange change =
+          onlyEnds
+              ? new PostChange.End(wanted)
+              : new PostChange.Edit(
+                  tally.content().text(), More.decode(tally.content().more()).withPoll(wanted));
+      if (wanted.equals(tally.poll()) || tally.maybeChange(call, change)) {
         return Tally.current(call, tally.post().index(), user.name());
       }
     }
@@ -202,24 +207,6 @@ public record SheetMethods() {
       throw EditMethod.conflict(request.getIndex());
     }
     return tally.poll().withEvent(event).revised();
-  }
-
-  /** An edit erases the correction before it, so a corrected announcement needs a new one. */
-  private static boolean maybeEdit(Call call, NamedUser author, Tally tally, parley.log.Poll poll) {
-    PostPlace post = tally.post();
-    More more = More.decode(tally.content().more()).withPoll(poll).withMentions(List.of());
-    if (more.isAnnouncement()) {
-      boolean isNews = more.isCorrected() || !poll.endedEarly();
-      more =
-          more.withAnnouncement(true, isNews && EditMethod.mayAnnounce(call, author, post.group()));
-    }
-    Command edit =
-        new Command.EditPost(
-            author.name(), post.index(), tally.content().text(), more, tally.checkedIndex());
-    return call.submit(PostPipeline.write(edit).in(post.group()))
-        .failWith(
-            CallError.noPost("index", post.index()), Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
-        .checkOrConflict();
   }
 
   private Poll remind(Call call, RemindSheetRequest request) {
@@ -241,15 +228,7 @@ public record SheetMethods() {
             "a sheet allows one reminder a day: try again after {}",
             Instant.ofEpochMilli(nextMs.get()));
       }
-      call.requireRoom("reminders");
-      Command first =
-          new Command.SheetStep(
-              user.name(),
-              post.index(),
-              Command.SheetStep.Kind.REMIND,
-              tally.results().getReminder(),
-              nowMs);
-      if (call.submit(Write.of(first).in(post.group()).sizedBy("index")).checkOrConflict()) {
+      if (tally.maybeChange(call, new PostChange.Reminder(tally.results().getReminder()))) {
         return Tally.current(call, post.index(), user.name());
       }
     }

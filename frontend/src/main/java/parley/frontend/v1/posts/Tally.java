@@ -10,6 +10,9 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.writing.PostChange;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.frontend.v1.writing.PublishedPost;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
@@ -54,6 +57,12 @@ record Tally(
         results,
         call.caller().proves(viewer),
         call.services().time().nowMs());
+  }
+
+  /** Changes the post. Returns false if this tally is outdated. */
+  boolean maybeChange(Call call, PostChange change) {
+    PublishedPost found = new PublishedPost(post.index(), content, post.group(), checkedIndex);
+    return PostPipeline.change(call, found, change).isPresent();
   }
 
   static ApiError ended() {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
@@ -13,6 +14,7 @@ import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
@@ -48,8 +50,9 @@ import parley.proto.v1.Preferences;
 
 /**
  * Takes a {@link Draft} to the log: validate, resolve the audience and the files, apply defaults,
- * check the size, submit, and recognize a retry. Streams, scheduled posts, edits and messages use
- * the steps that apply to them. Owned by the loop.
+ * check the size, submit, and recognize a retry. Streams, scheduled posts and messages use the
+ * steps that apply to them. Every later change of a post goes through {@link #change} or {@link
+ * #amendment}. Owned by the loop.
  *
  * <p>A plain post waits for no read and no thread. That is why a retry is recognized last, when the
  * log has seen its key. {@link PostReferences} resolves mentions and parents in the lane, which
@@ -195,6 +198,87 @@ public record PostPipeline(
    */
   public static Write write(Command command) {
     return Write.of(command).sizedBy("text").asPost();
+  }
+
+  /**
+   * Checks the author's present rights, and submits her change of a post. Blocks.
+   *
+   * @return the committed command; empty if the post has changed since it was read
+   */
+  public static Optional<Command> change(Call call, PublishedPost found, PostChange change) {
+    String author = found.post().author();
+    // Otherwise people could go on quarrelling in their old posts.
+    Optional<Denial> denial =
+        Denial.inThread(
+            call.ask(call.readerAs(author), Lookup.rules(List.of(found.index())))
+                .rules(found.index()));
+    Write write;
+    if (change instanceof PostChange.End end) {
+      More ended = found.more().withPoll(end.ended());
+      write =
+          denial.isEmpty() && PostingRights.mayWriteIn(call, author, found.group())
+              ? edit(call, found, found.post().text(), ended, ended.isCorrected())
+              : amendment(found, ended);
+    } else if (denial.isPresent()) {
+      throw AudienceErrors.of("", denial.get());
+    } else if (change instanceof PostChange.Edit edit) {
+      write = edit(call, found, edit.text(), edit.more(), true);
+    } else {
+      write = reminder(call, found, (PostChange.Reminder) change);
+    }
+    CommandResult result =
+        call.submit(write)
+            .failWith(
+                CallError.noPost("index", author, found.index()),
+                Outcome.NO_SUCH_POST,
+                Outcome.INVALID_USER);
+    return result.checkOrConflict() ? Optional.of(result.command()) : Optional.empty();
+  }
+
+  /**
+   * The log checks the author's role, and the command's lane adds the mentions.
+   *
+   * @param corrects whether an announcement notifies again. An edit erases the correction before it
+   */
+  private static Write edit(
+      Call call, PublishedPost found, String text, More wanted, boolean corrects) {
+    String author = found.post().author();
+    More more = wanted.withMentions(List.of());
+    if (found.more().isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
+      // A former administrator or manager may still edit, but no longer notifies everybody.
+      Destination everybody = new Destination(found.group(), true);
+      more =
+          more.withAnnouncement(
+              true,
+              corrects && PostingRights.predict(call, author, everybody, false) == Outcome.DONE);
+    }
+    return write(new Command.EditPost(author, found.index(), text, more, found.readIndex()))
+        .in(found.group());
+  }
+
+  private static Write reminder(Call call, PublishedPost found, PostChange.Reminder reminder) {
+    String author = found.post().author();
+    if (!PostingRights.mayWriteIn(call, author, found.group())) {
+      throw AudienceErrors.notManager(found.group());
+    }
+    call.requireRoom("reminders");
+    Command first =
+        new Command.SheetStep(
+            author,
+            found.index(),
+            Command.SheetStep.Kind.REMIND,
+            reminder.replaces(),
+            call.services().time().nowMs());
+    return Write.of(first).in(found.group()).sizedBy("index");
+  }
+
+  /**
+   * Returns the write for a change that adds no word of a member, and so needs no right to post.
+   */
+  public static Write amendment(PublishedPost found, More more) {
+    return Write.of(Command.EditPost.amending(found.index(), found.post(), more, found.readIndex()))
+        .byFrontend()
+        .in(found.group());
   }
 
   /**

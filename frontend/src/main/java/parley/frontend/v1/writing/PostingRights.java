@@ -54,6 +54,13 @@ public final class PostingRights {
         : outcome;
   }
 
+  /** Returns whether the caller's role lets her write to the audience of a post that she reads. */
+  static boolean mayWriteIn(Call call, String user, GroupRef audience) {
+    return audience.isNone()
+        || audience.isFollowers()
+        || predict(call, user, new Destination(audience, false), true) == Outcome.DONE;
+  }
+
   /**
    * Returns the error for a post that has not taken effect, or would not.
    *

@@ -1,0 +1,23 @@
+package parley.frontend.v1.writing;
+
+import parley.log.More;
+import parley.log.Poll;
+
+/**
+ * What a member does to a published post. Its kind decides which rights {@link PostPipeline#change}
+ * demands.
+ */
+public sealed interface PostChange {
+  /** Replaces what the post says. Its author must still be allowed to post there. */
+  record Edit(String text, More more) implements PostChange {}
+
+  /**
+   * Notifies those who have not answered a sheet. It needs the rights of an edit.
+   *
+   * @param replaces the index of the last reminder's step; 0 for none
+   */
+  record Reminder(long replaces) implements PostChange {}
+
+  /** Ends a sheet. This says nothing new, so its author may always do it. */
+  record End(Poll ended) implements PostChange {}
+}
