@@ -69,7 +69,9 @@ final class SheetStepQuery {
     return poll.flatMap(this::notice)
         .or(() -> request.getNowMs() < closesMs ? Optional.empty() : Optional.of(closing()))
         .map(this::due)
-        .orElse(reply.setDueMs(Math.min(closesMs, request.getNowMs() + RECHECK_MS)));
+        .orElse(reply.setDueMs(Math.min(closesMs, request.getNowMs() + RECHECK_MS)))
+        .setFinalByHand(
+            poll.filter(it -> it.endedEarly() && it.closesMs() == it.endsMs()).isPresent());
   }
 
   private Optional<SheetStep> notice(Poll poll) {

@@ -134,14 +134,11 @@ public final class SheetMapping {
   static void addResults(
       PollResults results, boolean withOwn, long nowMs, parley.proto.v1.Poll.Builder poll) {
     var sheet = poll.getSheetBuilder();
-    // Hosts close only the sheets that they have in memory.
-    boolean staysEmpty =
-        results.getVoters() == 0
-            && nowMs
-                >= Poll.closesMs(millis(poll.getEndTime()), decode(sheet.getEvent()))
-                    + Poll.GRACE_MS;
+    // Hosts close only the sheets that they have in memory, and not always at once.
+    boolean isOver =
+        nowMs >= Poll.closesMs(millis(poll.getEndTime()), decode(sheet.getEvent())) + Poll.GRACE_MS;
     sheet
-        .setIsFinal(results.getClosed() || staysEmpty)
+        .setIsFinal(results.getClosed() || isOver)
         .setOwnAnswer(withOwn ? results.getOwnAnswer() : 0);
     if (withOwn) {
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);

@@ -31,6 +31,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   private record Turn(long dueMs, long order) {}
 
   private final HostSteps host;
+  private final ClockTrust clock;
   private final Executor thread;
   private final NavigableMap<Turn, TimedTask> queue =
       new TreeMap<>(Comparator.comparingLong(Turn::dueMs).thenComparingLong(Turn::order));
@@ -41,6 +42,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
 
   private PostTimer(HostSteps host) {
     this.host = host;
+    clock = new ClockTrust(host);
     thread = host.services().platform().newBlockingPool("post-timer", 1, 1);
   }
 
@@ -57,7 +59,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
     add(new PublishTask.Scan(), 0);
     add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE), 0);
     add(new PollEndTask.Scan(PostingKind.SHEETS, Poll.SHEET_DURATION_MAX, Long.MAX_VALUE), 0);
-    add(new SheetTask.Scan(0), 0);
+    add(new SheetTask.Scan(0, clock), 0);
   }
 
   @Override
@@ -82,7 +84,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   @Override
   public void onRemoved(String author, long post) {
     // An edit also comes here, so the task itself finds out whether its post is gone.
-    TimedTask task = new SheetTask(post);
+    TimedTask task = new SheetTask(post, clock);
     if (turns.containsKey(task) || running.equals(Optional.of(task))) {
       add(task, host.nowMs());
     }
@@ -90,7 +92,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
 
   @Override
   public void onSheetUsed(long post, boolean hasWork) {
-    TimedTask task = new SheetTask(post);
+    TimedTask task = new SheetTask(post, clock);
     if (hasWork || !turns.containsKey(task)) {
       add(task, host.nowMs());
     }
@@ -98,6 +100,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
 
   @Override
   public void tick() {
+    clock.sample();
     if (running.isPresent() || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {
       return;
     }

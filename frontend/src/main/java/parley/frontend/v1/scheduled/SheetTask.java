@@ -11,26 +11,27 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
+import parley.proto.store.SheetStep;
 
 /**
  * Sends the next step of a sign-up sheet: a batch of notifications, its closing or its release. The
  * replica finds the step, and the log has the progress.
  */
-record SheetTask(long post) implements TimedTask {
+record SheetTask(long post, ClockTrust clock) implements TimedTask {
   /** Keeps a step that the log refuses from being sent in a tight loop. */
   private static final long RETRY_MS = 1_000;
 
   /** Finds the sheets in the replicas' memory, one page at a time. */
-  record Scan(long fromIndex) implements TimedTask {
+  record Scan(long fromIndex, ClockTrust clock) implements TimedTask {
     private static final int PAGE = 100;
 
     @Override
     public Map<TimedTask, Long> run(HostSteps host) {
       SheetReply page = host.ask(Lookup.sheet(0, SheetRequest.Part.INDEXES, fromIndex, PAGE));
       Map<TimedTask, Long> next = new HashMap<>();
-      page.getIndexesList().forEach(post -> next.put(new SheetTask(post), host.nowMs()));
+      page.getIndexesList().forEach(post -> next.put(new SheetTask(post, clock), host.nowMs()));
       if (page.getNext() != 0) {
-        next.put(new Scan(page.getNext()), host.nowMs());
+        next.put(new Scan(page.getNext(), clock), host.nowMs());
       }
       return next;
     }
@@ -47,6 +48,12 @@ record SheetTask(long post) implements TimedTask {
       return next.getDueMs() == 0 ? Map.of() : Map.of(this, next.getDueMs());
     }
     Entry step = EntryCodec.entry(next.getStep());
+    long waitMs = clock.remainingMs();
+    if (waitMs > 0
+        && next.getStep().getSheetStep().getKind() == SheetStep.Kind.CLOSE
+        && !next.getFinalByHand()) {
+      return Map.of(this, host.nowMs() + waitMs);
+    }
     // Long names can exceed batch.bytes.max.
     if (usersMax > 1 && !host.fits(step.group(), step.command())) {
       return send(host, usersMax / 2);

@@ -26,6 +26,7 @@ import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
@@ -176,6 +177,8 @@ class SheetNotificationsTest {
   @Test
   void aDeletionLongAfterTheEventNotifiesNobody() {
     pass(8 * 24 * 60);
+    Simulation.platform().skip(Duration.ofDays(1));
+    pass(24 * 60);
     cause(Kind.SHEET_DELETED);
     assertThat(kinds(bob)).isEmpty();
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
 import parley.log.Deed;
@@ -235,8 +236,7 @@ class SheetsTest {
     store.changePrimary(2);
     passDays(0);
 
-    assertThat(LongStream.rangeClosed(post, store.index()).mapToObj(store::command))
-        .anyMatch(it -> it instanceof SheetStep step && step.kind() == SheetStep.Kind.RELEASE);
+    assertThat(isReleased()).isTrue();
     assertThat(results(read(bob, post))).isEqualTo("[1, 0] by 1, own [0]");
     assertThat(names(cy, "")).containsExactly("bob[0]");
     assertThat(names(ann, "unanswered: true")).containsExactly("cy[]");
@@ -327,5 +327,64 @@ class SheetsTest {
                   ParleyGrpc.getCreatePostMethod(),
                   "author: ME request_id: '1' " + SHEET.formatted(SHARED)));
     }
+  }
+
+  @Test
+  void aClosedThreadLetsTheAuthorOnlyEndHerSheet() {
+    post = bob.post("Rota", SHEET.formatted(SHARED)).getIndex();
+    ann.call(ParleyGrpc.getCloseThreadMethod(), "index: " + post);
+
+    assertThatBobCanOnlyEnd(ErrorReason.THREAD_CLOSED);
+  }
+
+  @Test
+  void aMemberWhoMayNoLongerPostCanOnlyEndHerSheet() {
+    post = bob.post("Rota", SHEET.formatted(SHARED)).getIndex();
+    ann.call(ParleyGrpc.getUpdateGroupMethod(), "user: ME group: 'class5b' managers_only: true");
+
+    assertThatBobCanOnlyEnd(ErrorReason.NOT_GROUP_MANAGER);
+  }
+
+  private void assertThatBobCanOnlyEnd(ErrorReason reason) {
+    answer(cy, 0);
+    assertRefused(reason, () -> call(bob, ParleyGrpc.getRemindSheetMethod(), ""));
+    assertRefused(
+        reason,
+        () -> call(bob, ParleyGrpc.getUpdateSheetMethod(), "event { location: 'Gym' } end: true"));
+    assertRefused(
+        reason,
+        () ->
+            bob.call(ParleyGrpc.getUpdatePostMethod(), "author: ME text: 'Rota !' index: " + post));
+
+    assertThat(call(bob, ParleyGrpc.getUpdateSheetMethod(), "end: true").getEnded()).isTrue();
+    assertRefused(ErrorReason.POLL_ENDED, () -> answer(ann, 1));
+    passDays(0);
+    assertThat(isReleased()).isTrue();
+  }
+
+  private boolean isReleased() {
+    return LongStream.rangeClosed(post, store.index())
+        .mapToObj(store::command)
+        .anyMatch(it -> it instanceof SheetStep step && step.kind() == SheetStep.Kind.RELEASE);
+  }
+
+  @Test
+  void aClockThatIsBrieflyAheadMakesNoSheetFinalForGood() {
+    answer(bob, 0);
+    passDays(30);
+    advance(Duration.ofMinutes(1));
+
+    assertThat(read(bob, post).getSheet().getIsFinal()).isTrue();
+    assertThat(isReleased()).isFalse();
+  }
+
+  @Test
+  void aClockThatStaysAheadIsBelieved() {
+    answer(bob, 0);
+    passDays(30);
+    Simulation.platform().skip(Duration.ofDays(1));
+    passDays(31);
+
+    assertThat(isReleased()).isTrue();
   }
 }
