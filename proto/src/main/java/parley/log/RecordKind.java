@@ -63,7 +63,13 @@ public enum RecordKind {
   /** A user whose boosts stay out of the home timeline and lists, by id. The value is not empty. */
   HIDDEN_BOOSTS(26, 1_000, 16, Readers.OWNER, EntryCodec.RELATIONSHIP_FORMAT),
   /** A user whose notifications come despite a mute, by id. The value is not empty. */
-  KEPT_NOTIFICATIONS(27, 1_000, 16, Readers.OWNER, EntryCodec.RELATIONSHIP_FORMAT);
+  KEPT_NOTIFICATIONS(27, 1_000, 16, Readers.OWNER, EntryCodec.RELATIONSHIP_FORMAT),
+
+  /**
+   * A group that the owner has lost until the sign-on provider decides, by its id. It has no value.
+   * Meanwhile, she keeps her answers on the group's sheets.
+   */
+  PROVISIONAL_REMOVAL(28, 2_000, 0, Readers.HOSTS, EntryCodec.PROVISIONAL_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

@@ -36,6 +36,7 @@ public final class FormatFeatures {
       case EntryCodec.PENDING_DELETION_FORMAT -> "a deletion can't wait or be undone";
       case EntryCodec.SHEET_FORMAT -> "a post can't have a sign-up sheet";
       case EntryCodec.RESTORE_FORMAT -> "members can only be signed out one by one";
+      case EntryCodec.PROVISIONAL_FORMAT -> "a group that awaits deletion can't be moderated";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

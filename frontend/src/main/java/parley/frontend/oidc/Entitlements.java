@@ -1,10 +1,12 @@
 package parley.frontend.oidc;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,7 +29,6 @@ import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.CommunityReply;
-import parley.proto.store.GroupMembersReply;
 import parley.proto.store.Profile;
 import parley.proto.store.RecordsReply;
 
@@ -80,12 +81,8 @@ final class Entitlements {
         .filter(after -> after != account.standing())
         .ifPresent(after -> host.submit(new Command.SetStanding(user, after)));
     settings.staff().filter(rule -> !grants(rule, person)).ifPresent(rule -> setStaff(user, false));
-    Set<Long> managed =
-        settings.groups().isEmpty() ? Set.of() : marks(user, RecordKind.FORMER_MANAGER);
-    for (List<String> names : Lists.partition(readUsableGroups(), GROUPS_AT_ONCE)) {
-      for (GroupView group : host.groupsAs(user, names)) {
-        applyGroup(user, person, group, managed.contains((long) group.ref().id()));
-      }
+    if (!settings.groups().isEmpty()) {
+      applyGroups(user, person);
     }
     if (wasOnHold && unconfirmed.isEmpty()) {
       release(user);
@@ -194,30 +191,63 @@ final class Entitlements {
     return person.isMember(settings) && person.matches(rule);
   }
 
-  private void applyGroup(String user, Person person, GroupView group, boolean wasManager) {
-    ClaimRule rule = settings.groups().get(key(group));
+  private void applyGroups(String user, Person person) {
+    Map<RecordKind, Set<Long>> marks =
+        Maps.toMap(
+            List.of(RecordKind.FORMER_MANAGER, RecordKind.PROVISIONAL_REMOVAL),
+            kind -> marks(user, kind));
+    for (List<GroupView> some : Lists.partition(readUsableGroups(), GROUPS_AT_ONCE)) {
+      for (GroupView group : host.groupsAs(user, Lists.transform(some, Entitlements::key))) {
+        applyGroup(user, person, group, marks);
+      }
+      // Nobody can join a group that awaits deletion, but an undo must not bring back a leaver.
+      some.stream()
+          .filter(group -> group.reply().getDeletionPending() && !grants(ruleOf(group), person))
+          .forEach(group -> applyGroup(user, person, group, marks));
+    }
+  }
+
+  private ClaimRule ruleOf(GroupView group) {
+    return settings.groups().get(key(group));
+  }
+
+  private void applyGroup(
+      String user, Person person, GroupView group, Map<RecordKind, Set<Long>> marks) {
+    ClaimRule rule = ruleOf(group);
+    long id = group.ref().id();
+    Set<RecordKind> marked = Maps.filterValues(marks, groups -> groups.contains(id)).keySet();
     boolean belongs = grants(rule, person);
     boolean isFinal = person.isMember(settings) && person.has(rule.claim());
     if (belongs && !group.isMember()) {
-      setRole(user, group.ref(), wasManager ? GroupRole.MANAGER : GroupRole.MEMBER);
-    } else if (!belongs && group.isMember()) {
-      Optional<GroupMembersReply.Member> added =
-          host.ask(Queries.members(group.ref(), List.of(user))).stream()
-              .findFirst()
-              .filter(member -> member.getAddedBy().equals(Deed.SIGN_ON));
-      if (added.isPresent()) {
-        if (!isFinal
-            && !wasManager
-            && GroupRole.of(added.get().getRoleValue()) == GroupRole.MANAGER) {
-          mark(user, RecordKind.FORMER_MANAGER, group.ref().id());
+      setRole(
+          user,
+          group.ref(),
+          marked.contains(RecordKind.FORMER_MANAGER) ? GroupRole.MANAGER : GroupRole.MEMBER);
+    } else if (!belongs && (group.isMember() || group.reply().getDeletionPending())) {
+      GroupRole given = roleFromClaim(user, group.ref());
+      if (given.isMember()) {
+        if (!isFinal && !marked.contains(RecordKind.PROVISIONAL_REMOVAL)) {
+          mark(user, RecordKind.PROVISIONAL_REMOVAL, id);
+        }
+        if (!isFinal && !marked.contains(RecordKind.FORMER_MANAGER) && given == GroupRole.MANAGER) {
+          mark(user, RecordKind.FORMER_MANAGER, id);
         }
         problems.noteLoss(person, rule.claim());
         setRole(user, group.ref(), GroupRole.NONE);
       }
     }
-    if (wasManager && isFinal) {
-      host.submit(RecordKind.FORMER_MANAGER.drop(user, group.ref().id(), Command.RecordWrite.ANY));
+    if (isFinal) {
+      marked.forEach(kind -> host.submit(kind.drop(user, id, Command.RecordWrite.ANY)));
     }
+  }
+
+  /** Returns a user's role in a group, if single sign-on has added her. */
+  private GroupRole roleFromClaim(String user, GroupRef group) {
+    return host.ask(Queries.members(group, List.of(user))).stream()
+        .filter(member -> member.getAddedBy().equals(Deed.SIGN_ON))
+        .map(member -> GroupRole.of(member.getRoleValue()))
+        .findFirst()
+        .orElse(GroupRole.NONE);
   }
 
   private void setRole(String user, GroupRef group, GroupRole role) {
@@ -239,15 +269,16 @@ final class Entitlements {
   }
 
   /** Trusts only groups that an administrator created, because anybody could take a name first. */
-  private List<String> readUsableGroups() {
-    List<String> usable =
+  private List<GroupView> readUsableGroups() {
+    List<GroupView> usable =
         Lists.partition(List.copyOf(settings.groups().keySet()), GROUPS_AT_ONCE).stream()
-            .flatMap(names -> host.ask(Queries.groups(names, List.of())).stream())
+            .flatMap(names -> host.ask(Queries.groupsEver(names)).stream())
             .filter(each -> each.reply().getCreatedByAdministrator())
-            .map(Entitlements::key)
             .toList();
     Set<String> others =
-        Sets.difference(settings.groups().keySet(), Set.copyOf(usable)).immutableCopy();
+        Sets.difference(
+                settings.groups().keySet(), Set.copyOf(Lists.transform(usable, Entitlements::key)))
+            .immutableCopy();
     if (!unusable.containsAll(others)) {
       LOG.warn("oidc.groups ignores {}: an administrator must create each group", others);
     }

@@ -16,6 +16,7 @@ import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
+import parley.log.Identity;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
 import parley.testing.Sampled;
@@ -225,5 +226,53 @@ class EntitlementsTest extends SignOnFixture {
         .getMembersList()
         .stream()
         .map(member -> member.getUser().getName());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"altos, 1", "parents, 0", "unlinked, 0"})
+  void missingClaimKeepsAPlaceUntilItDecides(String later, int answers) throws Exception {
+    startWithHead(GROUPS);
+    GroupRef choir = store.createGroup("choir", "head");
+    var ann = client(join("ann", "altos"));
+    var head = client(store.signIn("head"));
+    String sheet =
+        "index: "
+            + head.call(
+                    ParleyGrpc.getCreateGroupPostMethod(),
+                    "group: 'choir' post { author: 'head' request_id: '1' text: 'Solo?' poll {"
+                        + " options: ['Yes', 'No'] duration_seconds: 86400 sheet { names: AUTHOR }"
+                        + " } }")
+                .getIndex();
+    ann.call(ParleyGrpc.getVoteMethod(), "user: 'ann' choices: 0 " + sheet);
+
+    provider.put("ann", Map.of());
+    pass(HOUR);
+    assertThat(members()).containsExactly("head");
+    store.commitIn(choir, Deed.NONE, new Command.SetMembership("ann", "ann", GroupRole.REQUESTED));
+    assertThat(head.call(ParleyGrpc.getGetPollMethod(), sheet).getVoterCount()).isOne();
+
+    if (later.equals("unlinked")) {
+      store.commit(
+          new Command.SetPassword("ann", "hash", ByteString.EMPTY, Identity.NONE, true, 0));
+    } else {
+      setGroups("ann", later);
+      pass(HOUR);
+    }
+    assertThat(head.call(ParleyGrpc.getGetPollMethod(), sheet).getVoterCount()).isEqualTo(answers);
+  }
+
+  @Test
+  void claimRemovesAMemberFromAGroupThatAwaitsDeletion() throws Exception {
+    startWithHead(GROUPS);
+    store.createGroup("choir", "head");
+    join("ann", "altos");
+    join("bob", "tenors");
+    cluster.operator(2).call(ParleyGrpc.getDeleteGroupMethod(), "group: 'choir' wait: true");
+
+    setGroups("ann", "parents");
+    pass(HOUR);
+    cluster.operator(2).call(ParleyGrpc.getUndoDeletionMethod(), "name: 'choir'");
+
+    assertThat(members()).containsExactly("head", "bob");
   }
 }

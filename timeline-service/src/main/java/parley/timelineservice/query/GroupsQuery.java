@@ -94,7 +94,12 @@ final class GroupsQuery {
     groups
         .findEvenHidden(group.id())
         .ifPresent(
-            hidden -> reply.setDeletionPending(true).setSettingsIndex(hidden.settingsIndex()));
+            hidden ->
+                reply
+                    .setDeletionPending(true)
+                    .setSettingsIndex(hidden.settingsIndex())
+                    .setCreatedByAdministrator(
+                        visibility.administers() && hidden.origin().byAdministrator()));
     return reply;
   }
 
@@ -234,7 +239,10 @@ final class GroupsQuery {
     int limit = limit(request.getNamesCount(), request.getFrom(), request.getLimit());
     GroupMembersReply.Builder reply = GroupMembersReply.newBuilder();
     boolean manages = manages(group);
-    if (groups.find(group).isEmpty() || !manages && !visibility.role(group).isMember()) {
+    // Single sign-on also removes people from a group whose deletion is pending.
+    boolean evenHidden = Deed.isHost(caller) && request.getWithAddedBy();
+    if ((evenHidden ? groups.findEvenHidden(group) : groups.find(group)).isEmpty()
+        || !manages && !visibility.role(group).isMember()) {
       return reply.build();
     }
     IntStream users =
@@ -249,7 +257,8 @@ final class GroupsQuery {
         users
             .filter(
                 user ->
-                    groups.of(user, group).role().compareTo(lowest) >= 0 && visibility.knows(user))
+                    groups.withHidden(user, group).role().compareTo(lowest) >= 0
+                        && visibility.knows(user))
             .limit(limit + 1L)
             .boxed()
             .toList();
@@ -257,7 +266,7 @@ final class GroupsQuery {
       reply.setMore(true).setNext(found.get(limit));
     }
     for (Profile profile : profiles.apply(found.subList(0, Math.min(limit, found.size())))) {
-      Groups.Membership own = groups.of(profile.getId(), group);
+      Groups.Membership own = groups.withHidden(profile.getId(), group);
       reply
           .addMembersBuilder()
           .setProfile(profile)

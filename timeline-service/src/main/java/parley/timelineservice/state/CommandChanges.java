@@ -305,9 +305,8 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .ifPresent(hold -> changes.addAll(erased(hold.index())));
     }
     if (before.isLinked()) {
-      community
-          .records()
-          .of(set.name(), RecordKind.REFRESH_TOKEN.number())
+      Stream.of(RecordKind.REFRESH_TOKEN, RecordKind.PROVISIONAL_REMOVAL)
+          .flatMap(kind -> community.records().of(set.name(), kind.number()).stream())
           .forEach(stored -> changes.addAll(erased(stored.index())));
     }
     if (after.isLinked()) {
@@ -619,7 +618,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetMembership set) {
     int user = graph.id(set.member());
-    Groups.Membership before = graph.groups().of(user, entry.group().id());
+    Groups.Membership before = graph.groups().withHidden(user, entry.group().id());
     long since = before.role().isMember() ? before.since() : index;
     return join(
         before.role() == GroupRole.MANAGER

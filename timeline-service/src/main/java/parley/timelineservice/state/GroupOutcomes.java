@@ -54,10 +54,22 @@ final class GroupOutcomes {
     boolean erases =
         entry.deed().by().equals(Deed.DELETION)
             && graph.community().retention().isErasing(entry.group().name());
-    return (erases ? graph.groups().findEvenHidden(id) : graph.groups().find(id))
+    return (erases
+                || format >= EntryCodec.PROVISIONAL_FORMAT && removesAsAdministrator(graph, entry)
+            ? graph.groups().findEvenHidden(id)
+            : graph.groups().find(id))
         .filter(group -> group.ref().equals(entry.group()))
         .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command(), format))
         .orElse(Outcome.NO_SUCH_GROUP);
+  }
+
+  /** Otherwise a manager could escape moderation by deleting her group, and undoing that later. */
+  private static boolean removesAsAdministrator(SocialGraph graph, Entry entry) {
+    return entry.isAdministration()
+        && graph.community().administers(entry.sender())
+        && (entry.command() instanceof Command.RemovePost
+            || entry.command() instanceof Command.SetMembership set
+                && set.role() == GroupRole.NONE);
   }
 
   private Outcome judge(Command command, int format) {
@@ -173,6 +185,6 @@ final class GroupOutcomes {
   }
 
   private GroupRole role(String user) {
-    return graph.groups().of(graph.id(user), group.ref().id()).role();
+    return graph.groups().withHidden(graph.id(user), group.ref().id()).role();
   }
 }

@@ -182,7 +182,8 @@ public final class Groups {
     return byUser.getOrDefault(user, List.of());
   }
 
-  Membership withHidden(int user, int group) {
+  /** Returns a user's membership, also in a hidden group. */
+  public Membership withHidden(int user, int group) {
     List<Membership> own = withHidden(user);
     int position = position(own, group);
     return position < 0 ? Membership.NONE : own.get(position);

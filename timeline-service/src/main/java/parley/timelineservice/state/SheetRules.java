@@ -5,8 +5,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
+import parley.log.Deed;
+import parley.log.Entry;
 import parley.log.Hash64;
 import parley.log.Outcome;
+import parley.log.RecordKind;
 
 /**
  * Decides who holds the places of a sign-up sheet. It never reads the post, which is erasable. For
@@ -90,22 +93,28 @@ record SheetRules(SocialGraph graph, Writers reactions, RecentEdits edits) {
   }
 
   /** Frees the places of users whom these changes take out of a sheet's audience. */
-  List<Change> freedBy(List<Change> changes) {
+  List<Change> freedBy(Entry entry, List<Change> changes) {
     if (changes.isEmpty() || sheets().isEmpty()) {
       return List.of();
     }
     return changes.stream()
-        .flatMap(this::lostBy)
+        .flatMap(change -> lostBy(entry, change))
         .distinct()
         .flatMap(answer -> CommandChanges.erased(answer).stream())
         .toList();
   }
 
-  private Stream<Long> lostBy(Change change) {
+  private Stream<Long> lostBy(Entry entry, Change change) {
     if (change instanceof Change.UserRemoved user) {
       return answers(graph.name(user.id()), any -> true);
     } else if (change instanceof Change.MembershipSet set && !set.role().isMember()) {
-      return answers(graph.name(set.user()), sheet -> sheet.group().id() == set.group());
+      return isProvisional(entry, set)
+          ? Stream.empty()
+          : answers(graph.name(set.user()), sheet -> sheet.group().id() == set.group());
+    } else if (change instanceof Change.ForceEnded ended
+        && (entry.command() instanceof Command.Drop
+            || entry.command() instanceof Command.SetPassword)) {
+      return lostForGood(entry.command().user(), ended.index());
     } else if (change instanceof Change.Unfollowed end) {
       return answers(graph.name(end.follower()), sheet -> sheet.group().id() == end.followee());
     } else if (change instanceof Change.CameIntoForce came) {
@@ -119,6 +128,29 @@ record SheetRules(SocialGraph graph, Writers reactions, RecentEdits edits) {
       }
     }
     return Stream.empty();
+  }
+
+  /** A request to join again, or its refusal, does not decide a provisional removal. */
+  private boolean isProvisional(Entry entry, Change.MembershipSet set) {
+    return graph
+            .community()
+            .records()
+            .find(graph.name(set.user()), RecordKind.PROVISIONAL_REMOVAL, set.group())
+            .isPresent()
+        && (entry.deed().by().equals(Deed.SIGN_ON) || !isMember(set.user(), set.group()));
+  }
+
+  /** Returns the answers that only the provisional removal at this index has kept. */
+  private Stream<Long> lostForGood(String user, long ended) {
+    return graph.community().records().of(user, RecordKind.PROVISIONAL_REMOVAL.number()).stream()
+        .filter(removal -> removal.index() == ended)
+        .map(removal -> (int) removal.put().key())
+        .filter(group -> !isMember(graph.id(user), group))
+        .flatMap(group -> answers(user, sheet -> sheet.group().id() == group));
+  }
+
+  private boolean isMember(int user, int group) {
+    return graph.groups().withHidden(user, group).role().isMember();
   }
 
   private Stream<Long> answers(String user, Predicate<Sheets.Snapshot> which) {

@@ -195,7 +195,7 @@ public final class StateMachine implements StateSink {
     } else {
       List<Change> changes =
           command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry));
-      make(sheets.freedBy(changes), slot);
+      make(sheets.freedBy(entry, changes), slot);
       make(changes, slot);
       if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
         graph.addPosts(graph.id(remove.author()), -1);

@@ -25,6 +25,7 @@ import static parley.proto.v1.ParleyGrpc.getSignInMethod;
 import static parley.proto.v1.ParleyGrpc.getUndoDeletionMethod;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,7 @@ import parley.log.GroupRef;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
 import parley.proto.v1.ListPendingDeletionsResponse;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.PendingDeletion;
 import parley.proto.v1.Retention.Suspension;
 import parley.testing.Sampled;
@@ -203,6 +205,26 @@ class PendingDeletionTest {
     assertRefused(Code.UNAUTHENTICATED, "", () -> bob.call(getListTalksMethod(), "user: 'bob'"));
     assertThat(ann.call(getSignInMethod(), signIn).getToken()).isNotEmpty();
     assertThat(deeds()).endsWith("admin undid the deletion of the account of bob");
+  }
+
+  @Test
+  void aReportedPostStaysDeletedWhenItsGroupReturns() {
+    String post = reportAndHide();
+
+    admin.call(ParleyGrpc.getDeletePostMethod(), post);
+    undo(ann, "class5b");
+
+    assertRefused(
+        Code.NOT_FOUND, "no post", () -> ann.call(ParleyGrpc.getDeletePostMethod(), post));
+    assertThat(deeds()).contains("admin deleted a post by ann (group class5b)");
+  }
+
+  private String reportAndHide() {
+    long post = store.commitIn(group, Deed.NONE, new Command.Post("ann", "rude", 0, 0, false));
+    store.commit(
+        new Command.Report("bob", "ann", List.of(post), "", ByteString.EMPTY, List.of(), 0));
+    delete(ann, "class5b", true);
+    return "author: 'ann' index: " + post;
   }
 
   static Stream<List<Command>> standings() {
