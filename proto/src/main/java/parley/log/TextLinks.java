@@ -172,7 +172,12 @@ public final class TextLinks {
 
   /** Returns the {@linkplain Link#url URL} of the first web address that readers see in a text. */
   public static Optional<String> firstAddress(String text) {
-    return shown(text, NOBODY).stream().filter(Link::isAddress).map(Link::url).findFirst();
+    return addresses(text).stream().map(Link::url).findFirst();
+  }
+
+  /** Finds the web addresses that readers see in a text. */
+  public static List<Link> addresses(String text) {
+    return shown(text, NOBODY).stream().filter(Link::isAddress).toList();
   }
 
   private static List<Link> scan(

@@ -1,12 +1,13 @@
 package parley.frontend.web;
 
-import com.google.common.base.CharMatcher;
+import static parley.frontend.web.LinkedText.link;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,8 +25,18 @@ record SlackMessage(JsonObject json, int depth) {
   /** Twice the depth of a list's item in an attachment. */
   private static final int DEPTH_MAX = 12;
 
-  private static final String ELLIPSIS = "…";
-  private static final int ELLIPSIS_BYTES = 3;
+  /** The blocks of which no text gets lost. */
+  private static final Set<String> KNOWN_BLOCKS =
+      Set.of(
+          "actions",
+          "context",
+          "divider",
+          "header",
+          "image",
+          "markdown",
+          "rich_text",
+          "section",
+          "table");
 
   /** Matches {@code <target|label>}. Other text in angle brackets is no markup of Slack. */
   private static final Pattern LINK =
@@ -33,38 +44,43 @@ record SlackMessage(JsonObject json, int depth) {
           "<((?:https?://|mailto:|[@#]|!(?:date|subteam)\\^)[^<>|]++|!(?:here|channel|everyone))"
               + "(?:\\|([^<>]*+))?>");
 
-  private static final CharMatcher CONTROLS =
-      CharMatcher.javaIsoControl().and(CharMatcher.noneOf("\n\t"));
-
   /** Returns the text, cut to so many bytes of UTF-8; empty if the message has none. */
   static String text(JsonObject message, int bytesMax) {
     SlackMessage top = new SlackMessage(message, 0);
-    // With blocks, the text is only a summary for notifications.
-    String all =
+    return LinkedText.finish(
         join(
-            "\n\n",
-            either(top.field("blocks"), top.field("text")),
-            top.field("attachments", "\n\n"));
-    byte[] bytes = CONTROLS.removeFrom(all).strip().getBytes(StandardCharsets.UTF_8);
-    if (bytes.length <= bytesMax) {
-      return new String(bytes, StandardCharsets.UTF_8);
-    }
-    int end = Math.max(0, bytesMax - ELLIPSIS_BYTES);
-    while ((bytes[end] & 0xC0) == 0x80) {
-      end--; // This byte continues a character.
-    }
-    return new String(bytes, 0, end, StandardCharsets.UTF_8) + ELLIPSIS;
+            "\n\n", top.withSummary("text", top.field("blocks")), top.field("attachments", "\n\n")),
+        bytesMax);
+  }
+
+  /** Adds the field that summarizes the content for notifications, if content may be missing. */
+  private String withSummary(String name, String content) {
+    boolean isComplete =
+        !content.isEmpty()
+            && items(json.get("blocks")).map(SlackMessage::typeOf).allMatch(KNOWN_BLOCKS::contains);
+    String summary = isComplete ? "" : field(name);
+    return content.startsWith(summary) ? content : join("\n", summary, content);
   }
 
   /** Converts an attachment, a block or an element. Their fields of one name have one meaning. */
   private String part() {
     return switch (literal("type")) {
-      case "text" -> literal("text");
+      case "text", "raw_text" -> literal("text");
+      case "raw_number" -> either(literal("text"), literal("value"));
+      case "table" -> join("\n", items(json.get("rows")).map(this::row));
+      // A context's images are icons.
+      case "context" ->
+          join(
+              "\n",
+              items(json.get("elements"))
+                  .filter(element -> !typeOf(element).equals("image"))
+                  .map(this::child));
       case "emoji" -> ":" + literal("name") + ":";
       case "rich_text_section", "rich_text_quote", "rich_text_preformatted" ->
           field("elements", "");
       default ->
-          either(
+          withSummary(
+              "fallback",
               join(
                   "\n",
                   field("pretext"),
@@ -80,13 +96,31 @@ record SlackMessage(JsonObject json, int depth) {
                   field("accessory"),
                   field("actions"),
                   link(literal("alt_text"), literal("image_url")),
-                  field("footer")),
-              field("fallback"));
+                  field("footer")));
     };
   }
 
+  /** Keeps empty cells, so that the others stay in their columns. */
+  private String row(JsonElement cells) {
+    return items(cells).map(this::child).collect(Collectors.joining(" | ")).replace('\n', ' ');
+  }
+
+  private static Stream<JsonElement> items(JsonElement value) {
+    return value instanceof JsonArray array
+        ? array.asList().stream()
+        : Stream.ofNullable(value).filter(one -> !one.isJsonNull());
+  }
+
+  private static String typeOf(JsonElement part) {
+    return part instanceof JsonObject object ? string(object.get("type")) : "";
+  }
+
+  private static String string(JsonElement value) {
+    return value instanceof JsonPrimitive text ? LinkedText.plain(text.getAsString()) : "";
+  }
+
   private String literal(String name) {
-    return json.get(name) instanceof JsonPrimitive value ? value.getAsString() : "";
+    return string(json.get(name));
   }
 
   private String field(String name) {
@@ -94,27 +128,34 @@ record SlackMessage(JsonObject json, int depth) {
   }
 
   private String field(String name, String separator) {
-    return json.get(name) instanceof JsonArray parts
-        ? join(separator, parts.asList().stream().map(this::child).toArray(String[]::new))
-        : child(json.get(name));
+    return join(separator, items(json.get(name)).map(this::child));
   }
 
   private String child(JsonElement value) {
-    if (value instanceof JsonPrimitive text) {
-      return LINK.matcher(text.getAsString().strip())
-          .replaceAll(found -> Matcher.quoteReplacement(markup(found)))
-          .replace("&lt;", "<")
-          .replace("&gt;", ">")
-          .replace("&amp;", "&");
+    if (value instanceof JsonPrimitive) {
+      return withoutMarkup(string(value).strip());
     }
     return value instanceof JsonObject object && depth < DEPTH_MAX
         ? new SlackMessage(object, depth + 1).part()
         : "";
   }
 
+  private static String withoutMarkup(String text) {
+    StringBuilder result = new StringBuilder();
+    int end = 0;
+    for (Matcher found = LINK.matcher(text); found.find(); end = found.end()) {
+      result.append(unescape(text.substring(end, found.start()))).append(markup(found));
+    }
+    return result + unescape(text.substring(end));
+  }
+
+  private static String unescape(String text) {
+    return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+  }
+
   private static String markup(MatchResult found) {
-    String target = found.group(1);
-    String label = Objects.requireNonNullElse(found.group(2), "");
+    String target = unescape(found.group(1));
+    String label = unescape(Objects.requireNonNullElse(found.group(2), ""));
     return switch (target.charAt(0)) {
       case '@', '#' -> target.charAt(0) + either(label, target.substring(1));
       case '!' -> either(label, "@" + target.substring(1));
@@ -122,17 +163,15 @@ record SlackMessage(JsonObject json, int depth) {
     };
   }
 
-  private static String link(String label, String address) {
-    return label.isEmpty() || address.isEmpty() || label.equals(address)
-        ? either(label, address)
-        : label + " (" + address + ")";
-  }
-
   private static String either(String preferred, String otherwise) {
     return preferred.isEmpty() ? otherwise : preferred;
   }
 
   private static String join(String separator, String... parts) {
-    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
+    return join(separator, Stream.of(parts));
+  }
+
+  private static String join(String separator, Stream<String> parts) {
+    return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
   }
 }
