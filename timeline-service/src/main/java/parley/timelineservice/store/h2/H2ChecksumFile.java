@@ -33,6 +33,7 @@ final class H2ChecksumFile extends FileBaseDefault {
   private static final int BLOCK = 4096;
   private static final int FOOTER = 128;
   private static final int PIECE = 64 << 10;
+  private static final byte[] CHUNK_START = "chunk:".getBytes(StandardCharsets.ISO_8859_1);
 
   /** H2's part of a footer: at most 70 bytes, followed by spaces. */
   private static final Pattern FOOTER_TEXT =
@@ -90,10 +91,26 @@ final class H2ChecksumFile extends FileBaseDefault {
         count == FOOTER && (position + FOOTER) % BLOCK == 0 ? footer(into, into.position()) : null;
     if (footer == null) {
       deferred.onRead(position);
+      if (count >= BLOCK && position % BLOCK == 0) {
+        verifyIfChunk(into.slice(start, count), position);
+      }
     } else if (!accepts(position + FOOTER - footer.length(), footer)) {
       into.put(start, new byte[FOOTER]);
     }
     return count;
+  }
+
+  /** H2 reads a whole chunk to move it. The copy gets a new checksum, which would hide damage. */
+  private static void verifyIfChunk(ByteBuffer bytes, long position) throws IOException {
+    if (!bytes.slice(0, CHUNK_START.length).equals(ByteBuffer.wrap(CHUNK_START))) {
+      return;
+    }
+    Footer footer = footer(bytes, bytes.limit());
+    if (footer == null
+        || footer.length() != bytes.limit()
+        || !hasSum(new CRC32C(), bytes, footer.sumAt())) {
+      throw H2DeferredChunks.damaged(position);
+    }
   }
 
   private boolean accepts(long chunkAt, Footer footer) throws IOException {
@@ -175,8 +192,11 @@ final class H2ChecksumFile extends FileBaseDefault {
     if (!Folder.readAll(file, piece.clear().limit(BLOCK), position + last)) {
       return false;
     }
-    int sumAt = footer.sumAt() - last;
-    return piece.slice(sumAt, SUM_LENGTH).equals(ByteBuffer.wrap(sum(crc, piece.flip(), sumAt)));
+    return hasSum(crc, piece.flip(), footer.sumAt() - last);
+  }
+
+  private static boolean hasSum(CRC32C crc, ByteBuffer end, int sumAt) {
+    return end.slice(sumAt, SUM_LENGTH).equals(ByteBuffer.wrap(sum(crc, end, sumAt)));
   }
 
   /** Completes a chunk's checksum with its last bytes, leaving out the place of the checksum. */

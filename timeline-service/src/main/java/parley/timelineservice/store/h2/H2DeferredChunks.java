@@ -62,11 +62,15 @@ final class H2DeferredChunks {
       return;
     }
     if (!chunk.getValue().checksum().matches()) {
-      throw new IOException(
-          StorageFailure.damagedState(
-              "the database's chunk at byte %d differs from its checksum", chunk.getKey()));
+      throw damaged(chunk.getKey());
     }
     unverified.remove(chunk.getKey());
+  }
+
+  static IOException damaged(long chunkAt) {
+    return new IOException(
+        StorageFailure.damagedState(
+            "the database's chunk at byte %d differs from its checksum", chunkAt));
   }
 
   /** Forgets the chunks whose space is used again. */
