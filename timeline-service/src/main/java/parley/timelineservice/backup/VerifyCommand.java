@@ -35,6 +35,13 @@ final class VerifyCommand implements Callable<Integer> {
       description = "A backup, or a host's backup folder with all its increments and pictures.")
   private Path file;
 
+  /** Lets a script pass the same options to {@code backup}, {@code verify} and {@code restore}. */
+  @CommandLine.Option(
+      names = {"--conf", "--data", "--host"},
+      paramLabel = "VALUE",
+      description = "Ignored, because verifying needs no host.")
+  List<String> hostOptions;
+
   @Override
   public Integer call() throws Exception {
     if (Files.isDirectory(file)) {

@@ -414,6 +414,15 @@ class BackupMainTest {
   }
 
   @Test
+  void verifyAcceptsTheOptionsOfAHostWithoutNeedingOne() throws IOException {
+    survivor();
+    onHost(1, "recover", file.toString());
+
+    assertThat(onHost(1, "verify", file.toString()).out()).contains("is whole");
+    assertThat(run("verify", file.toString(), "--conf", "missing").exitCode()).isZero();
+  }
+
+  @Test
   void backupThatIsDamagedOrCutOffIsNeverRestored() throws IOException {
     survivor();
     onHost(1, "recover", file.toString());
