@@ -241,6 +241,9 @@ public final class RetentionQuery {
         group.isNone()
             ? scanLog(afterIndex, Math.min(upToIndex, afterIndex + COMMANDS_MAX), whileOld)
             : scanGroup(group, afterIndex, upToIndex, whileOld);
+    // A rule never returns to what it has passed, so it would miss a post that a repair brings
+    // back.
+    reads.requireListed(afterIndex, through);
     page.setThroughIndex(youngIndex == 0 ? through : youngIndex - 1)
         .setMore(youngIndex == 0 && through < upToIndex);
   }

@@ -194,6 +194,11 @@ public interface TimelineReads {
   /** Throws if {@link #posts} may have left out posts of a damaged batch. */
   default void requireUndamaged() {}
 
+  /**
+   * Throws if earlier calls of {@link #lists} may have left out a damaged command in this range.
+   */
+  default void requireListed(long afterIndex, long upToIndex) {}
+
   /** Runs a read that an answer can do without. On a single host, damage gives an empty result. */
   default <T> Optional<T> skippingDamage(Supplier<T> read) {
     return Optional.of(read.get());

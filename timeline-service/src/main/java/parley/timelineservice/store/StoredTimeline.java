@@ -112,6 +112,13 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   @Override
+  public void requireListed(long afterIndex, long upToIndex) {
+    if (postings.hasGap(afterIndex, upToIndex)) {
+      requireUndamaged();
+    }
+  }
+
+  @Override
   public <T> Optional<T> skippingDamage(Supplier<T> read) {
     return damage().skipping(read::get);
   }

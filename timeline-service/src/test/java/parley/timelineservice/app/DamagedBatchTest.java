@@ -27,10 +27,14 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.RetentionPolicy;
+import parley.proto.store.ExpiredReply;
+import parley.proto.store.ExpiredRequest;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.query.RetentionQuery;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.SocialGraph;
@@ -183,6 +187,68 @@ class DamagedBatchTest {
       assertThat(countPosts(replica, group, "(host 1)")).isZero();
     }
     assertThat(Files.readString(entries(), ISO_8859_1)).doesNotContain("brittle");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void retentionOfAGroupWaitsForTheRepairOfItsPost(boolean hasIndexes) throws IOException {
+    long rule = writeExpiredGroup();
+    damage("brittle");
+    if (!hasIndexes) {
+      file().deleteDerived();
+    }
+    try (TestReplica replica = start()) {
+      assertThatThrownBy(() -> expired(replica, rule)).hasCauseInstanceOf(DamagedBatch.class);
+    }
+
+    repair();
+    try (TestReplica replica = start()) {
+      assertThat(expired(replica, rule).getDeletionsList()).hasSize(2);
+    }
+  }
+
+  @Test
+  void retentionOfAGroupIgnoresDamageThatItHasPassed() throws IOException {
+    long rule = writeExpiredGroup();
+    try (TestReplica replica = start()) {
+      commit(replica, new Command.MarkExpired(rule, rule - 3));
+      replica.store();
+    }
+    damage("fragile");
+    file().deleteDerived();
+    try (TestReplica replica = start()) {
+      assertThat(expired(replica, rule).getDeletionsList()).hasSize(2);
+    }
+  }
+
+  /** Returns the index of a group's rule, which directly follows two posts that have expired. */
+  private long writeExpiredGroup() throws IOException {
+    GroupRef group = new GroupRef(3, "choir");
+    try (TestReplica replica = start()) {
+      commit(replica, new Command.CreateGroup("ann", group.name(), "", "", true, 1));
+      replica.commit(Deed.NONE, group, post("ann", "brittle"));
+      replica.commit(Deed.NONE, group, post("ann", "intact"));
+      long rule =
+          replica
+              .commit(new Deed(Deed.host(1), 0), group, new Command.SetRetention(1, 0, 0, 0))
+              .firstIndex();
+      long clock = 0;
+      for (long tick : new long[] {0, RetentionPolicy.TICKS_PER_DAY + 1}) {
+        clock =
+            commit(
+                replica,
+                new Command.SetRetentionClock(
+                    tick, 1, false, false, clock, EntryCodec.EARLIEST_TIME_MS));
+      }
+      replica.store();
+      backup = replica.storage.committed(1, Integer.MAX_VALUE);
+      return rule;
+    }
+  }
+
+  private static ExpiredReply expired(TestReplica replica, long rule) {
+    return RetentionQuery.answer(
+        1, replica.reads, ExpiredRequest.newBuilder().setRule(rule).build());
   }
 
   private static int countPosts(TestReplica replica, GroupRef group, String caller) {

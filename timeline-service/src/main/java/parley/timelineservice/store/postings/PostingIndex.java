@@ -10,9 +10,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -125,6 +127,9 @@ public final class PostingIndex implements AutoCloseable {
   /** Parts that lack damaged commands. They get no file, so that each start tries again. */
   private final Set<PostingPart> withGaps = new HashSet<>();
 
+  /** The indexes of those commands. */
+  private final NavigableSet<Long> gaps = new ConcurrentSkipListSet<>();
+
   /** The files whose posts are not counted yet, with the texts that were removed at the start. */
   private final Map<PostingFile, BitSet> uncounted = new LinkedHashMap<>();
 
@@ -215,6 +220,12 @@ public final class PostingIndex implements AutoCloseable {
   /** Returns the parts, for searches. */
   public PostingParts parts() {
     return parts;
+  }
+
+  /** Returns whether a command in this range is in no list, because it is damaged. */
+  public boolean hasGap(long afterIndex, long upToIndex) {
+    Long next = gaps.higher(afterIndex);
+    return next != null && next <= upToIndex;
   }
 
   /** Returns the posts of removed users, for lists that leave them out. */
@@ -515,6 +526,7 @@ public final class PostingIndex implements AutoCloseable {
         } else {
           keys.add(new long[0]);
           withGaps.add(postings);
+          gaps.add(index);
         }
       }
       postings.add(keys);
