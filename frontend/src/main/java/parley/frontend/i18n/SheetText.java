@@ -9,7 +9,10 @@ import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -31,7 +34,7 @@ public final class SheetText {
     return notice < 0 ? text : text.substring(0, notice);
   }
 
-  /** Returns the same text, followed by a sheet's {@link #details}. */
+  /** Returns the same text, followed by a sheet's time, location and places. */
   public static String withDetails(Post post, Language language) {
     return details(post.getPoll(), language).stream()
         .map(line -> "\n" + line)
@@ -39,7 +42,48 @@ public final class SheetText {
   }
 
   /** Returns a line each for the time, the location and the places, as far as a poll has them. */
-  public static List<String> details(Poll poll, Language language) {
+  private static List<String> details(Poll poll, Language language) {
+    List<String> lines = eventLines(poll, language);
+    list(poll, option -> true, option -> option.getText() + " (" + option.getPlaces() + ")")
+        .ifPresent(all -> lines.add(Text.of("Limited places: {options}", all).in(language)));
+    return lines;
+  }
+
+  /** Returns the details of a poll with results. Until it ends, they say what is free or full. */
+  public static List<String> currentDetails(Poll poll, Language language) {
+    if (poll.getEnded()) {
+      return details(poll, language);
+    }
+    List<String> lines = eventLines(poll, language);
+    list(
+            poll,
+            option -> !isFull(option),
+            option -> option.getText() + " (" + freePlaces(option) + ")")
+        .ifPresent(free -> lines.add(Text.of("Places left: {options}", free).in(language)));
+    list(poll, SheetText::isFull, Poll.Option::getText)
+        .ifPresent(full -> lines.add(Text.of("Full: {options}", full).in(language)));
+    return lines;
+  }
+
+  /** Returns whether an option has limited places, and all are taken. */
+  public static boolean isFull(Poll.Option option) {
+    return option.getPlaces() > 0 && freePlaces(option) <= 0;
+  }
+
+  private static int freePlaces(Poll.Option option) {
+    return option.getPlaces() - option.getVoteCount();
+  }
+
+  /** Joins some of the options that have limited places; empty if there are none. */
+  private static Optional<String> list(
+      Poll poll, Predicate<Poll.Option> which, Function<Poll.Option, String> text) {
+    return poll.getOptionsList().stream()
+        .filter(option -> option.getPlaces() > 0 && which.test(option))
+        .map(text)
+        .reduce((left, right) -> left + " · " + right);
+  }
+
+  private static List<String> eventLines(Poll poll, Language language) {
     List<String> lines = new ArrayList<>();
     Sheet.Event event = poll.getSheet().getEvent();
     if (event.hasStartTime()) {
@@ -47,14 +91,6 @@ public final class SheetText {
     }
     if (!event.getLocation().isEmpty()) {
       lines.add(Text.of("Where: {location}", event.getLocation()).in(language));
-    }
-    String places =
-        poll.getOptionsList().stream()
-            .filter(option -> option.getPlaces() > 0)
-            .map(option -> option.getText() + " (" + option.getPlaces() + ")")
-            .collect(Collectors.joining(" · "));
-    if (!places.isEmpty()) {
-      lines.add(Text.of("Limited places: {options}", places).in(language));
     }
     return lines;
   }

@@ -78,7 +78,7 @@ class SheetsInAppsTest extends MastodonTest {
             "<p>Spiel</p><p>Wann: Samstag, 23. Januar 2027",
             "10:00 – 12:30 (Europe/Berlin)",
             "Wo: &lt;Gym&gt;",
-            "Plätze: Drive (1)<br />",
+            ": Drive (1)<br />",
             link)
         .containsOnlyOnce("Nicht anonym");
     assertThat(as("", "GET " + link).headers().firstValue("location")).contains("/posts/" + id);
@@ -92,6 +92,17 @@ class SheetsInAppsTest extends MastodonTest {
     assertThat(refusal(vote(alice, id, "0")))
         .isEqualTo("422 No place is free there any more. Choose another option.");
     assertThat(refusal(vote(bob, id, "1"))).startsWith("422 You have already answered. To change");
+  }
+
+  @Test
+  void theContentSaysWhatIsFreeOrFull() throws Exception {
+    String id = create("Match", POLL.replace("[1, 0]", "[1, 3]"));
+    vote(bob, id, "0");
+    vote(alice, id, "1");
+
+    JsonElement status = json(bob, "GET /api/v1/statuses/" + id);
+    assertThat(fields(status, "content")).contains("Places left: No (2)<br />Full: Drive<br />");
+    assertThat(fields(status, "poll")).contains("\"title\":\"Drive\"");
   }
 
   @Test

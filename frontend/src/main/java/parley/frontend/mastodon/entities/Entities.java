@@ -242,7 +242,7 @@ public record Entities(
       return "";
     }
     Language language = Language.accepted(post.getLanguage());
-    List<String> lines = new ArrayList<>(SheetText.details(post.getPoll(), language));
+    List<String> lines = new ArrayList<>(SheetText.currentDetails(post.getPoll(), language));
     lines.add(post.getPoll().getSheet().getNotice());
     lines.replaceAll(Html::escape);
     Text label = Text.of("Open the sign-up to see more or to change your answer");

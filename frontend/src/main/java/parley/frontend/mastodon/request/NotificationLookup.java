@@ -22,6 +22,7 @@ import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Report;
@@ -183,8 +184,24 @@ public final class NotificationLookup {
           withMessage(request, notification, Text.of("A scheduled post was not published"));
       case SHEET_DELETED ->
           withMessage(request, notification, SheetText.deleted(notification.getUser()));
+      case SHEET_REMINDER -> withFullHint(request, notification);
       default -> notification;
     };
+  }
+
+  /** Apps show a reminder as a bare mention, and some show a refused vote as cast. */
+  private static Notification withFullHint(AppRequest request, Notification reminder) {
+    Post post = reminder.getPost();
+    Poll poll = post.getPoll();
+    if (poll.getEnded()
+        || poll.getOwnChoicesCount() > 0
+        || poll.getOptionsList().stream().noneMatch(SheetText::isFull)) {
+      return reminder;
+    }
+    Text hint = Text.of("You are not signed up. An answer with a full option is not saved.");
+    return reminder.toBuilder()
+        .setPost(post.toBuilder().setText(hint.in(request.language()) + "\n\n" + post.getText()))
+        .build();
   }
 
   private static Notification withMessage(
