@@ -93,6 +93,18 @@ test('the cluster ends a poll, whatever the clock of the device says', async () 
   await browser.assertSilent();
 });
 
+test('a vote that reached no host says so until it turns out to have counted', async () => {
+  const { browser, form, document } = await show(OPEN);
+  form.querySelector('[value="1"]').checked = true;
+  for (const type of ['change', 'submit']) {
+    form.dispatchEvent(new document.defaultView.Event(type));
+  }
+  await browser.advance(120_000);
+  assert.match(form.textContent, /Not saved: Can’t reach Parley/);
+  await browser.requests.at(-1).answer(VOTED);
+  assert.doesNotMatch(form.textContent, /Not saved/);
+});
+
 test('a deleted poll is not requested again', async () => {
   const { browser, form } = await show(OPEN);
   await browser.advance(2_000);

@@ -32,7 +32,21 @@ async function show(poll) {
   const form = (await tab.load('sheet/view.js')).sheetOf({ ...POST, poll });
   form.getBoundingClientRect = () => ({ top: 100, bottom: 300 });
   tab.window.document.body.append(form);
-  return { browser, form };
+  return { browser, tab, form };
+}
+
+const linesOf = file => new TextDecoder('utf-16le').decode(file).split('\r\n').slice(1, -1);
+
+/** Shows a sheet, and checks its first option. */
+async function choose() {
+  const { browser, tab, form } = await show(OPEN);
+  const fire = (target, type) => target.dispatchEvent(new tab.window.document.defaultView.Event(type, { bubbles: true }));
+  const bar = form.querySelector('.sheet-save');
+  bar.scrollIntoView = () => {};
+  const input = form.querySelector('input');
+  input.checked = true;
+  fire(input, 'change');
+  return { browser, form, bar, submit: () => fire(form, 'submit') };
 }
 
 async function calendar(text, sheet = { event: { startTime: START } }) {
@@ -95,6 +109,36 @@ test('a reader learns who sees the names, and only a holder can choose a full op
   assert.ok(!form.querySelector('[value="1"]').disabled);
 });
 
+test('a choice is marked, and has the button below it, until it is saved', async () => {
+  const { browser, form, bar, submit } = await choose();
+  assert.ok(!bar.hidden && form.querySelector('.unsaved + .sheet-save [data-action=answer-sheet]'));
+  assert.match(bar.textContent, /Not saved yet/);
+  submit();
+  await browser.take().answer(answered(0, '9'));
+  assert.ok(bar.hidden && !form.querySelector('.unsaved'));
+});
+
+test('an answer that reached no host says so until it turns out to be saved', async () => {
+  const { browser, bar, submit } = await choose();
+  submit();
+  await browser.advance(120_000);
+  assert.ok(!bar.hidden);
+  assert.match(bar.textContent, /Not saved: Can’t reach Parley.*Save answer/);
+  await browser.requests.findLast(({ url }) => url.pathname.endsWith('/poll')).answer(answered(0, '9'));
+  assert.ok(bar.hidden);
+});
+
+test('the reason for a refusal stays on the sheet', async () => {
+  const { browser, form, bar, submit } = await choose();
+  submit();
+  await browser.take().answer({ reason: 'OPTION_FULL' }, 412);
+  await browser.take().answer(OPEN);
+  await browser.advance(2_000);
+  await browser.take().answer(OPEN);
+  assert.ok(!bar.hidden && !form.querySelector('input').checked);
+  assert.match(bar.textContent, /Not saved: No place is free/);
+});
+
 test('counts are refreshed after the end, until the sheet is final', async () => {
   const { browser, form } = await show({ ...OPEN, ended: true, voterCount: 3 });
   await browser.advance(6_000);
@@ -121,16 +165,30 @@ test('the CSV file has the last answer of each user from all pages', async () =>
   assert.equal(last.url.searchParams.get('pageToken'), '2');
   const time = new Date(2026, 0, 2, 9, 30).toISOString();
   await last.answer({ answers: [{ user: 'bob', displayName: 'Bob "B", Jr', choices: [1], time }] });
-  assert.deepEqual((await file).split('\r\n').slice(1), ['"Bob ""B"", Jr","bob","I drive",2026-01-02 09:30', '']);
+  assert.deepEqual(linesOf(await file), ['"Bob ""B"", Jr"\t"bob"\t"I drive"\t2026-01-02 09:30']);
 });
 
-test('names and options stay text in a spreadsheet', async () => {
+test('the CSV file is UTF-16 with tabs, in the order of the options', async () => {
   const { csvOf } = await new Browser().open().load('sheet/files.js');
-  const row = text => csvOf([{ text }], [{ user: text, choices: [0] }]).split('\r\n')[1];
-  for (const text of ['=1+1', '+1', '-x', '@SUM(A1)', '\t=1', '\uFF1D1', '007', '16:00']) {
-    assert.equal(row(text), `"'${text}",`.repeat(3));
+  const answers = [
+    { user: 'jo', displayName: 'Jörg 🚗', choices: [1] },
+    { user: 'al', choices: [0] },
+  ];
+  const file = csvOf([{ text: '16:10' }, { text: '18:10' }], answers);
+  assert.deepEqual([file[0], file[1]], [0xff, 0xfe]);
+  assert.deepEqual(linesOf(file), ['"al"\t"al"\t"16:10"\t', '"Jörg 🚗"\t"jo"\t"18:10"\t']);
+});
+
+test('only a text that a spreadsheet would run or change gets an apostrophe', async () => {
+  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const row = text => linesOf(csvOf([{ text }], [{ user: text, choices: [0] }]))[0];
+  for (const text of ['=1+1', '+1', '-x', '@SUM(A1)', '\t=1', '\uFF1D1', '007', '1-2']) {
+    assert.equal(row(text), `"'${text}"\t`.repeat(3));
   }
-  assert.equal(row('a;=1'), `"a;'=1",`.repeat(3));
+  assert.equal(row('a;=1,@b'), `"a;'=1,'@b"\t`.repeat(3));
+  for (const text of ['08:00', '16:00-16:10', '2 cakes', '3', '4b', 'Monday; 16:00', 'Yes, +1']) {
+    assert.equal(row(text), `"${text}"\t`.repeat(3));
+  }
 });
 
 test('another parser reads the calendar file, whatever its texts contain', async () => {
@@ -145,11 +203,12 @@ test('another parser reads the calendar file, whatever its texts contain', async
   }
 });
 
-test('the calendar file names no account', async () => {
-  const text = '@bob Match\nAsk \uFF20bob@one.test, bob@mail.test or http://one.test/@bob/5';
-  const { file, event } = await calendar(text, { event: { startTime: START, location: 'Garden of @bob' } });
-  assert.equal(event.summary, 'Match');
-  assert.doesNotMatch(file, /bob|coach|ann/);
+test('the calendar file has the text and the place as the author wrote them', async () => {
+  const text = 'Kick-off @10:30\nMeet @clubhouse, or ask bob@mail.test';
+  const location = 'https://maps.example/place/Gym/@52.52,13.40,17z';
+  const { file, event } = await calendar(text, { event: { startTime: START, location } });
+  assert.deepEqual([event.summary, event.description, event.location], ['Kick-off @10:30', text, location]);
+  assert.doesNotMatch(file, /coach|ann/);
 });
 
 test('a changed event replaces the earlier one in a calendar', async () => {

@@ -1,8 +1,11 @@
 package parley.acceptance.scenarios;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,11 +65,16 @@ interface SignUpSheets extends Operated {
       tom.shows(".poll-summary", "3 answers").checkDocument("sheet");
 
       // Samir takes the last place while Jana has it selected.
-      jana.tap(DRIVES + "input");
+      jana.tap(DRIVES + "input")
+          .says(DRIVES + "+ .sheet-save", "Not saved yet")
+          .checkDocument("sheet-unsaved");
       answerWith(samir, DRIVES);
       jana.act("answer-sheet")
           .says("#said", "No place is free there any more. Choose another option.");
-      jana.has(COMES + ":checked").has(DRIVES + ":disabled").checkDocument("sheet-full");
+      jana.has(".sheet-save .problem")
+          .has(COMES + ":checked")
+          .has(DRIVES + ":disabled")
+          .checkDocument("sheet-full");
       tom.act("withdraw-answer");
       answerWith(jana, DRIVES);
       samir
@@ -79,10 +87,10 @@ interface SignUpSheets extends Operated {
       moveMatch(coach, samir);
       coach.reader().saveDownloadsIn(downloads);
       coach.act("calendar").act("names").act("save-csv");
-      assertThat(downloaded(downloads.resolve("event.ics")))
+      assertThat(downloaded(downloads.resolve("event.ics"), UTF_8))
           .contains("SUMMARY:" + MATCH, "LOCATION:Town hall", "SEQUENCE:1");
-      assertThat(downloaded(downloads.resolve("answers.csv")))
-          .contains("\"Jana Koch\",\"jana\",\"Yes, and I can drive\"");
+      assertThat(downloaded(downloads.resolve("answers.csv"), UTF_16))
+          .contains("\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"");
       coach.tap("dialog [data-action=close]").act("end-sheet").confirm();
       tom.says(".poll-summary", "The sign-up has ended.").lacks(".poll input");
 
@@ -166,8 +174,8 @@ interface SignUpSheets extends Operated {
     author.checkDocument("sheet-scheduled").act("cancel-scheduled").confirm();
   }
 
-  private static String downloaded(Path file) throws IOException {
+  private static String downloaded(Path file, Charset charset) throws IOException {
     PATIENCE.await(file + " is saved", () -> file.toFile().length() > 0);
-    return Files.readString(file);
+    return Files.readString(file, charset);
   }
 }

@@ -35,6 +35,8 @@ export class Ballot {
   isGone = false;
   /** Whether the reader has asked for the results before voting. */
   wantsResults = false;
+  /** @type {Error | undefined} why the last vote failed */
+  #failure;
 
   /**
    * @param {string} index
@@ -48,6 +50,11 @@ export class Ballot {
 
   get hasVoted() {
     return Boolean(this.poll.ownChoices?.length);
+  }
+
+  /** Why the selected options are not saved. A vote may turn out to have counted, although its response was lost. */
+  get failure() {
+    return this.poll.ownChoices?.join() === this.selected.join() ? undefined : this.#failure;
   }
 
   get acceptsVote() {
@@ -73,6 +80,15 @@ export class Ballot {
     if (!choices.length) {
       throw new Error(t('Choose an option first.'));
     }
+    this.#failure = undefined;
+    await this.#send(choices).catch(error => {
+      this.#failure = error;
+      throw error;
+    });
+  }
+
+  /** @param {number[]} choices */
+  async #send(choices) {
     try {
       this.#accept(await this.#call('POST', '/votes', { user: this.#reader, choices }));
     } catch (error) {

@@ -108,7 +108,8 @@ function votingForm(ballot, language) {
   const voters = h('span');
   const end = h('span', { title: exactly(ballot.poll.endTime) });
   const withheld = h('small', {}, t('The results are hidden until the end.'));
-  const summary = h('p', { tabindex: '-1' }, hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
+  const problem = h('b', { class: 'problem' });
+  const summary = h('p', { tabindex: '-1' }, problem, ' ', hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
   let isSending = false;
 
   function draw() {
@@ -119,6 +120,7 @@ function votingForm(ballot, language) {
     button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
     button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
     setText(button, isSending ? t('Voting…') : me() ? t('verb|Vote') : t('Sign in to vote'));
+    setText(problem, ballot.failure && !isSending ? t('Not saved: {message}', { message: ballot.failure.message }) : '');
     setText(hint, hintText(ballot));
     setText(voters, votersText(ballot.poll));
     setText(end, endText(ballot));

@@ -27,6 +27,8 @@ export class SheetState {
   #lastAccepted = 0;
   /** @type {{choices: number[], replaces?: string} | undefined} an unsent selection, and the answer that it began with */
   #draft;
+  /** @type {{choices: number[], error: Error} | undefined} the last answer, if it failed */
+  #failed;
 
   /** Whether the post was deleted, or the reader has lost access to it. */
   isGone = false;
@@ -53,12 +55,18 @@ export class SheetState {
     return this.selected.join() !== this.held.join();
   }
 
+  /** Why the last answer is not saved. It lasts until the reader chooses or sends again. */
+  get failure() {
+    return this.#failed?.error;
+  }
+
   /** The positions of the checked options, in ascending order. */
   get selected() {
     return this.isOpen && this.#draft ? this.#draft.choices : this.held;
   }
 
   set selected(choices) {
+    this.#failed = undefined;
     this.#draft = { replaces: this.poll.sheet.ownAnswer, ...this.#draft, choices };
     this.#dropUnchangedDraft();
   }
@@ -74,7 +82,11 @@ export class SheetState {
   answer(choices) {
     const replaces = this.#draft ? this.#draft.replaces : this.poll.sheet.ownAnswer;
     this.selected = choices;
-    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { choices, replaces });
+    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { choices, replaces }).catch(error => {
+      this.#failed = { choices, error };
+      this.onchange();
+      throw error;
+    });
   }
 
   /** @param {{end: true} | {event: SheetEvent, replaces: number}} change */
@@ -140,6 +152,9 @@ export class SheetState {
       this.#lastAccepted = number;
       this.poll = poll;
       this.#dropUnchangedDraft();
+      if (this.#failed?.choices.join() === this.held.join()) {
+        this.#failed = undefined; // only the response was lost
+      }
     }
   }
 

@@ -23,6 +23,16 @@ export const styled = new Promise(resolve => {
 /** @type {WeakMap<object, SheetState>} by post, because edits and scrolling replace a post's elements */
 const states = new WeakMap();
 
+/** @param {Event} event */
+function warnOfUnsaved(event) {
+  if (document.querySelector('.sign-up-sheet .unsaved')) {
+    event.preventDefault();
+  }
+}
+
+/** @param {Error & {reason?: string}} error */
+const failureText = error => (error.reason === 'POLL_ENDED' ? t('The sign-up has ended.') : error.message);
+
 /** The host's own sentence is in the language of the post. @param {{names: string}} sheet */
 const noticeText = ({ names }) =>
   names === 'AUTHOR'
@@ -105,6 +115,7 @@ function optionRow(state, position, lang) {
     input.checked = state.selected.includes(position);
     input.hidden = !(state.isOpen && token());
     input.disabled = input.hidden || (isFull && !isHeld && !input.checked);
+    element.classList.toggle('unsaved', input.checked !== isHeld);
     own.hidden = !isHeld;
     full.hidden = !isFull;
     setText(count, countText(voteCount, places));
@@ -138,17 +149,36 @@ function toolRow(state, post, withdraw) {
 function answerForm(state, post) {
   const card = eventCard(state, post);
   const rows = state.poll.options.map((_, position) => optionRow(state, position, post.language));
-  const tools = toolRow(state, post, () => send([]));
+  const tools = toolRow(state, post, () => {
+    footer.before(saveBar);
+    return send([]);
+  });
   const button = h('button', { 'data-action': 'answer-sheet' });
   const hint = h('span');
   const status = h('small');
   const summary = h('p', { tabindex: '-1' }, hint, ' ', status);
+  const footer = h('div', { class: 'poll-summary' }, summary, button);
+  const unsaved = h('p');
+  const saveBar = h('div', { class: 'sheet-save' }, unsaved);
+
+  /** The bar stands below the reader's last choice, because the end of a long sheet is off the screen. */
+  function drawSaveBar() {
+    const { failure, isChanged } = state;
+    saveBar.hidden = !(failure || isChanged);
+    unsaved.classList.toggle('problem', Boolean(failure));
+    setText(unsaved, failure ? t('Not saved: {message}', { message: failureText(failure) }) : t('Not saved yet'));
+    const parent = isChanged ? saveBar : footer;
+    if (button.parentNode !== parent) {
+      parent.append(button);
+    }
+  }
 
   function draw() {
     const focused = document.activeElement;
     for (const part of [card, ...rows, tools]) {
       part.draw();
     }
+    drawSaveBar();
     const hasAnswered = state.held.length > 0;
     button.hidden = !state.isOpen || Boolean(me() && !token()) || (hasAnswered && !state.isChanged);
     button.classList.toggle('primary', state.isChanged);
@@ -156,7 +186,7 @@ function answerForm(state, post) {
     setText(button, state.isSending ? t('Saving…') : me() ? t('Save answer') : t('Sign in to answer'));
     setText(hint, hintText(state));
     setText(status, statusText(state));
-    if (form.contains(focused) && focused?.matches('[hidden], :disabled')) {
+    if (form.contains(focused) && (focused !== document.activeElement || focused?.matches('[hidden], :disabled'))) {
       summary.focus({ preventScroll: true });
     }
   }
@@ -166,9 +196,7 @@ function answerForm(state, post) {
     if (!state.isSending) {
       const warn = (/** @type {Event} */ event) => event.preventDefault();
       addEventListener('beforeunload', warn);
-      await state
-        .answer(choices)
-        .catch(error => say(error.reason === 'POLL_ENDED' ? t('The sign-up has ended.') : error.message));
+      await state.answer(choices).catch(error => say(failureText(error)));
       removeEventListener('beforeunload', warn);
     }
   }
@@ -185,11 +213,15 @@ function answerForm(state, post) {
     }
   }
 
-  function onchange() {
+  /** @param {Event} event */
+  function onchange({ target }) {
     if (!state.isSending) {
       state.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
+      rows.find(({ input }) => input === target)?.element.after(saveBar);
+      addEventListener('beforeunload', warnOfUnsaved);
     }
     draw();
+    saveBar.scrollIntoView({ block: 'nearest' });
   }
 
   const form = h(
@@ -197,9 +229,10 @@ function answerForm(state, post) {
     { class: 'poll sign-up-sheet', onsubmit, onchange },
     card.element,
     h('fieldset', {}, h('legend', {}, noticeText(state.poll.sheet)), ...rows.map(row => row.element)),
-    h('div', { class: 'poll-summary' }, summary, button),
+    footer,
     tools.element,
   );
+  rows[state.isChanged ? (state.selected.at(-1) ?? state.held[0]) : rows.length - 1].element.after(saveBar);
   state.onchange = draw;
   followPoll(form, state, draw);
   draw();
