@@ -40,7 +40,8 @@ const linesOf = file => new TextDecoder('utf-16le').decode(file).split('\r\n').s
 /** Shows a sheet, and checks its first option. */
 async function choose() {
   const { browser, tab, form } = await show(OPEN);
-  const fire = (target, type) => target.dispatchEvent(new tab.window.document.defaultView.Event(type, { bubbles: true }));
+  const fire = (target, type) =>
+    target.dispatchEvent(new tab.window.document.defaultView.Event(type, { bubbles: true }));
   const bar = form.querySelector('.sheet-save');
   bar.scrollIntoView = () => {};
   const input = form.querySelector('input');

@@ -120,7 +120,8 @@ function votingForm(ballot, language) {
     button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
     button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
     setText(button, isSending ? t('Voting…') : me() ? t('verb|Vote') : t('Sign in to vote'));
-    setText(problem, ballot.failure && !isSending ? t('Not saved: {message}', { message: ballot.failure.message }) : '');
+    const { failure } = ballot;
+    setText(problem, failure && !isSending ? t('Not saved: {message}', { message: failure.message }) : '');
     setText(hint, hintText(ballot));
     setText(voters, votersText(ballot.poll));
     setText(end, endText(ballot));
