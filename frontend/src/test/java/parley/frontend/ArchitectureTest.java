@@ -221,7 +221,7 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients"
+                  + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients|RefusedVotes"
                   + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
@@ -252,7 +252,7 @@ class ArchitectureTest {
               // The caller's token and header, or the user's own notifications.
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount|UnreadNews.*"
                   // These read as the host, and check the caller's rights themselves.
-                  + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods"
+                  + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods|RefusedVotes"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PictureDeletion|UploadedPictures|Erasure|PollEndTask.*|PublishTask|PinMethods|PolicyMethods)")
           .should()
@@ -266,12 +266,12 @@ class ArchitectureTest {
           .because(
               "the posts of groups need a member's token and the header: PendingCall.reader()");
 
-  /** PostReferences only adds the mentions to an edit on its way. */
+  /** PostReferences only adds the mentions to an edit, and RefusedVotes tells only its caller. */
   @ArchTest
   static final ArchRule publishedPostsChangeOnOnePath =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(PostPipeline|PostReferences.*)")
+          .haveNameNotMatching(".*\\.(PostPipeline|PostReferences.*|RefusedVotes)")
           .should()
           .accessTargetWhere(
               describe(

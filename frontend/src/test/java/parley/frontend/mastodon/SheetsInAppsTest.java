@@ -65,7 +65,8 @@ class SheetsInAppsTest extends MastodonTest {
   }
 
   private String sheetOf(String id) throws Exception {
-    return fields(json(alice, "GET /v1/posts/%s/poll".formatted(id)), "sheet", "options");
+    return fields(
+        v1Json(alice, "GET /v1/posts/%s/poll?viewer=alice".formatted(id), ""), "sheet", "options");
   }
 
   @Test
@@ -103,6 +104,38 @@ class SheetsInAppsTest extends MastodonTest {
     JsonElement status = json(bob, "GET /api/v1/statuses/" + id);
     assertThat(fields(status, "content")).contains("Places left: No (2)<br />Full: Drive<br />");
     assertThat(fields(status, "poll")).contains("\"title\":\"Drive\"");
+  }
+
+  @Test
+  void eachVoteForAFullOptionBringsAMention() throws Exception {
+    String id = create("Match", POLL);
+    vote(alice, id, "0");
+    vote(bob, id, "0");
+    vote(bob, id, "0");
+
+    assertThat(json(bob, "GET /api/v1/notifications").getAsJsonArray())
+        .hasSize(2)
+        .allSatisfy(
+            each ->
+                assertThat(fields(each, "type", "status.poll.voted", "status.content"))
+                    .startsWith("mention false <p>You are not signed up.")
+                    .contains("Full: Drive"));
+    vote(bob, id, "1");
+    assertThat(as(bob, "GET /api/v1/notifications").body()).doesNotContain("not signed up");
+  }
+
+  @Test
+  void aRefusedVoteLeavesTheAuthorOneReminderADay() throws Exception {
+    String id = fields(draft("@team Match\n" + LINE, ""), "id");
+    vote(alice, id, "0");
+    vote(bob, id, "0");
+    assertThat(as(bob, "GET /api/v1/notifications").body())
+        .containsOnlyOnce("\"type\":\"mention\"");
+
+    v1Json(alice, "POST /v1/posts/%s/sheet/reminders".formatted(id), "{'user': 'alice'}");
+    String reminded = sheetOf(id);
+    vote(bob, id, "0");
+    assertThat(sheetOf(id)).contains("nextReminderTime").isEqualTo(reminded);
   }
 
   @Test

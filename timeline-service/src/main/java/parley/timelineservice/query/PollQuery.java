@@ -91,7 +91,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
         .own()
         .ifPresent(
             own -> results.setOwnAnswer(own.index()).addAllOwnChoices(own.answer().choices()));
-    if (user.equals(sheet.author())) {
+    if (visibility.isOwn(sheet.author())) {
       results
           .setReminder(sheet.indexOf(Kind.REMIND))
           .setRemindedMs(sheet.last(Kind.REMIND).map(SheetStep::round).orElse(0L));

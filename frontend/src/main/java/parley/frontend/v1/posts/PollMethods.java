@@ -75,7 +75,7 @@ public record PollMethods() {
     tally.requireOpen(call);
     tally.checkChoices(choices);
     if (tally.poll().sheet().isPresent()) {
-      return SheetMethods.maybeAnswer(call, user, tally, choices);
+      return RefusedVotes.maybeAnswer(call, user, tally, choices);
     }
     PostPlace post = tally.post();
     Command vote =
