@@ -66,6 +66,11 @@ test("an error is explained by its reason, or else in the host's words", async (
     message('ACCOUNT_SUSPENDED', { rule: '1', rule_text: 'Be kind', contact: 'Ann' }),
     'Your account is suspended because of rule 1: “Be kind”. If you have questions: Ann',
   );
+  assert.match(
+    message('ACCOUNT_SUSPENDED', { erase_time: '2027-01-22T12:00:00Z', contact: 'Ann' }),
+    /erased around January 2\d, 2027\. .* Ann$/,
+  );
+  assert.equal(message('GROUP_NOT_FOUND', { deletion_pending: 'true' }), 'The group was deleted.');
   assert.match(message('CLIP_UNSUPPORTED', { encoding: 'AC-3' }), /the encoding AC-3\./);
   assert.deepEqual([message('OF_A_NEWER_RELEASE'), message()], ['raw', 'raw']);
 });

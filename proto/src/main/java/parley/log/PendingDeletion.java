@@ -37,6 +37,11 @@ public record PendingDeletion(long index, Entry entry) {
     return Math.max(0, clock.ticksUntilAge(command().tick(), DAYS));
   }
 
+  /** Returns the same wait in minutes. It takes longer if the clock pauses. */
+  public int minutesToWait(Clock clock) {
+    return (int) RetentionPolicy.TICK.multipliedBy(ticksToWait(clock)).toMinutes();
+  }
+
   /** Returns whether its time is over, and retention is not suspended. */
   public boolean isDue(Clock clock) {
     return ticksToWait(clock) == 0 && !clock.last().isSuspended();

@@ -14,6 +14,15 @@ public final class AudienceErrors {
         .at(field);
   }
 
+  /**
+   * Returns the error for a member of a group that awaits deletion. Others get {@link #noGroup}.
+   */
+  public static ApiError deletedGroup(String name) {
+    return new ApiError(ErrorReason.GROUP_NOT_FOUND, "the group '{group}' was deleted", name)
+        .with("deletion_pending", true)
+        .at("group");
+  }
+
   public static ApiError notMember(GroupRef group) {
     return new ApiError(
         ErrorReason.NOT_GROUP_MEMBER,

@@ -2,6 +2,10 @@ package parley.frontend.call;
 
 import com.google.common.base.Utf8;
 import io.grpc.Status;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
 import parley.frontend.error.ApiError;
 import parley.log.CommunitySettings;
 import parley.log.Standing;
@@ -79,8 +83,10 @@ public final class Refusals {
    * password.
    *
    * @param rule the number of the rule that is the reason; 0 for none
+   * @param eraseTime empty unless the deletion of the account is pending
    */
-  public static Status suspended(CommunitySettings settings, int rule, boolean membershipEnded) {
+  public static Status suspended(
+      CommunitySettings settings, int rule, boolean membershipEnded, Optional<Instant> eraseTime) {
     StringBuilder text =
         new StringBuilder(
             membershipEnded ? "Your membership has ended" : "Your account is suspended");
@@ -91,12 +97,18 @@ public final class Refusals {
       text.append(": “").append(settings.rule(rule)).append('”');
     }
     text.append('.');
+    eraseTime.ifPresent(
+        time ->
+            text.append(" Your account will be erased around ")
+                .append(LocalDate.ofInstant(time, ZoneOffset.UTC))
+                .append(". To keep it, ask an administrator before then."));
     if (!settings.contact().isEmpty()) {
       text.append(" If you have questions: ").append(settings.contact());
       text.append(settings.contact().endsWith(".") ? "" : ".");
     }
     ApiError error =
         new ApiError(ErrorReason.ACCOUNT_SUSPENDED, text.toString()).with("rule", rule);
+    eraseTime.ifPresent(time -> error.with("erase_time", time.toString()));
     if (membershipEnded) {
       error.with("membership_ended", true);
     }
@@ -104,6 +116,14 @@ public final class Refusals {
       error.with("rule_text", settings.rule(rule)).with("contact", settings.contact());
     }
     return error.status();
+  }
+
+  /**
+   * Returns the error for an administrator or operator who changes an account that awaits deletion.
+   */
+  public static ApiError deletionPending(String user) {
+    return new ApiError(
+        ErrorReason.USER_INACTIVE, "the deletion of '{name}' is pending: undo it first", user);
   }
 
   /** Returns the error for an operator who acts in the name of a user who may not act. */

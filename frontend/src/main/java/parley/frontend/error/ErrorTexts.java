@@ -4,6 +4,9 @@ import com.google.common.base.Throwables;
 import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -290,6 +293,14 @@ public final class ErrorTexts {
                 value.apply("rule_text"));
     if (!value.apply("membership_ended").isEmpty()) {
       why = Text.of("Your membership has ended.");
+    }
+    if (!value.apply("erase_time").isEmpty()) {
+      why =
+          Text.of(
+              "{sentence} Your account will be erased around {date}. To keep it, ask an"
+                  + " administrator before then.",
+              why,
+              LocalDate.ofInstant(Instant.parse(value.apply("erase_time")), ZoneOffset.UTC));
     }
     String contact = value.apply("contact");
     return contact.isEmpty()

@@ -1,6 +1,8 @@
 package parley.frontend.replicas;
 
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import parley.log.Command;
@@ -49,6 +51,18 @@ public record PrivateAccount(AccountReply reply) {
    */
   public boolean isProtected() {
     return !password().isEmpty();
+  }
+
+  public boolean isDeletionPending() {
+    return reply.hasMinutesUntilErasure();
+  }
+
+  /** Estimates when the account is erased; empty unless its deletion is pending. */
+  public Optional<Instant> eraseTime(long nowMs) {
+    return isDeletionPending()
+        ? Optional.of(
+            Instant.ofEpochMilli(nowMs).plus(Duration.ofMinutes(reply.getMinutesUntilErasure())))
+        : Optional.empty();
   }
 
   public List<Command.Token> tokens() {

@@ -75,6 +75,8 @@ final class GroupsQuery {
     found.stream()
         .limit(limit)
         .forEach(group -> reply.addGroups(describe(group, request.getWithUnread())));
+    reply.setOwnDeletionPending(
+        found.size() < named && request.getNamesList().stream().anyMatch(this::isOwnAndHidden));
     if (request.getWithDeleted()) {
       // Asking the state again would miss a group whose deletion was undone meanwhile.
       Set<GroupRef> present = found.stream().map(Groups.Group::ref).collect(Collectors.toSet());
@@ -87,6 +89,17 @@ final class GroupsQuery {
       reply.setMore(true).setNext(found.get(limit).ref().id());
     }
     return reply.build();
+  }
+
+  private boolean isOwnAndHidden(String name) {
+    return groups
+        .findEver(name)
+        .filter(group -> groups.isHidden(group.id()))
+        .filter(
+            group ->
+                visibility.groupsWithHidden(visibility.callerId()).stream()
+                    .anyMatch(own -> own.group().id() == group.id()))
+        .isPresent();
   }
 
   private Group.Builder describeDeleted(GroupRef group) {

@@ -48,6 +48,7 @@ import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.Phones;
+import parley.timelineservice.state.Retention;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
@@ -241,6 +242,11 @@ public final class TimelineQueries {
                 reply
                     .setSecondFactors(ReplyCodec.toProto(factors))
                     .setSecondFactorsIndex(factors.index()));
+    Retention retention = graph.community().retention();
+    retention
+        .deletionOf(name)
+        .map(deletion -> retention.isErasing(name) ? 0 : deletion.minutesToWait(retention.clock()))
+        .ifPresent(reply::setMinutesUntilErasure);
     return reply
         .setStaff(graph.community().isStaff(name))
         .setMembershipEnded(status.membershipEnded())

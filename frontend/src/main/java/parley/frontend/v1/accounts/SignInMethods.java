@@ -169,7 +169,8 @@ public record SignInMethods(Passwords passwords) {
           Refusals.suspended(
               call.services().settings(),
               account.reply().getRule(),
-              account.reply().getMembershipEnded()));
+              account.reply().getMembershipEnded(),
+              account.eraseTime(call.services().time().nowMs())));
     }
   }
 
@@ -301,6 +302,7 @@ public record SignInMethods(Passwords passwords) {
       call.sync(); // A frontend that has just started does not know the log format yet.
     }
     String hash = passwords.hash(call, request.getNewPassword());
+    checkAccepted(call, user, request);
     EmailRecords email = new EmailRecords(call, user.name());
     email.notePasswordChange();
     if (isHandover) {
@@ -317,10 +319,12 @@ public record SignInMethods(Passwords passwords) {
             byOperator,
             0,
             call.knows(EntryCodec.STRICT_FORMAT) ? checkedIndex : 0);
-    String needed = "the new_password is empty; an administrator needs one";
-    call.submit(Write.of(set).by(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY))
-        .failWith(
-            new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
+    CommandResult result =
+        call.submit(Write.of(set).by(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY));
+    if (result.is(Outcome.NOT_PROVEN)) {
+      checkAccepted(call, user, request); // The account has changed since the first check.
+    }
+    result
         .failWith(linkRefused(call, code), Outcome.NOT_INVITED)
         .failWith(KEEPS_PASSWORD, Outcome.NEEDS_SECOND_FACTOR)
         .failWith(LINKED, Outcome.ALREADY_LINKED)
@@ -329,6 +333,32 @@ public record SignInMethods(Passwords passwords) {
         .check();
     call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.
     return SetPasswordResponse.getDefaultInstance();
+  }
+
+  /**
+   * Fails if the log would refuse the password for this account. The email records change before
+   * the password does, so the log's own refusal comes too late for them. Authorize the caller
+   * first.
+   */
+  private static void checkAccepted(Call call, NamedUser user, SetPasswordRequest request) {
+    call.sync();
+    PrivateAccount account = call.account(user.name()).orElseThrow(() -> CallError.noUser(user));
+    if (account.isDeletionPending()) {
+      throw request.getInvitation().isEmpty()
+          ? Refusals.deletionPending(user.name())
+          : linkRefused(call, request.getInvitation());
+    }
+    if (request.getNewPassword().isEmpty()) {
+      if (account.hasSecondFactor()) {
+        throw KEEPS_PASSWORD;
+      }
+      if (account.standing() == Standing.ADMINISTRATOR) {
+        throw new InvalidInput(
+            "new_password",
+            ErrorReason.FIELD_EMPTY,
+            "the new_password is empty; an administrator needs one");
+      }
+    }
   }
 
   /** Nobody has sent a link that the member has requested, so the error says how to get another. */
@@ -359,8 +389,11 @@ public record SignInMethods(Passwords passwords) {
         throw NO_PASSWORD;
       }
     }
-    Consumer<PrivateAccount> keepsPassword =
+    Consumer<PrivateAccount> admit =
         account -> {
+          if (account.isDeletionPending()) {
+            refuseSuspended(call, account);
+          }
           if (account.hasSecondFactor() && request.getNewPassword().isEmpty()) {
             throw KEEPS_PASSWORD;
           }
@@ -373,7 +406,7 @@ public record SignInMethods(Passwords passwords) {
               .setPassword(request.getOldPassword())
               .setCode(request.getCode())
               .build();
-      new Authentication(passwords).verify(call, credentials, keepsPassword);
+      new Authentication(passwords).verify(call, credentials, admit);
     } else if (passwords.verify(call, user.name(), request.getOldPassword()).isEmpty()) {
       throw WRONG;
     }

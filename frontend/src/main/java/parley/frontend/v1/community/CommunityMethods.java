@@ -8,6 +8,7 @@ import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.Write;
 import parley.frontend.clips.ConversionQueue;
 import parley.frontend.error.ApiError;
@@ -259,10 +260,7 @@ public record CommunityMethods(
     if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
       throw Profiles.current(call, user, "").getDeletionPending()
-          ? new ApiError(
-              ErrorReason.USER_INACTIVE,
-              "the deletion of '{name}' is pending: undo it first",
-              user.name())
+          ? Refusals.deletionPending(user.name())
           : needsPassword(user);
     }
     sent.asAdministrator().check();

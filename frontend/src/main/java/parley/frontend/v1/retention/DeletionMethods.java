@@ -23,7 +23,6 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.PendingDeletion;
-import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.TokenScope;
 import parley.proto.store.RetentionReply;
@@ -169,7 +168,6 @@ public record DeletionMethods(Pages pages) {
       Call call, RetentionReply.Deletion found, Clock clock) {
     Entry entry = EntryCodec.entry(found.getEntry());
     PendingDeletion deletion = new PendingDeletion(found.getIndex(), entry);
-    long ticks = found.getErasing() ? 0 : deletion.ticksToWait(clock);
     return parley.proto.v1.PendingDeletion.newBuilder()
         .setName(deletion.name())
         .setDisplayName(found.getDisplayName())
@@ -177,7 +175,7 @@ public record DeletionMethods(Pages pages) {
         .setBy(call.caller().administers() || !deletion.isByAdministrator() ? entry.sender() : "")
         .setByAdministrator(deletion.isByAdministrator())
         .setCreateTime(PostMapping.time(entry.deed().timeMs()))
-        .setPendingMinutes((int) RetentionPolicy.TICK.multipliedBy(ticks).toMinutes())
+        .setPendingMinutes(found.getErasing() ? 0 : deletion.minutesToWait(clock))
         .setErasing(found.getErasing());
   }
 }

@@ -1,6 +1,5 @@
 package parley.frontend.v1.steps;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,6 +13,7 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
+import parley.proto.store.GroupsReply;
 import parley.proto.store.GroupsRequest;
 import parley.proto.v1.ErrorReason;
 
@@ -30,13 +30,17 @@ public final class GroupAccess {
   public static GroupView find(Call call, String name) {
     call.rules().checkAsked("group", name);
     call.sync();
-    Optional<GroupView> found =
-        call.ask(Queries.groups(List.of(name), List.of())).stream().findFirst();
+    GroupsReply reply = call.ask(Queries.groups(GroupsRequest.newBuilder().addNames(name)));
+    Optional<GroupView> found = GroupView.all(reply).stream().findFirst();
     TokenRights rights = call.caller().rights();
     if (rights.isForOneGroup() && found.filter(it -> it.ref().id() == rights.group()).isEmpty()) {
       throw ApiError.of(Refusals.missingScope(TokenScope.WRITE_STATUSES));
     }
-    return found.orElseThrow(() -> AudienceErrors.noGroup("group", name));
+    return found.orElseThrow(
+        () ->
+            reply.getOwnDeletionPending()
+                ? AudienceErrors.deletedGroup(name)
+                : AudienceErrors.noGroup("group", name));
   }
 
   /** Does the same for a request that also has a field {@code user}, which may be empty. */

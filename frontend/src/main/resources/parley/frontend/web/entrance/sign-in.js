@@ -37,13 +37,13 @@ const orSignUp = () =>
  *
  * @param {string} name
  * @param {string} password
- * @param {{message: string, metadata: {membership_ended?: string}}} refusal
+ * @param {{message: string, metadata: {membership_ended?: string, erase_time?: string}}} refusal
  */
 async function suspendedView(name, password, { message, metadata }) {
   const hasLeft = Boolean(metadata.membership_ended);
   const posts = holdBack(name, hasLeft ? t('Your membership has ended.') : t('Your account was suspended.'));
   return entrance(
-    hasLeft ? t('Membership ended') : t('Account suspended'),
+    hasLeft ? t('Membership ended') : metadata.erase_time ? t('Deletion pending') : t('Account suspended'),
     h('p', { class: 'notice sentence' }, message),
     hasLeft && (await load('formerMember')).formerMemberForm(name, password),
     posts.length > 0 && [

@@ -2,14 +2,20 @@
 import { locale, t } from './translate.js';
 
 /** @param {Record<string, string>} metadata */
-function suspension({ rule: number, rule_text: text, contact, membership_ended: hasEnded }) {
+function suspension({ rule: number, rule_text: text, contact, membership_ended: hasEnded, erase_time: eraseTime }) {
   const rule = Number(number);
   const blame = text
     ? t('Your account is suspended because of rule {rule}: “{text}”.', { rule, text })
     : rule
       ? t('Your account is suspended because of rule {rule}.', { rule })
       : t('Your account is suspended.');
-  const why = hasEnded ? t('Your membership has ended.') : blame;
+  const sentence = hasEnded ? t('Your membership has ended.') : blame;
+  const why = eraseTime
+    ? t('{sentence} Your account will be erased around {date}. To keep it, ask an administrator before then.', {
+        sentence,
+        date: new Date(eraseTime).toLocaleDateString(locale, { dateStyle: 'long' }),
+      })
+    : sentence;
   return contact ? `${why} ${t('If you have questions: {contact}', { contact })}` : why;
 }
 
@@ -164,7 +170,7 @@ export function explain(reason, metadata) {
     case 'TOKEN_NOT_FOUND':
       return t('This device is already signed out.');
     case 'GROUP_NOT_FOUND':
-      return t('This group doesn’t exist, or was deleted.');
+      return metadata.deletion_pending ? t('The group was deleted.') : t('This group doesn’t exist, or was deleted.');
     case 'REPORT_NOT_FOUND':
       return t('This report is already closed.');
     case 'INVITATION_NOT_FOUND':

@@ -101,18 +101,19 @@ function drawWelcome(view) {
 }
 
 /**
- * @param {Error & {status?: number}} error
+ * @param {Error & {status?: number, metadata?: Record<string, string>}} error
  * @param {() => void} retry
  * @returns {View}
  */
 function errorView(error, retry) {
   const missing = error.status === 404;
-  const title = missing ? t('Page not found') : t('Something went wrong');
+  const isDeleted = Boolean(error.metadata?.deletion_pending);
+  const title = isDeleted ? t('Deleted') : missing ? t('Page not found') : t('Something went wrong');
   const element = h(
     'div',
     {},
     h('h1', { tabindex: '-1' }, title),
-    h('p', {}, missing ? t('The link may be wrong, or what it led to was deleted.') : error.message),
+    h('p', {}, missing && !isDeleted ? t('The link may be wrong, or what it led to was deleted.') : error.message),
     missing ? h('a', { class: 'button', href: '/' }, t('Go to Home')) : h('button', { onclick: retry }, t('Try again')),
   );
   return { title, element, passing: true };

@@ -6,10 +6,12 @@ import static io.grpc.Status.Code.PERMISSION_DENIED;
 import static io.grpc.Status.Code.RESOURCE_EXHAUSTED;
 import static io.grpc.Status.Code.UNAUTHENTICATED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getCancelEmailCodeMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteEmailMethod;
+import static parley.proto.v1.ParleyGrpc.getDeleteUserMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetEmailMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
@@ -20,6 +22,7 @@ import static parley.proto.v1.ParleyGrpc.getSendEmailCodeMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStaffMethod;
 import static parley.proto.v1.ParleyGrpc.getSignInMethod;
+import static parley.proto.v1.ParleyGrpc.getUndoDeletionMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateEmailMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdatePreferencesMethod;
 import static parley.proto.v1.ParleyGrpc.getVerifyEmailMethod;
@@ -508,6 +511,22 @@ class EmailMethodsTest {
 
     requestReset("ann");
     assertThat(newMails()).isEmpty();
+  }
+
+  @Test
+  void aRefusedPasswordKeepsTheAddressAndSendsNoMail() {
+    setAddress("ann", HOME);
+    var operator = cluster.operator(2);
+
+    operator.call(getDeleteUserMethod(), "name: 'ann' wait: true");
+    assertThatThrownBy(
+            () -> operator.call(getSetPasswordMethod(), "name: 'ann' new_password: 'brand new'"))
+        .hasMessageContaining("the deletion of 'ann' is pending");
+    operator.call(getUndoDeletionMethod(), "name: 'ann'");
+
+    assertThat(newMails()).isEmpty();
+    requestReset("ann");
+    assertThat(newMails()).hasSize(1);
   }
 
   @Test

@@ -19,6 +19,7 @@ import static parley.proto.v1.ParleyGrpc.getListPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListTalksMethod;
 import static parley.proto.v1.ParleyGrpc.getListUsersMethod;
 import static parley.proto.v1.ParleyGrpc.getResumeRetentionMethod;
+import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
 import static parley.proto.v1.ParleyGrpc.getSetRetentionMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStandingMethod;
 import static parley.proto.v1.ParleyGrpc.getSignInMethod;
@@ -203,6 +204,41 @@ class PendingDeletionTest {
     assertRefused(Code.UNAUTHENTICATED, "", () -> bob.call(getListTalksMethod(), "user: 'bob'"));
     assertThat(ann.call(getSignInMethod(), signIn).getToken()).isNotEmpty();
     assertThat(deeds()).endsWith("admin undid the deletion of the account of bob");
+  }
+
+  @Test
+  void onlyTheRightPasswordRevealsTheDateOfErasure() {
+    delete(admin, "bob", true);
+    ParleyClient anybody = cluster.parleyClient(1);
+    String signIn = "name: 'bob' password: '%s'".formatted(FakeStore.PASSWORD);
+    String change =
+        "name: 'bob' old_password: '%s' new_password: 'brand new'".formatted(FakeStore.PASSWORD);
+
+    assertThatThrownBy(() -> anybody.call(getSignInMethod(), signIn))
+        .hasMessageContainingAll("erased around 2027-01-22", "ask an administrator");
+    assertRefused(
+        Code.PERMISSION_DENIED,
+        "erased around",
+        () -> anybody.call(getSetPasswordMethod(), change));
+    assertThatThrownBy(() -> anybody.call(getSignInMethod(), "name: 'bob' password: 'a guess'"))
+        .hasMessageNotContainingAny("erased", "suspended");
+  }
+
+  @Test
+  void onlyItsMembersLearnThatAGroupWasDeleted() {
+    store.signUp("otto");
+    delete(ann, "class5b", true);
+
+    assertRefused(
+        Code.NOT_FOUND,
+        "was deleted",
+        () -> client("bob").call(getGetGroupMethod(), "group: 'Class5b'"));
+    for (ParleyClient outsider : List.of(client("otto"), admin, cluster.operator(1))) {
+      assertRefused(
+          Code.NOT_FOUND,
+          "there is no group named",
+          () -> outsider.call(getGetGroupMethod(), "group: 'class5b'"));
+    }
   }
 
   static Stream<List<Command>> standings() {
