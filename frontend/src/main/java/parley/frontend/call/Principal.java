@@ -242,7 +242,7 @@ public sealed interface Principal {
 
     @Override
     public Reader reader(Runnable onRefused) {
-      Reader reader = Reader.of(name, onRefused);
+      Reader reader = Reader.of(name, onRefused).limitedTo(rights);
       return readsGroups ? reader.withGroups() : reader;
     }
 

@@ -128,21 +128,27 @@ public final class AppAuthorization {
                 nowMs + CODE_MS,
                 parameters.get("redirect_uri"),
                 parameters.get("code_challenge"),
-                allowedScope().isBlank() ? Scopes.granted(asked) : asked,
+                allowedScope().isBlank() ? Scopes.granted(asked) : Scopes.known(asked),
                 token)
             .sealFor(app);
+    return isByHand() ? page.code(app, code) : Response.redirect(returnAddress("code=" + code));
+  }
+
+  /** Returns where a user goes who refuses: to the app, or to the web UI if it has no address. */
+  String denialAddress() {
+    return isByHand() ? "/" : returnAddress("error=access_denied");
+  }
+
+  private boolean isByHand() {
+    return parameters.get("redirect_uri").equals(App.BY_HAND);
+  }
+
+  private String returnAddress(String result) {
     String redirect = parameters.get("redirect_uri");
-    if (redirect.equals(App.BY_HAND)) {
-      return page.code(app, code);
-    }
     String state = parameters.get("state");
-    return Response.redirect(
-        redirect
-            + (redirect.contains("?") ? "&" : "?")
-            + "code="
-            + code
-            + (state.isEmpty()
-                ? ""
-                : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8)));
+    return redirect
+        + (redirect.contains("?") ? "&" : "?")
+        + result
+        + (state.isEmpty() ? "" : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8));
   }
 }

@@ -52,10 +52,11 @@ record Consent(TokenRights rights, Language language) {
       return "<p data-rights=\"account\">%s %s %s</p>"
           .formatted(intro, whole.html(language), html(everything()));
     }
-    return "<p>%s %s</p><ul data-rights=\"asked\">%s</ul>"
+    return "<p>%s %s</p><details><summary>%s</summary><ul data-rights=\"asked\">%s</ul></details>"
         .formatted(
             intro,
-            html(Text.of("It asks for these rights:")),
+            html(overview()),
+            html(Text.of("All requested rights")),
             lines().stream().map(it -> "<li>" + html(it) + "</li>").collect(Collectors.joining()));
   }
 
@@ -81,6 +82,22 @@ record Consent(TokenRights rights, Language language) {
     return Text.of(
         "The app can do all that you can: read your messages and groups, post as you, change how"
             + " you sign in, delete your account, and use any administrator rights that you have.");
+  }
+
+  private Text overview() {
+    boolean reads = hasScope("read.*|follow|push|profile");
+    if (hasScope("write.*|follow")) {
+      return reads
+          ? Text.of("It asks to read your private data and to act as you.")
+          : Text.of("It asks to act as you.");
+    }
+    return reads
+        ? Text.of("It asks to read your private data.")
+        : Text.of("See: {topics}", Text.of("Username"));
+  }
+
+  private boolean hasScope(String pattern) {
+    return rights.words().stream().anyMatch(word -> word.matches(pattern));
   }
 
   private List<Text> lines() {

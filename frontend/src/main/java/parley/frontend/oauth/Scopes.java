@@ -1,8 +1,7 @@
 package parley.frontend.oauth;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import parley.log.TokenRights;
 
 /** The scopes of tokens, which apps send and get as words between spaces. */
 public final class Scopes {
@@ -13,9 +12,16 @@ public final class Scopes {
 
   /** Returns the scope that an app is told if it gets the whole account. */
   public static String granted(String asked) {
-    return Stream.concat(Stream.of(asked.split(" ")), ALL.stream())
-        .distinct()
-        .collect(Collectors.joining(" "));
+    return known(asked + " " + String.join(" ", ALL));
+  }
+
+  /** Returns only the words that grant something, in the app's order (RFC 6749, 3.3). */
+  public static String known(String asked) {
+    List<String> words = List.of(asked.split("[\\s+,]+"));
+    List<String> known =
+        words.stream().filter(TokenRights.parse(asked).words()::contains).distinct().toList();
+    // An app may compare the answer with its own spelling, such as "read+write".
+    return known.equals(words) ? asked : String.join(" ", known);
   }
 
   /** Returns the scopes that an app asks for on one line; "read" if it names none. */

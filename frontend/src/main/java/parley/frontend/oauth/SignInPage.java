@@ -213,13 +213,15 @@ public record SignInPage(Community community, Language language) {
     return Text.of("Sign in to {community}", communityName(community));
   }
 
-  /** Returns HTML that tells a user which app gets access, and to what. */
+  /** Returns HTML that tells a user which app gets access to what, and lets the user refuse. */
   public String consent(AppAuthorization app) {
     Text destination = destination(app.parameters().get("redirect_uri"));
     // Mastodon's API has no place for this notice, except in the announcement's own text.
     Text receipts = Text.of("If the app marks an announcement as read, its author can see that.");
     return new Consent(offered(app), language).summary(app.appName())
-        + "<p>%s %s</p>".formatted(escape(destination.in(language)), html(receipts));
+        + "<p>%s %s</p>".formatted(escape(destination.in(language)), html(receipts))
+        + "<p><a class=\"button\" data-action=\"deny\" href=\"%s\">%s</a></p>"
+            .formatted(escape(app.denialAddress()), html(Text.of("Deny")));
   }
 
   /** Returns the HTML fields that belong into each form below the {@link #consent}. */

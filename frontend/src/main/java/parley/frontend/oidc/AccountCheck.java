@@ -48,7 +48,7 @@ record AccountCheck(
       return host.nowMs();
     }
     if (stored.isEmpty()) {
-      return endOldAccess(user, account);
+      return endOldAccess(user, account, stored);
     }
     List<RecordsReply.Record> requests =
         onlyPrimaryRefreshes() ? host.records(user, RecordKind.AWAITED_CHECK) : List.of();
@@ -60,7 +60,7 @@ record AccountCheck(
       if (e.kind() != ProviderException.Kind.NO_OFFLINE_ACCESS) {
         throw e;
       }
-      return endOldAccess(user, account);
+      return endOldAccess(user, account, stored);
     }
   }
 
@@ -208,7 +208,14 @@ record AccountCheck(
   }
 
   /** Ends the tokens and password links that are too old. Returns when the next one must end. */
-  private long endOldAccess(String user, PrivateAccount account) {
+  private long endOldAccess(
+      String user, PrivateAccount account, Optional<RefreshTokens.Stored> unusable) {
+    boolean hasScripts = account.tokens().stream().anyMatch(token -> token.rights().isScript());
+    long erasedMs = hasScripts ? refreshTokens.noteErasure(user) : 0;
+    if (hasScripts && !refreshTokens.read(user).equals(unusable)) {
+      // The owner has just signed in, so the next check can ask the provider.
+      return host.nowMs();
+    }
     long nowMs = host.nowMs();
     List<CommunityReply.Invitation> links =
         host.ask(Queries.workingInvitations(user)).passwordLinksOf(user);
@@ -216,9 +223,10 @@ record AccountCheck(
     links.stream()
         .filter(link -> endMs(link, account) <= nowMs)
         .forEach(link -> host.submit(new Command.RemoveLinks(link.getIndex())));
-    host.removeTokens(user, account.tokens().stream().filter(token -> endMs(token) <= nowMs));
+    host.removeTokens(
+        user, account.tokens().stream().filter(token -> endMs(token, erasedMs) <= nowMs));
     return LongStream.concat(
-            account.tokens().stream().mapToLong(AccountCheck::endMs),
+            account.tokens().stream().mapToLong(token -> endMs(token, erasedMs)),
             links.stream().mapToLong(link -> endMs(link, account)))
         .filter(ms -> ms > nowMs)
         .min()
@@ -241,5 +249,12 @@ record AccountCheck(
 
   private static long endMs(Command.Token token) {
     return token.createdMs() + UNCHECKED_AGE_MS_MAX;
+  }
+
+  /** A script cannot sign in again, so after a restore its owner gets the full time to do so. */
+  private static long endMs(Command.Token token, long erasedMs) {
+    return token.rights().isScript()
+        ? Math.max(token.createdMs(), erasedMs) + UNCHECKED_AGE_MS_MAX
+        : endMs(token);
   }
 }

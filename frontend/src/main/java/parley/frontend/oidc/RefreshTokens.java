@@ -37,6 +37,26 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
     return host.records(user, KIND).stream().findFirst().flatMap(found -> decode(user, found));
   }
 
+  /**
+   * Returns when a check first found that a restore had erased the token; 0 if none has erased it.
+   * That check stores the time in a record without a token, so that all hosts agree.
+   */
+  long noteErasure(String user) {
+    Optional<RecordsReply.Record> found = host.records(user, KIND).stream().findFirst();
+    if (found.isEmpty()) {
+      return 0;
+    }
+    StoredRefreshToken value =
+        StoredValues.decode(StoredRefreshToken.parser(), found.get().getValue());
+    if (!value.getToken().isBlank()) {
+      return 0;
+    } else if (value.getStoredMs() != 0) {
+      return value.getStoredMs();
+    }
+    host.submit(write(user, "", found.get().getIndex()));
+    return host.nowMs();
+  }
+
   private Optional<Stored> decode(String user, RecordsReply.Record found) {
     return Optional.of(StoredValues.decode(StoredRefreshToken.parser(), found.getValue()))
         .filter(value -> value.getIssuer().equals(settings.issuer()) && !value.getToken().isBlank())

@@ -349,6 +349,7 @@ public final class Lookup extends Query<Lookup.Found> {
             .setAppliedIndex(asker.asOf())
             .setUpToIndex(upToIndex == Long.MAX_VALUE ? asker.asOf() : upToIndex)
             .setCaller(asker.reader().caller())
+            .setScoped(asker.reader().isScoped())
             .setViewer(asker.reader().muting())
             .setWithMessages(asker.reader().readsMessages())
             .setWithGroups(asker.reader().readsGroups())

@@ -99,6 +99,7 @@ public final class Queries {
     }
     return request
         .setCaller(asker.reader().caller())
+        .setScoped(asker.reader().isScoped())
         .setWithGroups(asker.reader().readsGroups())
         .setViewer(asker.reader().muting())
         .setNowMs(asker.nowMs())
@@ -121,6 +122,7 @@ public final class Queries {
         asker ->
             request
                 .setCaller(asker.reader().caller())
+                .setScoped(asker.reader().isScoped())
                 .setAppliedIndex(asker.asOf())
                 .setNowMs(asker.nowMs())
                 .build());
@@ -138,6 +140,7 @@ public final class Queries {
             asker ->
                 request
                     .setCaller(asker.reader().caller())
+                    .setScoped(asker.reader().isScoped())
                     .setWithGroups(asker.reader().readsGroups())
                     .setAppliedIndex(asker.asOf())
                     .setNowMs(asker.nowMs())
@@ -165,6 +168,7 @@ public final class Queries {
         asker ->
             request
                 .setCaller(asker.reader().caller())
+                .setScoped(asker.reader().isScoped())
                 .setWithGroups(asker.reader().readsGroups() && !request.getWithNames())
                 .setAppliedIndex(Math.max(request.getAppliedIndex(), asker.asOf()))
                 .build());
@@ -200,6 +204,7 @@ public final class Queries {
             asker ->
                 request
                     .setCaller(asker.reader().caller())
+                    .setScoped(asker.reader().isScoped())
                     .setAppliedIndex(asker.asOf())
                     .setNowMs(asker.nowMs())
                     .build())
@@ -252,7 +257,10 @@ public final class Queries {
             return;
           }
           request.clearKinds().addAllKinds(kinds);
-          request.setCaller(asker.reader().caller()).setAppliedIndex(asker.asOf());
+          request
+              .setCaller(asker.reader().caller())
+              .setScoped(asker.reader().isScoped())
+              .setAppliedIndex(asker.asOf());
           int weight = request.getOwner().isEmpty() ? RECORDS_WEIGHT : OWN_RECORDS_WEIGHT;
           asker.send(StoreGrpc.getRecordsMethod(), request.build(), weight, then);
         });
@@ -314,6 +322,7 @@ public final class Queries {
             asker ->
                 request
                     .setCaller(asker.reader().caller())
+                    .setScoped(asker.reader().isScoped())
                     .setWithUnread(request.getMine() && asker.reader().readsGroups())
                     .setAppliedIndex(asker.asOf())
                     .setNowMs(asker.nowMs())
@@ -341,7 +350,12 @@ public final class Queries {
     return call(
         StoreGrpc.getGroupMembersMethod(),
         request.getNamesCount() + request.getLimit(),
-        asker -> request.setCaller(asker.reader().caller()).setAppliedIndex(asker.asOf()).build());
+        asker ->
+            request
+                .setCaller(asker.reader().caller())
+                .setScoped(asker.reader().isScoped())
+                .setAppliedIndex(asker.asOf())
+                .build());
   }
 
   /** Reads a page of a group's members, from 0 or from where the previous page has ended. */
@@ -382,7 +396,8 @@ public final class Queries {
         asker ->
             RetentionRequest.newBuilder()
                 .setAppliedIndex(asker.asOf())
-                .setDeletions(which.setCaller(asker.reader().caller()))
+                .setDeletions(
+                    which.setCaller(asker.reader().caller()).setScoped(asker.reader().isScoped()))
                 .build());
   }
 

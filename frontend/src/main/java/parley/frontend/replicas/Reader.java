@@ -1,6 +1,7 @@
 package parley.frontend.replicas;
 
 import parley.log.Deed;
+import parley.log.TokenRights;
 
 /**
  * The one for whom posts and users are read. Replicas hide from a reader what the reader may not or
@@ -10,11 +11,17 @@ import parley.log.Deed;
  * @param muting the user whose mutes apply; empty for nobody
  * @param readsMessages whether answers of the posting index include the caller's talks
  * @param readsGroups whether answers include the entries of the caller's groups
+ * @param isScoped whether the caller has a scoped token, and so reads with a member's rights
  * @param onRefused runs on the loop in place of the answer if the community is closed, and the
  *     caller is no member. It must end whatever waits for the answer
  */
 public record Reader(
-    String caller, String muting, boolean readsMessages, boolean readsGroups, Runnable onRefused) {
+    String caller,
+    String muting,
+    boolean readsMessages,
+    boolean readsGroups,
+    boolean isScoped,
+    Runnable onRefused) {
   /**
    * This frontend, which sees everything. Only for questions whose answers nobody is shown, such as
    * whether a post exists already, and for the names that an invitation link reveals. A test of the
@@ -24,6 +31,7 @@ public record Reader(
       new Reader(
           "(host)",
           "",
+          false,
           false,
           false,
           () -> {
@@ -36,12 +44,12 @@ public record Reader(
    * @param user empty for a stranger. A request may name anything, so a host's name counts as empty
    */
   public static Reader of(String user, Runnable onRefused) {
-    return new Reader(Deed.isHost(user) ? "" : user, "", false, false, onRefused);
+    return new Reader(Deed.isHost(user) ? "" : user, "", false, false, false, onRefused);
   }
 
   /** Returns the same reader without what this user has muted; empty for nobody. */
   public Reader withoutMutedBy(String user) {
-    return new Reader(caller, user, readsMessages, readsGroups, onRefused);
+    return new Reader(caller, user, readsMessages, readsGroups, isScoped, onRefused);
   }
 
   /**
@@ -49,7 +57,7 @@ public record Reader(
    * A test of the architecture lists who may call it.
    */
   public Reader withMessages() {
-    return new Reader(caller, muting, true, readsGroups, onRefused);
+    return new Reader(caller, muting, true, readsGroups, isScoped, onRefused);
   }
 
   /**
@@ -57,11 +65,16 @@ public record Reader(
    * test of the architecture lists who may call it.
    */
   public Reader withGroups() {
-    return new Reader(caller, muting, readsMessages, true, onRefused);
+    return new Reader(caller, muting, readsMessages, true, isScoped, onRefused);
   }
 
   /** Returns the same reader for an answer that people outside a group will see. */
   public Reader withoutGroups() {
-    return new Reader(caller, muting, readsMessages, false, onRefused);
+    return new Reader(caller, muting, readsMessages, false, isScoped, onRefused);
+  }
+
+  /** Returns the same reader within the rights of a token. */
+  public Reader limitedTo(TokenRights rights) {
+    return new Reader(caller, muting, readsMessages, readsGroups, !rights.isWhole(), onRefused);
   }
 }

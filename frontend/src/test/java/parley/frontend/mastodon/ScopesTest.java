@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.TestWebSocket;
+import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 
@@ -149,5 +151,52 @@ class ScopesTest extends MastodonTest {
     String signIn = "{'name':'bob','password':'%s','scope':'read'}".formatted(FakeStore.PASSWORD);
     assertThat(fields(tryV1("", "POST /v1/tokens", signIn), "reason")).isEqualTo("UPGRADE_PENDING");
     assertThat(fields(tryV1(alice, SIGN_OUT_BOB, ""), "reason")).isEqualTo("UPGRADE_PENDING");
+  }
+
+  @Test
+  void aSocketWithoutAStreamChecksEachSubscription() throws Exception {
+    store.follow("alice", "bob");
+    try (TestWebSocket news =
+        new TestWebSocket(http, "/api/v1/streaming", store.signIn("alice", "read:notifications"))) {
+      news.send("{\"type\":\"subscribe\",\"stream\":\"user:notification\"}");
+      news.send("{\"type\":\"subscribe\",\"stream\":\"user\"}");
+      assertThat(news.next()).contains("read:statuses", "403");
+      post(bob, "Hello @alice");
+      assertThat(news.next()).contains("\"event\":\"notification\"");
+      settle();
+      assertThat(news.unread()).isEmpty();
+    }
+  }
+
+  @Test
+  void aTokenWithoutTheScopeOfAPublicRouteReadsAsAVisitor() throws Exception {
+    post(bob, "#tea");
+    json(alice, "POST /api/v1/tags/tea/follow");
+    String app = store.signIn("alice", "read:lists");
+    for (String path : List.of("trends", "trends/tags", "tags/tea", "directory", "announcements")) {
+      assertThat(json(app, "GET /api/v1/" + path)).isEqualTo(json("", "GET /api/v1/" + path));
+    }
+    store.setCommunity(true, Joiners.APPROVED);
+    settle();
+    assertLacks("read:accounts", as(app, "GET /api/v1/directory"));
+  }
+
+  @Test
+  void anAdministratorsAppIsNotifiedOfApplicantsAndOfReportsDespiteABlock() throws Exception {
+    store.setStanding("alice", Standing.ADMINISTRATOR);
+    store.commit(new Command.Block("bob", "alice", false));
+    json(newUser("carol"), "POST /api/v1/reports?account_id=2", "comment", "Rude");
+    store.setCommunity(true, Joiners.APPROVED);
+    settle();
+    v1Json(
+        "",
+        "POST /v1/users",
+        "{'name':'dora','password':'%s','joinReason':'hush'}".formatted(FakeStore.PASSWORD));
+    String app = store.signIn("alice", "read");
+    assertThat(json(app, "GET /api/v1/notifications").toString())
+        .contains("admin.sign_up", "dora", "Rude", "bob");
+    assertThat(tryV1(alice, "GET /v1/users/dora", "").body()).contains("hush");
+    assertThat(tryV1(app, "GET /v1/users/dora", "").body()).doesNotContain("hush");
+    assertThat(v1Json(app, "GET /v1/users", "").toString()).doesNotContain("hush");
   }
 }

@@ -165,7 +165,9 @@ class OAuthTest {
     "read, asked, read, 200 403 403",
     "read+write, asked, read+write, 200 200 403",
     "write:statuses, asked, write:statuses, 403 200 403",
-    "admin:read account, asked, admin:read account, 403 403 403",
+    "admin:read account, asked, '', 403 403 403",
+    "read admin:read, asked, read, 200 403 403",
+    "read admin:read, account, read write follow push, 200 200 200",
     "read, account, read write follow push, 200 200 200",
     "read, '', read write follow push, 200 200 200",
     "'', asked, read write follow push, 200 200 200"
@@ -317,5 +319,12 @@ class OAuthTest {
     HttpResponse<String> sent = send(http, "/oauth/authorize", question);
     assertThat(sent.statusCode()).isEqualTo(400);
     assertThat(sent.headers().firstValue("location")).isEmpty();
+  }
+
+  @Test
+  void thePageSumsUpTheRightsAndLetsTheUserDeny() throws Exception {
+    assertThat(page(question(BACK)).body())
+        .containsSubsequence("private data and to act as you", "<details>", "<li>", "</details>")
+        .contains(BACK + "&amp;error=access_denied&amp;state=a%22b%26c\">Deny</a>");
   }
 }

@@ -393,4 +393,34 @@ class LeaverChecksTest extends SignOnFixture {
     assertThat(response.statusCode()).isEqualTo(200);
     return response.body();
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void afterARestoreAnOldScriptTokenWaits24HoursForItsOwner(boolean signsIn) throws Exception {
+    start();
+    String page = join("ann");
+    String script =
+        client(page)
+            .call(ParleyGrpc.getCreateScriptTokenMethod(), "user: 'ann' label: 'x' access: POST")
+            .getToken();
+    pass(Duration.ofDays(2));
+    ByteString erased = ByteString.copyFrom(new byte[64]);
+    store.commit(RecordKind.REFRESH_TOKEN.put("ann", 0, erased, Command.RecordWrite.ANY));
+    pass(HOUR);
+    assertThat(works(page)).isFalse();
+    pass(Duration.ofHours(23));
+    assertThat(verifyCredentials(script)).isEqualTo(200);
+    if (signsIn) {
+      signIn("ann");
+    }
+    pass(Duration.ofHours(2));
+    assertThat(verifyCredentials(script)).isEqualTo(signsIn ? 200 : 401);
+  }
+
+  private int verifyCredentials(String token) throws Exception {
+    return cluster
+        .browser(1)
+        .get("/api/v1/accounts/verify_credentials", "authorization", "Bearer " + token)
+        .statusCode();
+  }
 }

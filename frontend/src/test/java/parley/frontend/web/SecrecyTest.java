@@ -184,6 +184,8 @@ class SecrecyTest {
     FOLLOWER("fred"),
     WITHOUT_PASSWORD("dora"),
     ADMINISTRATOR("ann"),
+    /** The administrator with a token that has only the scope "read". */
+    SCOPED("ann"),
     LEFT("carol"),
     OPERATOR(""),
     REQUESTER("rita"),
@@ -213,6 +215,7 @@ class SecrecyTest {
     private final FakeStore store;
     private final Map<Who, Probe.Caller> callers = new EnumMap<>(Who.class);
     private final Map<String, String> tokens = new HashMap<>();
+    private final String scopedToken;
     private final Secret secret;
     private final boolean hasSecrets;
     private final GroupRef group;
@@ -233,6 +236,7 @@ class SecrecyTest {
       // A conversion would take an index at a moment of its own.
       cluster.converter().hold();
       USERS.forEach(user -> tokens.put(user, store.signUp(user)));
+      scopedToken = store.signIn("ann", "read");
       store.createUsers("dora", "zed");
       store.setStanding("ann", Standing.ADMINISTRATOR);
       store.follow("fred", "alice");
@@ -479,7 +483,8 @@ class SecrecyTest {
       if (who == Who.NOBODY || who == Who.WITHOUT_PASSWORD) {
         return new Probe.Caller(cluster.parleyClient(1), cluster.browser(1), "", true);
       }
-      String header = who == Who.OPERATOR ? FakeCluster.OPERATOR : "Bearer " + tokens.get(who.user);
+      String token = who == Who.SCOPED ? scopedToken : tokens.get(who.user);
+      String header = who == Who.OPERATOR ? FakeCluster.OPERATOR : "Bearer " + token;
       return new Probe.Caller(
           who == Who.WITHOUT_HEADER
               ? cluster.parleyClient(1, header)
@@ -794,6 +799,7 @@ class SecrecyTest {
 
     awaitEqual(differingReads(Who.NOBODY, index));
     awaitEqual(differingReads(Who.FOLLOWER, index));
+    awaitEqual(differingReads(Who.SCOPED, index));
     assertThat(differingReads(Who.ADMINISTRATOR, index))
         .map(it -> it.probe().door())
         .contains("GetUser", "ListPendingDeletions", "ListDeeds");

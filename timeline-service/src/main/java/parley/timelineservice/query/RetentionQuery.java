@@ -89,7 +89,7 @@ public final class RetentionQuery {
     }
     if (request.hasDeletions()) {
       RetentionRequest.Deletions which = request.getDeletions();
-      deletionsFor(which.getCaller(), which.getAfterIndex())
+      deletionsFor(which.getCaller(), which.getScoped(), which.getAfterIndex())
           .filter(
               one ->
                   !which.getOnlyDue()
@@ -107,9 +107,9 @@ public final class RetentionQuery {
         .build();
   }
 
-  private Stream<PendingDeletion> deletionsFor(String caller, long afterIndex) {
+  private Stream<PendingDeletion> deletionsFor(String caller, boolean isScoped, long afterIndex) {
     SocialGraph graph = reads.graph();
-    Visibility visibility = Visibility.of(graph, caller, "", 0, true);
+    Visibility visibility = Visibility.of(graph, caller, "", 0, true).forToken(isScoped);
     if (visibility.administers()) {
       return retention.deletionsAfter(afterIndex);
     }

@@ -116,7 +116,13 @@ public final class TimelineQueries {
 
   private HistoryReply.Builder readHistory(HistoryRequest request) {
     Function<String, Visibility> rights =
-        viewer -> admit(request.getCaller(), viewer, request.getNowMs(), request.getWithGroups());
+        viewer ->
+            admit(
+                request.getCaller(),
+                request.getScoped(),
+                viewer,
+                request.getNowMs(),
+                request.getWithGroups());
     Optional<PageQuery> page = page(request.hasDetails(), request.getDetails(), rights);
     return new HistoryQuery(request, reads, page, rights.apply(request.getViewer())).answer();
   }
@@ -140,7 +146,13 @@ public final class TimelineQueries {
 
   private LookupReply.Builder readLookup(LookupRequest request) {
     Function<String, Visibility> rights =
-        viewer -> admit(request.getCaller(), viewer, request.getNowMs(), request.getWithGroups());
+        viewer ->
+            admit(
+                request.getCaller(),
+                request.getScoped(),
+                viewer,
+                request.getNowMs(),
+                request.getWithGroups());
     Visibility visibility = rights.apply(request.getViewer());
     if (request.getCountedTagsCount() > 0) {
       return new TagWeeksQuery(request, reads, visibility).answer().toBuilder();
@@ -176,7 +188,8 @@ public final class TimelineQueries {
   public UsersReply users(UsersRequest request) {
     requireLimit(request.getLimit(), request.getWithProfiles() ? MAX_PROFILES : MAX_NAMES);
     requireApplied(request.getAppliedIndex());
-    Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
+    Visibility visibility =
+        admit(request.getCaller(), request.getScoped(), request.getViewer(), request.getNowMs());
     return new UsersQuery(request, reads, visibility)
         .answer(
             ids ->
@@ -194,7 +207,11 @@ public final class TimelineQueries {
     SocialGraph graph = reads.graph();
     Visibility visibility =
         admit(
-            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
+            request.getCaller(),
+            request.getScoped(),
+            request.getViewer(),
+            request.getNowMs(),
+            request.getWithGroups());
     ToIntFunction<String> ids = request.getAnyCase() ? graph::idInAnyCase : graph::id;
     List<Integer> found =
         IntStream.concat(
@@ -260,7 +277,8 @@ public final class TimelineQueries {
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
     SocialGraph graph = reads.graph();
     int user = request.hasUserId() ? request.getUserId() : graph.id(request.getUser());
-    Visibility visibility = admit(request.getCaller(), "", 0, request.getWithGroups());
+    Visibility visibility =
+        admit(request.getCaller(), request.getScoped(), "", 0, request.getWithGroups());
     if (!visibility.knows(user)) {
       return reply.setUnknownUser(true).build();
     }
@@ -326,7 +344,9 @@ public final class TimelineQueries {
     requireApplied(request.getAppliedIndex());
     SocialGraph graph = reads.graph();
     Community community = graph.community();
-    Visibility visibility = Visibility.of(graph, request.getCaller(), "", request.getNowMs());
+    Visibility visibility =
+        Visibility.of(graph, request.getCaller(), "", request.getNowMs())
+            .forToken(request.getScoped());
     Community.Settings inForce = community.settings();
     CommunityReply.Builder reply =
         CommunityReply.newBuilder().setSettings(inForce.settings().message(inForce.index()));
@@ -382,6 +402,11 @@ public final class TimelineQueries {
     }
     if (visibility.administers()) {
       RestoreQuery.of(community.lastRestore()).ifPresent(reply::setRestore);
+      reply
+          .setWaiting(community.count(Standing.WAITING))
+          .setSuspended(community.count(Standing.SUSPENDED));
+    }
+    if (visibility.moderates()) {
       long upTo = request.getReportsUpTo() == 0 ? Long.MAX_VALUE : request.getReportsUpTo();
       int limit =
           request.hasReportsLimit()
@@ -389,9 +414,7 @@ public final class TimelineQueries {
               : MAX_REPORTS;
       reply
           .addAllReports(community.reportsFor(request.getCaller(), upTo, limit))
-          .setOpenReports(community.reportCountFor(request.getCaller()))
-          .setWaiting(community.count(Standing.WAITING))
-          .setSuspended(community.count(Standing.SUSPENDED));
+          .setOpenReports(community.reportCountFor(request.getCaller()));
     }
     return reply.build();
   }
@@ -445,31 +468,34 @@ public final class TimelineQueries {
   public GroupsReply groups(GroupsRequest request) {
     requireApplied(request.getAppliedIndex());
     String caller = request.getCaller();
-    return new GroupsQuery(reads, caller, admit(caller, caller, request.getNowMs(), true))
+    return new GroupsQuery(
+            reads, caller, admit(caller, request.getScoped(), caller, request.getNowMs(), true))
         .answer(request);
   }
 
   public GroupMembersReply groupMembers(GroupMembersRequest request) {
     requireApplied(request.getAppliedIndex());
     String caller = request.getCaller();
-    Visibility visibility = admit(caller, "", 0, true);
+    Visibility visibility = admit(caller, request.getScoped(), "", 0, true);
     return new GroupsQuery(reads, caller, visibility)
         .answer(request, ids -> new ProfilesQuery(reads, visibility, caller).profiles(ids, false));
   }
 
   public RecordsReply records(RecordsRequest request) {
     requireApplied(request.getAppliedIndex());
-    Visibility visibility = admit(request.getCaller(), request.getOwner(), 0);
+    Visibility visibility = admit(request.getCaller(), request.getScoped(), request.getOwner(), 0);
     return new RecordsQuery(request, reads.graph().community().records(), visibility).answer();
   }
 
   /** Returns the rule for a question, or refuses a caller who may read nothing. */
-  private Visibility admit(String caller, String viewer, long nowMs) {
-    return admit(caller, viewer, nowMs, false);
+  private Visibility admit(String caller, boolean isScoped, String viewer, long nowMs) {
+    return admit(caller, isScoped, viewer, nowMs, false);
   }
 
-  private Visibility admit(String caller, String viewer, long nowMs, boolean withGroups) {
-    Visibility visibility = Visibility.of(reads.graph(), caller, viewer, nowMs, withGroups);
+  private Visibility admit(
+      String caller, boolean isScoped, String viewer, long nowMs, boolean withGroups) {
+    Visibility visibility =
+        Visibility.of(reads.graph(), caller, viewer, nowMs, withGroups).forToken(isScoped);
     if (!visibility.admits()) {
       throw QueryException.notMember();
     }

@@ -219,7 +219,8 @@ final class UsersQuery {
   }
 
   private Visibility viewedBy(String viewer) {
-    return Visibility.of(graph, request.getCaller(), viewer, request.getNowMs());
+    return Visibility.of(graph, request.getCaller(), viewer, request.getNowMs())
+        .forToken(request.getScoped());
   }
 
   private Stream<String> groupsOf(int user) {

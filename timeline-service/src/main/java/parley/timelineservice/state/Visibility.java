@@ -29,6 +29,7 @@ public final class Visibility {
   private final long nowMs;
   private final boolean withGroups;
   private final boolean isForNotifications;
+  private final boolean isScoped;
 
   private final UserFacts callerFacts;
 
@@ -44,7 +45,9 @@ public final class Visibility {
       String viewer,
       long nowMs,
       boolean withGroups,
-      boolean isForNotifications) {
+      boolean isForNotifications,
+      boolean isScoped) {
+    this.isScoped = isScoped;
     this.graph = graph;
     this.isForNotifications = isForNotifications;
     this.withGroups = withGroups;
@@ -76,12 +79,21 @@ public final class Visibility {
   /** Returns the same rule. Unless {@code withGroups}, the caller is in no group. */
   public static Visibility of(
       SocialGraph graph, String caller, String viewer, long nowMs, boolean withGroups) {
-    return new Visibility(graph, caller, viewer, nowMs, withGroups, false);
+    return new Visibility(graph, caller, viewer, nowMs, withGroups, false, false);
   }
 
   /** Returns the same rule without the mutes that keep notifications. */
   public Visibility forNotifications() {
-    return hasMutes() ? new Visibility(graph, caller, viewer, nowMs, withGroups, true) : this;
+    return hasMutes()
+        ? new Visibility(graph, caller, viewer, nowMs, withGroups, true, isScoped)
+        : this;
+  }
+
+  /** Returns the same rule for a token. A scoped one never {@link #administers}. */
+  public Visibility forToken(boolean scoped) {
+    return scoped == isScoped
+        ? this
+        : new Visibility(graph, caller, viewer, nowMs, withGroups, isForNotifications, scoped);
   }
 
   /** Returns the caller's id; {@link SocialGraph#UNKNOWN} for strangers and hosts. */
@@ -145,7 +157,15 @@ public final class Visibility {
         || graph.id(caller) != SocialGraph.UNKNOWN && community.standing(caller).isMember();
   }
 
-  /** Returns whether the caller is an administrator or a host. */
+  /**
+   * Returns whether the caller gets what an administrator's notifications need: reports, sign-ups,
+   * and the public profiles of their users. A scoped token keeps only this right.
+   */
+  public boolean moderates() {
+    return community.administers(caller);
+  }
+
+  /** Returns whether the caller is a host, or an administrator with the whole account. */
   public boolean administers() {
     return callerFacts.administers();
   }
@@ -171,7 +191,7 @@ public final class Visibility {
     String name = graph.name(user);
     return callerFacts.knows(name)
         && viewerFacts.knows(name)
-        && (community.standing(name) != Standing.WAITING || isOwn(name) || administers());
+        && (community.standing(name) != Standing.WAITING || isOwn(name) || moderates());
   }
 
   /** Returns a user's standing as far as the caller may learn it. */
@@ -257,6 +277,9 @@ public final class Visibility {
       return vote.name().equals(caller) && isIn(entry.group());
     }
     Scope scope = Scope.of(index, entry);
+    if (scope.equals(Scope.ADMINISTRATORS) && moderates()) {
+      return !isWithheld(command);
+    }
     if (!ReadRule.mayRead(scope, command.user(), callerFacts)) {
       // Managers also read whom an administrator has added.
       return command instanceof Command.SetMembership set
@@ -264,9 +287,6 @@ public final class Visibility {
           : isRemovalOfOwnPost(command) && isIn(entry.group())
               || closesOwnReport(command)
               || resetsOwnFactors(entry);
-    }
-    if (scope.equals(Scope.ADMINISTRATORS)) {
-      return !isWithheld(command);
     }
     boolean isAboutHidden =
         command instanceof Command.React react
@@ -413,7 +433,7 @@ public final class Visibility {
 
     @Override
     public boolean administers() {
-      return community.administers(user);
+      return !isScoped && community.administers(user);
     }
 
     @Override
@@ -439,6 +459,7 @@ public final class Visibility {
     boolean knows(String other) {
       return blocks(other)
           || ReadRule.mayRead(Scope.PUBLIC, other, this)
+          || community.administers(user)
           || supervisesTalks()
           || manages(other);
     }

@@ -223,7 +223,7 @@ final class OAuthEndpoints {
   private Response introduce(AppRequest request) {
     return Client.of(request)
         .app()
-        .map(app -> token(app.id(), scope(request)))
+        .map(app -> token(app.id(), Scopes.known(scope(request))))
         .orElseGet(
             () ->
                 refuse("invalid_client", "this is not the client_secret of this client_id")

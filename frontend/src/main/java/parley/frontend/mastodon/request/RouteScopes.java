@@ -5,12 +5,16 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import parley.frontend.error.AppErrors;
 import parley.frontend.web.Response;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
+import parley.proto.v1.ErrorReason;
 
 /** Names the scope of each route, and keeps posts out of the answers to tokens that only write. */
 final class RouteScopes {
@@ -62,7 +66,34 @@ final class RouteScopes {
   /** The texts that apps need to parse an answer, and that nobody has written. */
   private static final Pattern KEPT = Pattern.compile("(.*_)?(id|at)|visibility|state");
 
+  /** Apps ask for no scope for these reads, because Mastodon demands none. */
+  private static final Pattern FOR_VISITORS =
+      Pattern.compile(
+          "GET (/api/v1/(trends.*|tags/.*|directory|announcements)|/.well-known/webfinger)");
+
   private RouteScopes() {}
+
+  /** Gives a token without the scope of a public route a visitor's answer, if there is one. */
+  static Routes.Handler orAsVisitor(String route, Routes.Handler handler) {
+    if (!FOR_VISITORS.matcher(route).matches()) {
+      return handler;
+    }
+    return request -> {
+      try {
+        return handler.answer(request);
+      } catch (StatusRuntimeException refusal) {
+        if (AppErrors.reason(refusal) != ErrorReason.SCOPE_MISSING) {
+          throw refusal;
+        }
+        try {
+          return handler.answer(request.with(""));
+        } catch (StatusRuntimeException e) {
+          // After a 401, an app would discard its valid token.
+          throw e.getStatus().getCode() == Status.Code.UNAUTHENTICATED ? refusal : e;
+        }
+      }
+    };
+  }
 
   static TokenScope of(String route) {
     String path = route.replaceFirst("^\\w+ (/api/v[12]/)?", "").replace("{id}", "ID");

@@ -46,7 +46,8 @@ public final class Routes {
   /** Adds a handler that may block. This is the usual kind. */
   public void add(String route, Handler handler) {
     BlockingHandlers pool = poolFor(route);
-    addAsync(route, request -> run(pool, request, handler));
+    Handler scoped = RouteScopes.orAsVisitor(route, handler);
+    addAsync(route, request -> run(pool, request, scoped));
   }
 
   private BlockingHandlers poolFor(String route) {

@@ -115,12 +115,13 @@ final class LiveTimelines {
       AppRequest request, SharedStatuses statuses, AllNotices allNotices, String stream) {
     LiveTimelines live = new LiveTimelines(request, statuses, allNotices);
     request.self();
-    request.http().withScope(scopeOf(stream));
+    boolean subscribesLater = stream.isEmpty() && request.http().opensSocket();
+    request.http().withScope(subscribesLater ? TokenScope.ANY : scopeOf(stream));
     if (stream.equals(LIST)) {
       return live.subscribeToList(request.form().value(LIST)).thenCompose(list -> live.start());
     } else if (!stream.isEmpty()) {
       live.subscribe(stream, request.form().value("tag"));
-    } else if (!request.http().opensSocket()) {
+    } else if (!subscribesLater) {
       live.subscribe(HOME, "");
     }
     return live.start();

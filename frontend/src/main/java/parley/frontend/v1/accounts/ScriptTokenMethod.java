@@ -102,7 +102,8 @@ public final class ScriptTokenMethod {
     if (request.getAccess() == Access.READ) {
       return TokenRights.ofScript(TokenScope.READ);
     } else if (request.getAccess() == Access.POST) {
-      return TokenRights.ofScript(TokenScope.WRITE_STATUSES, TokenScope.WRITE_MEDIA);
+      return TokenRights.ofScript(
+          TokenScope.WRITE_STATUSES, TokenScope.WRITE_MEDIA, TokenScope.PROFILE);
     }
     // This only gives an early error. The log checks the role for each post.
     GroupView group = GroupAccess.find(call, request.getGroup());

@@ -105,7 +105,7 @@ class ScriptTokensTest {
         .map(Token::getDevice, it -> String.join(" ", it.getScopesList()), Token::getGroup)
         .containsExactlyInAnyOrder(
             tuple("robot", "read", ""),
-            tuple("robot", "write:media write:statuses", ""),
+            tuple("robot", "write:media write:statuses profile", ""),
             tuple("robot", "post:group", "ops"));
     assertThat(scripts().toString()).doesNotContain(tokens);
   }
