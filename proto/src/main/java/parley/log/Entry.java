@@ -91,4 +91,12 @@ public record Entry(
   public String sender() {
     return deed.isNone() ? command.user() : deed.by();
   }
+
+  /** Returns whether SQL shows only the entry's kind. */
+  public boolean isPrivate() {
+    return command.revealsTalk()
+        || command instanceof Command.Vote
+        || command instanceof Command.Answer
+        || !group.isNone();
+  }
 }

@@ -219,7 +219,7 @@ public final class TimelineFunctions {
    */
   private static String name(Entry entry) {
     Command command = entry.command();
-    return command.users().isEmpty() || isPrivate(entry) || command instanceof Command.RecordWrite
+    return command.users().isEmpty() || entry.isPrivate() || command instanceof Command.RecordWrite
         ? null
         : command.user();
   }
@@ -227,7 +227,7 @@ public final class TimelineFunctions {
   /** Returns the second user, or what else the command is about; null if there is nothing. */
   private static String other(Entry entry) {
     Command command = entry.command();
-    if (isPrivate(entry)) {
+    if (entry.isPrivate()) {
       return null;
     } else if (command instanceof Command.EditPost edit) {
       return Long.toString(edit.index());
@@ -259,13 +259,6 @@ public final class TimelineFunctions {
     }
     List<String> users = command.users();
     return users.size() > 1 ? users.get(1) : null;
-  }
-
-  private static boolean isPrivate(Entry entry) {
-    return entry.command().revealsTalk()
-        || entry.command() instanceof Command.Vote
-        || entry.command() instanceof Command.Answer
-        || !entry.group().isNone();
   }
 
   private static String lowerCase(String words) {
