@@ -13,7 +13,7 @@ import parley.proto.store.Posts;
 
 /**
  * A request to change the timeline. Each record has a message of the same name in {@code
- * log.proto}. Its encoding, users, time, limits and readers follow from that message. Posts,
+ * log.proto}. Its encoding and its properties follow from that message and its options. Posts,
  * reactions and follows override the reflective defaults for speed.
  */
 public sealed interface Command {
@@ -192,6 +192,63 @@ public sealed interface Command {
     return this instanceof InTalk || this instanceof MarkRead read && read.talk() != 0;
   }
 
+  /**
+   * Returns the first log format with this kind of command. Some of its fields may need a later
+   * one.
+   */
+  default int sinceFormat() {
+    return CommandType.of(this).sinceFormat;
+  }
+
+  /** Returns the component whose field has the option {@code sql_other}. */
+  default Optional<Object> sqlOther() {
+    return CommandType.of(this).sqlOther(this);
+  }
+
+  /** Returns whether the command is marked as erased. No producer may send such a one. */
+  default boolean removed() {
+    return false;
+  }
+
+  /** See {@link EditPost#amending}. */
+  default boolean isAmendment() {
+    return false;
+  }
+
+  /** Returns whether the command begins a boost. */
+  default boolean isBoost() {
+    return false;
+  }
+
+  /** A command with a member's text. */
+  sealed interface Written extends Command {
+    String text();
+
+    /** Returns an encoded {@link More}. */
+    ByteString more();
+  }
+
+  /** A command about an earlier post, which a lookup can return with it. */
+  sealed interface OfPost extends Command {
+    String author();
+
+    long index();
+  }
+
+  /** A command that takes effect once, because its key joins those of its user's reactions. */
+  sealed interface Once extends Command {
+    PostKey key();
+
+    default boolean takesKey() {
+      return true;
+    }
+  }
+
+  /** A command that lists the users whom it notifies. */
+  sealed interface Notifying extends Command {
+    List<String> told();
+  }
+
   /** The entry's producer is new, and fences {@code replaces} on its host (R11). */
   record Register(int host, long replaces) implements Command {
     @Override
@@ -212,12 +269,9 @@ public sealed interface Command {
   }
 
   /** A command that may use up one place of a link for new members. */
-  sealed interface Joining extends Command {
+  sealed interface Joining extends Notifying {
     /** Returns the digest of the link; empty for none. */
     ByteString link();
-
-    /** Returns the administrators or managers who get a notification. */
-    List<String> told();
   }
 
   /**
@@ -398,7 +452,7 @@ public sealed interface Command {
       ByteString more,
       long editedMs,
       long parent)
-      implements Command {
+      implements Written {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -524,6 +578,11 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of(author);
+    }
+
+    @Override
+    public boolean removed() {
+      return true;
     }
   }
 
@@ -854,7 +913,7 @@ public sealed interface Command {
    */
   record React(
       String name, String author, long index, Kind kind, long ends, long writer, long timeMs)
-      implements Command {
+      implements OfPost, Once {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -900,8 +959,14 @@ public sealed interface Command {
     }
 
     /** Returns the key by which a repeated command is known. */
+    @Override
     public PostKey key() {
       return new PostKey(writer, 1);
+    }
+
+    @Override
+    public boolean takesKey() {
+      return !isEnd();
     }
 
     /** Tells whether the command ends a reaction. */
@@ -917,6 +982,11 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of(name, author);
+    }
+
+    @Override
+    public boolean isBoost() {
+      return kind == Kind.BOOST && !isEnd();
     }
   }
 
@@ -940,7 +1010,7 @@ public sealed interface Command {
       long endsMs,
       long checkedIndex,
       long timeMs)
-      implements Command {
+      implements OfPost, Once {
     public Vote {
       choices = List.copyOf(choices);
     }
@@ -951,6 +1021,7 @@ public sealed interface Command {
     }
 
     /** Returns the key that all votes in this poll have among their user's reactions. */
+    @Override
     public PostKey key() {
       return new PostKey(Long.MIN_VALUE | index, 1);
     }
@@ -959,7 +1030,7 @@ public sealed interface Command {
   /** Notifies a batch of users that a poll has ended. {@code log.proto} describes the fields. */
   record EndPoll(
       String author, long index, long afterIndex, long throughIndex, List<String> told, long timeMs)
-      implements Command {
+      implements OfPost, Once, Notifying {
     /** The most users that one command notifies. */
     public static final int TOLD_MAX = MarkedField.named("EndPoll", "told").maxCount();
 
@@ -973,6 +1044,7 @@ public sealed interface Command {
     }
 
     /** Returns the key that this batch has among the author's reactions. */
+    @Override
     public PostKey key() {
       return new PostKey(Hash64.mix(Hash64.mix(index) ^ afterIndex), 1);
     }
@@ -990,7 +1062,7 @@ public sealed interface Command {
       long replaces,
       long readIndex,
       long timeMs)
-      implements Command {
+      implements OfPost {
     /** The most answers on one sheet. Outcomes depend on it. */
     public static final int PER_SHEET_MAX = 10_000;
 
@@ -1020,7 +1092,7 @@ public sealed interface Command {
       List<Integer> totals,
       int voters,
       long timeMs)
-      implements Command {
+      implements OfPost, Notifying {
     /** The most users that one command notifies. */
     public static final int TOLD_MAX = MarkedField.named("SheetStep", "told").maxCount();
 
@@ -1125,6 +1197,11 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of(name, blocked);
+    }
+
+    @Override
+    public int sinceFormat() {
+      return EntryCodec.COMMUNITY_FORMAT;
     }
   }
 
@@ -1315,7 +1392,7 @@ public sealed interface Command {
       ByteString copy,
       List<String> told,
       long timeMs)
-      implements Command {
+      implements Notifying {
     /** The most posts of one report. */
     public static final int POSTS_MAX = MarkedField.named("Report", "posts").maxCount();
 
@@ -1428,7 +1505,7 @@ public sealed interface Command {
       long timeMs,
       long readIndex,
       OptionalLong keptEditedMs)
-      implements Command {
+      implements Written, OfPost {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -1466,7 +1543,7 @@ public sealed interface Command {
           post.author(), index, post.text(), more.encode(), false, 0, readIndex, kept);
     }
 
-    /** See {@link #amending}. */
+    @Override
     public boolean isAmendment() {
       return keptEditedMs.isPresent();
     }
@@ -1524,7 +1601,7 @@ public sealed interface Command {
       PostKey key,
       boolean removed,
       long timeMs)
-      implements InTalk {
+      implements InTalk, Written {
     public TalkMessage {
       others = List.copyOf(others);
     }
@@ -1775,6 +1852,11 @@ public sealed interface Command {
     int kind();
 
     long key();
+
+    @Override
+    default int sinceFormat() {
+      return RecordKind.of(kind()).map(RecordKind::format).orElseGet(Command.super::sinceFormat);
+    }
 
     /**
      * Returns the index of the record that the sender has read, or {@link #NEW}, or {@link #ANY}.

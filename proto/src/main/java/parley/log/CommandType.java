@@ -1,7 +1,9 @@
 package parley.log;
 
+import com.google.protobuf.DescriptorProtos.MessageOptions;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Extension;
 import com.google.protobuf.Message;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import parley.proto.store.Entry.CommandCase;
@@ -40,6 +43,11 @@ final class CommandType {
 
   final CommandCase commandCase;
   final Mark.Readers readers;
+  final int sinceFormat;
+  final Lifetime lifetime;
+  final InGroup inGroup;
+  final boolean isPrivate;
+  final Mark.Files files;
   final Set<Mark.Sender> senders = EnumSet.noneOf(Mark.Sender.class);
 
   /** The field of {@code Entry} that holds the command. */
@@ -51,6 +59,7 @@ final class CommandType {
   private final Map<String, MarkedField> fields = new LinkedHashMap<>();
   private final Map<String, Method> accessors = new LinkedHashMap<>();
   private final Constructor<?> constructor;
+  private final Optional<String> sqlOther;
 
   private CommandType(Class<?> type) {
     String name = VARIANTS.getOrDefault(type, type).getSimpleName();
@@ -61,12 +70,22 @@ final class CommandType {
             .orElseThrow(
                 () -> new IllegalStateException("Entry in log.proto has no command " + name));
     commandCase = CommandCase.forNumber(field.getNumber());
-    readers = field.getMessageType().getOptions().getExtension(LogOptions.readBy);
+    readers = option(LogOptions.readBy);
+    sinceFormat = option(LogOptions.sinceFormat);
+    lifetime = Lifetime.valueOf(option(LogOptions.lifetime).name());
+    inGroup = InGroup.valueOf(option(LogOptions.inGroup).name());
+    isPrivate = option(LogOptions.isPrivate);
+    files = option(LogOptions.showsFiles);
     senders.addAll(field.getMessageType().getOptions().getExtension(LogOptions.sentBy));
     for (MarkedField marked :
         MarkedField.ENTRIES.fields().get(field.getNumber()).fields().values()) {
       fields.put(marked.descriptor().getJsonName(), marked);
     }
+    sqlOther =
+        field.getMessageType().getFields().stream()
+            .filter(one -> one.getOptions().getExtension(LogOptions.sqlOther))
+            .map(FieldDescriptor::getJsonName)
+            .findFirst();
     limited =
         fields.values().stream()
             .filter(
@@ -85,9 +104,22 @@ final class CommandType {
     }
   }
 
+  private <T> T option(Extension<MessageOptions, T> option) {
+    MessageOptions options = field.getMessageType().getOptions();
+    if (!options.hasExtension(option)) {
+      throw new IllegalStateException(
+          "%s in log.proto needs the option (%s)"
+              .formatted(field.getMessageType().getName(), option.getDescriptor().getName()));
+    }
+    return options.getExtension(option);
+  }
+
   private static void register(Class<?> type) {
     if (type.isSealed()) {
-      List.of(type.getPermittedSubclasses()).forEach(CommandType::register);
+      // A record with several interfaces is met several times.
+      Arrays.stream(type.getPermittedSubclasses())
+          .filter(inner -> !BY_RECORD.containsKey(inner))
+          .forEach(CommandType::register);
       return;
     }
     CommandType joined = new CommandType(type);
@@ -160,6 +192,10 @@ final class CommandType {
           }
         });
     return List.copyOf(users);
+  }
+
+  Optional<Object> sqlOther(Command command) {
+    return sqlOther.map(name -> get(command, name));
   }
 
   Command withTime(Command command, long timeMs) {

@@ -94,9 +94,6 @@ public record Entry(
 
   /** Returns whether SQL shows only the entry's kind. */
   public boolean isPrivate() {
-    return command.revealsTalk()
-        || command instanceof Command.Vote
-        || command instanceof Command.Answer
-        || !group.isNone();
+    return command.revealsTalk() || CommandType.of(command).isPrivate || !group.isNone();
   }
 }

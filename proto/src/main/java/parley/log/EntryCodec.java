@@ -241,11 +241,8 @@ public final class EntryCodec {
 
   private static boolean isMadeByReplicas(Command command) {
     return command.allows(Mark.Sender.REPLICA)
-        || command instanceof Command.RemovedPost
-        || command instanceof Command.Post post && post.editedMs() != 0
-        || command instanceof Command.EditPost edit && edit.removed()
-        || command instanceof Command.TalkMessage message && message.removed()
-        || command instanceof Command.AddPicture add && add.removed();
+        || command.removed()
+        || command instanceof Command.Post post && post.editedMs() != 0;
   }
 
   /**

@@ -47,19 +47,18 @@ final class EntryLimits {
    * Checks what the options in {@code log.proto} do not: nested messages, and rules across fields.
    */
   private static void checkStructure(Command command) {
-    if (command instanceof Command.Post post) {
-      check(post.more());
-    } else if (command instanceof Command.EditPost edit) {
-      check(edit.more());
-    } else if (command instanceof Command.CreateUser create) {
+    if (command instanceof Command.Written written) {
+      check(written.more());
+    } else {
+      Picture.shownBy(command).forEach(EntryLimits::check);
+    }
+    if (command instanceof Command.CreateUser create) {
       checkSize("a user's name", create.name().length(), EntryCodec.NAME_CHARS_MAX);
       check(create.identity(), create.password());
     } else if (command instanceof Command.SetPassword set) {
       check(set.identity(), set.password());
     } else if (command instanceof Command.CreateGroup create) {
       checkSize("a group's name", create.group().length(), EntryCodec.NAME_CHARS_MAX);
-    } else if (command instanceof Command.SetProfile) {
-      Picture.shownBy(command).forEach(EntryLimits::check);
     } else if (command instanceof Command.AddPicture add) {
       check(add.picture());
     } else if (command instanceof Command.Put) {
@@ -95,11 +94,9 @@ final class EntryLimits {
     if (Set.copyOf(people).size() < people.size()) {
       throw new MalformedEntries("a command of a talk names somebody twice");
     }
-    if (command instanceof Command.TalkMessage message) {
-      check(message.more());
-      if (More.decode(message.more()).poll().isPresent()) {
-        throw new MalformedEntries("a direct message cannot have a poll");
-      }
+    if (command instanceof Command.TalkMessage message
+        && More.decode(message.more()).poll().isPresent()) {
+      throw new MalformedEntries("a direct message cannot have a poll");
     }
   }
 

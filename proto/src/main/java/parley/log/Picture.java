@@ -153,24 +153,21 @@ public record Picture(
 
   /** Returns the pictures and documents that a command shows to people. */
   public static List<Picture> shownBy(Command command) {
-    if (command instanceof Command.Post post) {
-      return More.decode(post.more()).files();
-    }
-    if (command instanceof Command.EditPost edit) {
-      return More.decode(edit.more()).files();
-    }
-    if (command instanceof Command.TalkMessage message) {
-      return More.decode(message.more()).files();
-    }
-    if (command instanceof Command.Put) {
-      return ScheduledPosts.in(command)
-          .map(post -> More.decode(post.getMore()).files())
-          .orElse(List.of());
-    }
-    if (command instanceof Command.Report report) {
-      return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
-    }
-    return command instanceof Command.SetProfile set ? set.profile().pictures() : List.of();
+    return switch (CommandType.of(command).files) {
+      case NO_FILES, UNRECOGNIZED -> List.of();
+      case IN_MORE ->
+          command instanceof Command.Written written
+              ? More.decode(written.more()).files()
+              : List.of();
+      case IN_PROFILE -> ((Command.SetProfile) command).profile().pictures();
+      case IN_RECORD ->
+          ScheduledPosts.in(command)
+              .map(post -> More.decode(post.getMore()).files())
+              .orElse(List.of());
+      case IN_COPY ->
+          ((Command.Report) command)
+              .copied().stream().flatMap(post -> shownBy(post).stream()).toList();
+    };
   }
 
   /** The same picture with another description. */

@@ -70,55 +70,12 @@ public final class PostingKeys {
                   noticesOf(command, group, ids))
               .distinct()
               .toArray();
-      case CREATE_USER,
-          PUT,
-          USE_LINK,
-          SET_MEMBERSHIP,
-          FOLLOW,
-          REQUEST_FOLLOW,
-          SET_PROFILE,
-          REPORT ->
-          LongStream.concat(picturesOf(command), noticesOf(command, group, ids))
-              .distinct()
-              .toArray();
-      case REGISTER,
-          UNFOLLOW,
-          SET_LOCKED,
-          ANSWER_FOLLOW,
-          REMOVE_USER,
-          SET_PASSWORD,
-          ADD_TOKEN,
-          RENEW_TOKEN,
-          REMOVE_TOKEN,
-          SET_SECOND_FACTORS,
-          USE_SECOND_FACTORS,
-          REMOVE_SECOND_FACTORS,
-          SET_CHALLENGE_KEY,
-          RAISE_FORMAT,
-          MUTE,
-          REMOVE_PICTURE,
-          SET_COMMUNITY,
-          SET_STANDING,
-          SET_STAFF,
-          ADD_LINKS,
-          REMOVE_LINKS,
-          CLOSE_REPORT,
-          SET_PUSH,
-          MARK_PUSHED,
-          SET_PUSH_KEY,
-          SET_JOIN_REASON,
-          CREATE_GROUP,
-          SET_GROUP,
-          DROP,
-          CLOSE_THREAD,
-          SET_ASSET,
-          NOTE_RESTORE,
-          SIGN_OUT_EVERYBODY,
-          SET_RETENTION,
-          MARK_EXPIRED,
-          SET_DELETION,
-          COMMAND_NOT_SET ->
-          NONE;
+      default ->
+          Picture.shownBy(command).isEmpty() && noticed(command).isEmpty()
+              ? NONE
+              : LongStream.concat(picturesOf(command), noticesOf(command, group, ids))
+                  .distinct()
+                  .toArray();
     };
   }
 
@@ -210,17 +167,11 @@ public final class PostingKeys {
     if (command instanceof Command.Report report) {
       return report.told().stream().filter(name -> !report.users().contains(name)).toList();
     }
-    if (command instanceof Command.EndPoll end) {
-      return end.told();
-    }
-    if (command instanceof Command.SheetStep step) {
-      return step.told();
-    }
     if (ScheduledPosts.isFailure(command)) {
       return command.users();
     }
-    if (command instanceof Command.Joining joining) {
-      return joining.told();
+    if (command instanceof Command.Notifying notifying) {
+      return notifying.told();
     }
     if (command instanceof Command.Post post) {
       return post.more().isEmpty() ? List.of() : addressed(post);

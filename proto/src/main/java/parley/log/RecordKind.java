@@ -102,13 +102,6 @@ public enum RecordKind {
     return Optional.ofNullable(BY_NUMBER.get(number));
   }
 
-  /** Returns the kind that a command writes, if a log of this format cannot have it yet. */
-  public static Optional<RecordKind> missingFor(Command command, int logFormat) {
-    return command instanceof Command.RecordWrite write
-        ? of(write.kind()).filter(kind -> !kind.existsIn(logFormat))
-        : Optional.empty();
-  }
-
   /** Returns the first log format whose hosts all know this kind. */
   public int format() {
     return format;

@@ -45,10 +45,7 @@ public record Scope(Kind kind, long id, long thread) {
     return new Scope(Kind.GROUP, group);
   }
 
-  /**
-   * Returns the scope of the entry at an index. A command without {@code read_by} in {@code
-   * log.proto} is unreadable.
-   */
+  /** Returns the scope of the entry at an index. */
   public static Scope of(long index, Entry entry) {
     if (entry.isAdministration()) {
       return ADMINISTRATORS;

@@ -37,14 +37,16 @@ class LogSchemaTest {
   }
 
   @Test
-  void everyCommandNamesItsReaders() {
-    assertThat(
-            COMMANDS.stream()
-                .map(FieldDescriptor::getMessageType)
-                .filter(command -> !command.getOptions().hasExtension(LogOptions.readBy))
-                .map(Descriptor::getName))
-        .as("commands that nobody can read until they have option (read_by)")
-        .isEmpty();
+  void everyCommandDeclaresEveryProperty() {
+    List<FieldDescriptor> properties =
+        LogOptions.getDescriptor().getExtensions().stream()
+            .filter(option -> option.getContainingType().getName().equals("MessageOptions"))
+            .toList();
+    for (FieldDescriptor command : COMMANDS) {
+      assertThat(command.getMessageType().getOptions().getAllFields().keySet())
+          .as("the options of %s", command.getName())
+          .containsAll(properties);
+    }
   }
 
   @Test
@@ -77,8 +79,7 @@ class LogSchemaTest {
   void aRecordCanBeWrittenFromTheFormatOfItsKindOn() {
     for (RecordKind kind : RecordKind.values()) {
       Command write = kind.drop("ann", 0, Command.RecordWrite.ANY);
-      assertThat(RecordKind.missingFor(write, kind.format() - 1)).contains(kind);
-      assertThat(RecordKind.missingFor(write, kind.format())).isEmpty();
+      assertThat(write.sinceFormat()).isEqualTo(kind.format());
     }
   }
 
@@ -135,6 +136,24 @@ class LogSchemaTest {
       }
       Entry entry = EntryCodec.entry(message.build());
       assertThat(EntryCodec.decode(EntryCodec.encode(List.of(entry)))).containsExactly(entry);
+      assertThatPropertiesFit(command.getMessageType(), entry.command());
+    }
+  }
+
+  private static void assertThatPropertiesFit(Descriptor message, Command command) {
+    boolean hasMore = message.findFieldByName("more") != null;
+    assertThat(CommandType.of(command).files == Mark.Files.IN_MORE)
+        .as("%s shows files IN_MORE", message.getName())
+        .isEqualTo(hasMore);
+    assertThat(command.sinceFormat()).isLessThanOrEqualTo(EntryCodec.FORMAT);
+    if (hasMore && !command.removed()) {
+      assertThat(command).isInstanceOf(Command.Written.class);
+    }
+    if (message.findFieldByName("told") != null) {
+      assertThat(command).isInstanceOf(Command.Notifying.class);
+    }
+    if (Lifetime.of(command) == Lifetime.WITH_POST) {
+      assertThat(command).isInstanceOf(Command.OfPost.class);
     }
   }
 }

@@ -9,7 +9,6 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Precondition;
-import parley.log.RecordKind;
 
 /**
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
@@ -33,7 +32,7 @@ record CommandSender(
     if (write.sender().orElseThrow() instanceof Write.Frontend) {
       return false;
     }
-    if (RecordKind.missingFor(command, logFormat.getAsInt()).isPresent()) {
+    if (command.sinceFormat() > logFormat.getAsInt()) {
       return true;
     }
     if (isAnnouncement(command) || Deed.isNeededFor(command)) {

@@ -61,11 +61,10 @@ public record PostReferences(
    * text. An amendment leaves the post's mentions as they are.
    */
   private static String text(Command command) {
-    if (command instanceof Command.Post post) {
-      return withWarning(post.text(), post.more());
-    }
-    return command instanceof Command.EditPost edit && !edit.isAmendment()
-        ? withWarning(edit.text(), edit.more())
+    return command instanceof Command.Written written
+            && !command.isAmendment()
+            && !command.revealsTalk()
+        ? withWarning(written.text(), written.more())
         : "";
   }
 

@@ -233,7 +233,7 @@ final class LookupQuery {
       Command command = added.found.entry().command();
       PageQuery.post(added.found).ifPresent(posts::add);
       // A client may name any index, and must not learn who has acted there.
-      if (isBoost(command)
+      if (command.isBoost()
           || !(command instanceof Command.Post || named.contains(added.found.index()))) {
         actors.add(command.user());
       }
@@ -243,8 +243,8 @@ final class LookupQuery {
 
   private void addRules(long index, LookupReply.Builder reply) {
     Command command = commands.get(index).found.entry().command();
-    if (command instanceof Command.Post || isBoost(command)) {
-      long post = isBoost(command) ? post(command) : index;
+    if (command instanceof Command.Post || command.isBoost()) {
+      long post = command.isBoost() ? post(command) : index;
       long root = threads.roots(new TreeSet<>(List.of(post))).getOrDefault(post, post);
       reply.putRules(index, new PolicyQuery(reads, request.getCaller()).rules(post, root));
     }
@@ -353,7 +353,7 @@ final class LookupQuery {
     if (page.isPresent()) {
       SortedSet<Long> boosted = new TreeSet<>();
       for (Added added : commands.values()) {
-        if (isBoost(added.found.entry().command())) {
+        if (added.found.entry().command().isBoost()) {
           boosted.add(post(added.found.entry().command()));
         }
       }
@@ -374,27 +374,12 @@ final class LookupQuery {
     return added != null && !visibility.shows(index, added.found.entry());
   }
 
-  private static boolean isBoost(Command command) {
-    return command instanceof Command.React react
-        && react.kind() == Command.React.Kind.BOOST
-        && !react.isEnd();
-  }
-
   static long answered(Command command) {
     return command instanceof Command.Post post ? More.decode(post.more()).replyTo() : 0;
   }
 
   private static long post(Command command) {
-    if (command instanceof Command.EditPost correction) {
-      return correction.index();
-    }
-    if (command instanceof Command.SheetStep step) {
-      return step.index();
-    }
-    if (command instanceof Command.EndPoll end) {
-      return end.index();
-    }
-    return command instanceof Command.React react ? react.index() : 0;
+    return command instanceof Command.OfPost about ? about.index() : 0;
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import parley.log.Command;
+import parley.log.CommandTable;
 
 /**
  * Locked accounts, pending follow requests and approvals, which all follow from entries in force.
@@ -67,19 +68,19 @@ public final class AccountLocks {
   }
 
   /** Gives a command its effect, and returns what ends that effect. */
-  synchronized Runnable begin(long index, Command.SetLocked set) {
+  private synchronized Runnable begin(long index, Command.SetLocked set) {
     Setting setting = new Setting(set.locked(), index);
     settings.put(set.name(), setting);
     return () -> remove(settings, set.name(), setting);
   }
 
-  synchronized Runnable begin(long index, Command.AnswerFollow approval) {
+  private synchronized Runnable begin(long index, Command.AnswerFollow approval) {
     Follow follow = new Follow(approval.follower(), approval.name());
     approvals.put(follow, index);
     return () -> remove(approvals, follow, index);
   }
 
-  synchronized Runnable begin(long index, Command.RequestFollow command) {
+  private synchronized Runnable begin(long index, Command.RequestFollow command) {
     Request request = new Request(command.follower(), command.followee(), index);
     sent.computeIfAbsent(request.follower(), first -> new LinkedHashMap<>(2))
         .put(request.followee(), request);
@@ -98,5 +99,12 @@ public final class AccountLocks {
 
   private synchronized <K, V> void remove(Map<K, V> map, K key, V value) {
     map.remove(key, value);
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(Command.SetLocked.class, (set, at) -> new Effect(begin(at.index(), set)))
+        .on(Command.RequestFollow.class, (request, at) -> new Effect(begin(at.index(), request)))
+        .on(Command.AnswerFollow.class, (approval, at) -> new Effect(begin(at.index(), approval)));
   }
 }

@@ -15,13 +15,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
-import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.PendingDeletion;
 import parley.log.RecordKind;
-import parley.log.RetentionPolicy;
 import parley.log.Standing;
 import parley.log.WriteRule;
 
@@ -39,11 +38,6 @@ public final class Community {
 
   // Approximate sizes in a JVM with compressed pointers.
   private static final int ENTRY_BYTES = 300;
-  private static final int LINK_BYTES = 150;
-  private static final int LABEL_BYTES = 50;
-  private static final int SUBSCRIPTION_BYTES = 200;
-  private static final int RECORD_BYTES = 100;
-  private static final int SHEET_ENTRY_BYTES = 600;
 
   /**
    * The settings in force.
@@ -116,6 +110,7 @@ public final class Community {
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private final Map<String, Set<Long>> reportsByUser = new LinkedHashMap<>();
   private final Map<String, Integer> timesReported = new LinkedHashMap<>();
+  private final CommandTable<Change.CameIntoForce, Effect> effects = new CommandTable<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private volatile LastRestore lastRestore = LastRestore.NONE;
   private long bytes;
@@ -123,6 +118,16 @@ public final class Community {
   Community(StateChecksum checksum, Groups groups) {
     this.groups = groups;
     this.checksum = checksum;
+    groups.register(effects);
+    invitations.register(effects);
+    phones.register(effects);
+    secondFactors.register(effects);
+    records.register(effects);
+    locks.register(effects);
+    retention.register(effects);
+    sheets.register(effects);
+    registerSettings();
+    registerPeople();
   }
 
   // ------------------------------------------------------------------ reading
@@ -370,50 +375,13 @@ public final class Community {
 
   /** Returns the user whom the entry names. */
   synchronized String make(Change.CameIntoForce came) {
-    Entry entry = came.entry();
-    InForce added =
-        new InForce(
-            entry.command().user(),
-            ENTRY_BYTES + contentBytes(entry.command()),
-            begin(came.index(), entry));
+    Command command = came.entry().command();
+    Effect effect = effects.apply(command, came);
+    InForce added = new InForce(command.user(), ENTRY_BYTES + effect.bytes(), effect.end());
     inForce.put(came.index(), added);
     bytes += added.bytes();
     checksum.addInForce(came.index());
     return added.user();
-  }
-
-  private static int contentBytes(Command command) {
-    if (command instanceof Command.SetPush set) {
-      return SUBSCRIPTION_BYTES + set.bytes();
-    }
-    if (command instanceof Command.Put put) {
-      return RECORD_BYTES + put.bytes();
-    }
-    if (command instanceof Command.SetSecondFactors set) {
-      return RECORD_BYTES + set.bytes();
-    }
-    if (command instanceof Command.Answer || command instanceof Command.SheetStep) {
-      return SHEET_ENTRY_BYTES;
-    }
-    if (command instanceof Command.SetAsset set) {
-      return set.bytes();
-    }
-    if (command instanceof Command.SetJoinReason set) {
-      return Character.BYTES * set.text().length();
-    }
-    if (command instanceof Command.CreateGroup create) {
-      return contentBytes(create.settings());
-    }
-    if (command instanceof Command.SetGroup set) {
-      return Character.BYTES * (set.displayName().length() + set.about().length());
-    }
-    if (command instanceof Command.AddLinks add) {
-      return add.digests().size() * LINK_BYTES
-          + add.labels().stream()
-              .mapToInt(label -> LABEL_BYTES + Character.BYTES * label.length())
-              .sum();
-    }
-    return 0;
   }
 
   /** Returns the user whom the ended entry names. */
@@ -425,107 +393,94 @@ public final class Community {
     return removed.user();
   }
 
-  /** Gives an entry its effect, and returns what ends that effect. */
-  private Runnable begin(long index, Entry entry) {
-    Command command = entry.command();
-    if (command instanceof Command.SetCommunity set) {
-      settings = new Settings(set.settings(), index);
-      return () -> {};
-    } else if (command instanceof Command.SetStanding set) {
-      return stand(
-          set.name(),
-          new Status(set.standing(), entry.deed().rule(), set.membershipEnded(), index));
-    } else if (command instanceof Command.Joining joining) {
-      if (invitations.of(joining).isEmpty()) {
-        return stand(joining.user(), new Status(Standing.WAITING, 0, false, index));
-      }
-      // A use ends only together with its invitation.
-      invitations.use(joining, index);
-      return () -> {};
-    } else if (command instanceof Command.CloseThread close) {
-      Closure closure = new Closure(index, entry.sender());
-      closures.put(close.index(), closure);
-      return () -> closures.remove(close.index(), closure);
-    } else if (command instanceof Command.SetAsset set) {
-      assets.put(set.kind(), new StoredAsset(index, entry.deed().timeMs(), set));
-      return () -> {};
-    } else if (command instanceof Command.NoteRestore note) {
-      lastRestore = new LastRestore(index, entry.deed().timeMs(), note);
-      return () -> {};
-    } else if (command instanceof Command.SignOutEverybody step) {
-      lastRestore = lastRestore.after(index, step);
-      return () -> {};
-    } else if (command instanceof Command.SetStaff set) {
-      staff.put(set.name(), index);
-      return () -> staff.remove(set.name());
-    } else if (command instanceof Command.SetJoinReason set) {
-      JoinReason reason = new JoinReason(set.text(), index);
-      joinReasons.put(set.name(), reason);
-      return () -> joinReasons.remove(set.name(), reason);
-    } else if (command instanceof Command.RemoveUser remove) {
-      String name = NameTable.lowerCase(remove.name());
-      freedNames.put(name, index);
-      return () -> freedNames.remove(name);
-    } else if (command instanceof Command.AddLinks add) {
-      invitations.add(index, entry.deed(), add);
-      return () -> invitations.remove(index);
-    } else if (command instanceof Command.RemoveLinks remove) {
-      invitations.withdraw(remove, index);
-      return () -> {};
-    } else if (command instanceof Command.Block block) {
-      return block(block.name(), block.blocked(), index);
-    } else if (command instanceof Command.SetLocked set) {
-      return locks.begin(index, set);
-    } else if (command instanceof Command.RequestFollow request) {
-      return locks.begin(index, request);
-    } else if (command instanceof Command.AnswerFollow approval) {
-      return locks.begin(index, approval);
-    } else if (command instanceof Command.Report report) {
-      return open(new Report(report.name(), report.about()), index);
-    } else if (command instanceof Command.SetPush set) {
-      phones.add(index, set);
-      return () -> phones.remove(index, set);
-    } else if (command instanceof Command.SetSecondFactors set) {
-      return secondFactors.begin(index, set);
-    } else if (command instanceof Command.UseSecondFactors use) {
-      return secondFactors.begin(index, use);
-    } else if (command instanceof Command.SetChallengeKey set) {
-      return secondFactors.begin(index, set);
-    } else if (command instanceof Command.Put put) {
-      GroupRef group = entry.group();
-      records.add(index, group, put);
-      return () -> records.remove(index, group, put);
-    } else if (command instanceof Command.CreateGroup create) {
-      groups.set(create.group(), index, create.settings());
-      return () -> {};
-    } else if (command instanceof Command.SetGroup set) {
-      groups.set(entry.group().name(), index, set);
-      return () -> {};
-    } else if (command instanceof Command.SetPushKey set) {
-      phones.set(index, set);
-      return () -> {};
-    } else if (command instanceof Command.MarkPushed mark) {
-      phones.set(index, mark);
-      return () -> {};
-    } else if (command instanceof Command.SetRetention set) {
-      return retention.begin(new RetentionPolicy.Rule(index, entry.group(), set));
-    } else if (command instanceof Command.SetRetentionClock set) {
-      return retention.begin(new RetentionPolicy.Clock(index, set));
-    } else if (command instanceof Command.MarkExpired mark) {
-      return retention.begin(index, mark);
-    } else if (command instanceof Command.SetDeletion set) {
-      return set.step() == Command.SetDeletion.Step.ERASE
-          ? retention.beginErasure(index, PendingDeletion.nameIn(entry))
-          : beginDeletion(new PendingDeletion(index, entry));
-    } else if (command instanceof Command.Answer answer) {
-      return sheets.begin(index, entry.group(), answer);
-    } else if (command instanceof Command.SheetStep step) {
-      return sheets.begin(index, entry.group(), step);
-    } else if (command instanceof Command.Drop unpin) {
-      return retention.begin(new Retention.Unpinned(index, unpin.key()));
+  private void registerSettings() {
+    effects
+        .on(
+            Command.SetCommunity.class,
+            (set, at) -> {
+              settings = new Settings(set.settings(), at.index());
+              return Effect.LASTING;
+            })
+        .on(
+            Command.SetAsset.class,
+            (set, at) -> {
+              assets.put(set.kind(), new StoredAsset(at.index(), at.entry().deed().timeMs(), set));
+              return Effect.lasting(set.bytes());
+            })
+        .on(
+            Command.NoteRestore.class,
+            (note, at) -> {
+              lastRestore = new LastRestore(at.index(), at.entry().deed().timeMs(), note);
+              return Effect.LASTING;
+            })
+        .on(
+            Command.SignOutEverybody.class,
+            (step, at) -> {
+              lastRestore = lastRestore.after(at.index(), step);
+              return Effect.LASTING;
+            })
+        .on(
+            Command.CloseThread.class,
+            (close, at) ->
+                new Effect(
+                    put(closures, close.index(), new Closure(at.index(), at.entry().sender()))));
+  }
+
+  private void registerPeople() {
+    effects
+        .on(Command.Joining.class, (joining, at) -> join(joining, at.index()))
+        .on(
+            Command.SetStanding.class,
+            (set, at) -> {
+              Status status =
+                  new Status(
+                      set.standing(), at.entry().deed().rule(), set.membershipEnded(), at.index());
+              return new Effect(stand(set.name(), status));
+            })
+        .on(
+            Command.SetStaff.class,
+            (set, at) -> {
+              staff.put(set.name(), at.index());
+              return new Effect(() -> staff.remove(set.name()));
+            })
+        .on(
+            Command.SetJoinReason.class,
+            (set, at) ->
+                new Effect(
+                    Character.BYTES * set.text().length(),
+                    put(joinReasons, set.name(), new JoinReason(set.text(), at.index()))))
+        .on(
+            Command.RemoveUser.class,
+            (remove, at) ->
+                new Effect(put(freedNames, NameTable.lowerCase(remove.name()), at.index())))
+        .on(
+            Command.Block.class,
+            (block, at) -> new Effect(block(block.name(), block.blocked(), at.index())))
+        .on(
+            Command.Report.class,
+            (report, at) -> new Effect(open(new Report(report.name(), report.about()), at.index())))
+        .on(
+            Command.SetDeletion.class,
+            (set, at) ->
+                new Effect(
+                    set.step() == Command.SetDeletion.Step.ERASE
+                        ? retention.beginErasure(at.index(), PendingDeletion.nameIn(at.entry()))
+                        : beginDeletion(new PendingDeletion(at.index(), at.entry()))));
+  }
+
+  /** Stores a value, and returns what removes it unless it has been replaced. */
+  private static <K, V> Runnable put(Map<K, V> map, K key, V value) {
+    map.put(key, value);
+    return () -> map.remove(key, value);
+  }
+
+  private Effect join(Command.Joining joining, long index) {
+    if (invitations.of(joining).isEmpty()) {
+      return new Effect(stand(joining.user(), new Status(Standing.WAITING, 0, false, index)));
     }
-    throw new IllegalArgumentException(
-        "the command at index %d cannot be in force".formatted(index));
+    // A use ends only together with its invitation.
+    invitations.use(joining, index);
+    return Effect.LASTING;
   }
 
   private Runnable open(Report report, long index) {

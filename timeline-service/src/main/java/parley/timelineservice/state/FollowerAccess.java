@@ -5,6 +5,7 @@ import java.util.List;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
+import parley.log.InGroup;
 import parley.log.Outcome;
 import parley.log.ReadRule;
 import parley.log.WriteRule;
@@ -49,24 +50,19 @@ record FollowerAccess(SocialGraph graph) {
   }
 
   /** Judges an entry for followers, which {@link Permissions} has allowed. */
-  Outcome judge(Entry entry) {
+  Outcome judge(Entry entry, InGroup need) {
     GroupRef audience = entry.group();
     Command command = entry.command();
     if (audience.id() < 0 || graph.idEver(audience.followersOf()) != audience.id()) {
       return Outcome.NO_SUCH_GROUP;
     }
-    if (command instanceof Command.RemovePost) {
+    if (need == InGroup.NEEDS_AUTHOR_OR_MANAGER) {
       // Authors delete their replies even after they have lost access.
       return entry.deed().isNone() || graph.community().administers(entry.sender())
           ? Outcome.DONE
           : Outcome.NOT_PROVEN;
     }
-    boolean isPossible =
-        entry.isPost()
-            || command instanceof Command.EditPost
-            || command instanceof Command.Vote
-            || command instanceof Command.Answer
-            || command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST;
+    boolean isPossible = need == InGroup.NEEDS_WRITER || need == InGroup.NEEDS_MEMBER;
     if (!isPossible || !entry.deed().isNone()) {
       return Outcome.NOT_PROVEN;
     }

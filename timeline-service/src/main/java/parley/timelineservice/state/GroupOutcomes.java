@@ -6,6 +6,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
+import parley.log.InGroup;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.WriteRule;
@@ -33,19 +34,19 @@ final class GroupOutcomes {
 
   /** Returns DONE if the entry has no group, or its group allows it. */
   static Outcome of(SocialGraph graph, Entry entry, int format) {
-    if (entry.group().isNone()
-        || entry.command() instanceof Command.EndPoll
-        || entry.command() instanceof Command.SheetStep
-        || entry.command() instanceof Command.SetDeletion
-        || entry.command() instanceof Command.EditPost edit && edit.isAmendment()) {
+    if (entry.group().isNone()) {
+      return Outcome.DONE;
+    }
+    InGroup need = InGroup.of(entry.command(), format);
+    if (need == InGroup.UNCHECKED) {
       return Outcome.DONE;
     }
     if (entry.group().isFollowers() && format >= EntryCodec.PROTECTED_FORMAT) {
-      return new FollowerAccess(graph).judge(entry);
+      return new FollowerAccess(graph).judge(entry, need);
     }
     // Authors need no role to delete their posts, even those that a deleted group left behind.
     if (format >= EntryCodec.STRICT_FORMAT
-        && entry.command() instanceof Command.RemovePost
+        && need == InGroup.NEEDS_AUTHOR_OR_MANAGER
         && entry.deed().isNone()
         && graph.groups().findEver(entry.group().name()).equals(Optional.of(entry.group()))) {
       return Outcome.DONE;
@@ -59,7 +60,7 @@ final class GroupOutcomes {
             ? graph.groups().findEvenHidden(id)
             : graph.groups().find(id))
         .filter(group -> group.ref().equals(entry.group()))
-        .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command(), format))
+        .map(group -> new GroupOutcomes(graph, entry, group).judge(need, format))
         .orElse(Outcome.NO_SUCH_GROUP);
   }
 
@@ -72,30 +73,31 @@ final class GroupOutcomes {
                 && set.role() == GroupRole.NONE);
   }
 
-  private Outcome judge(Command command, int format) {
-    if (entry.isPost() || command instanceof Command.EditPost) {
-      return WriteRule.inGroup(
-          senderRole,
-          group.settings().managersOnly(),
-          entry.isPost() && group.settings().deleting(),
-          entry.isAnnouncement());
-    } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
-        || command instanceof Command.Vote
-        || command instanceof Command.Answer) {
-      return asMember();
-    } else if (command instanceof Command.RemovePost) {
-      return entry.deed().isNone() ? asMember() : asManager();
-    } else if (command instanceof Command.RemoveLinks remove) {
+  private Outcome judge(InGroup need, int format) {
+    return switch (need) {
+      case FORBIDDEN -> Outcome.NOT_PROVEN;
+      case UNCHECKED -> Outcome.DONE;
+      case NEEDS_WRITER ->
+          WriteRule.inGroup(
+              senderRole,
+              group.settings().managersOnly(),
+              entry.isPost() && group.settings().deleting(),
+              entry.isAnnouncement());
+      case NEEDS_MEMBER -> asMember();
+      case NEEDS_AUTHOR_OR_MANAGER -> entry.deed().isNone() ? asMember() : asManager();
+      case NEEDS_MANAGER -> asManager();
+      case NEEDS_ADMINISTRATOR -> administers ? Outcome.DONE : Outcome.NOT_PROVEN;
+      case BY_FIELDS -> byFields(entry.command(), format);
+    };
+  }
+
+  private Outcome byFields(Command command, int format) {
+    if (command instanceof Command.RemoveLinks remove) {
       return graph.community().invitations().names(remove.index(), group.ref().name())
           ? asManager()
           : Outcome.NO_SUCH_POST;
     } else if (command instanceof Command.SetGroup set) {
       return settings(set);
-    } else if (command instanceof Command.SetRetention) {
-      return administers ? Outcome.DONE : Outcome.NOT_PROVEN;
-    } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT
-        || command instanceof Command.CloseThread) {
-      return asManager();
     }
     return command instanceof Command.SetMembership set
         ? membership(set, format)

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.roaringbitmap.RoaringBitmap;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 
@@ -231,7 +232,7 @@ public final class Groups {
     }
   }
 
-  synchronized void set(String group, long index, Command.SetGroup settings) {
+  private synchronized Effect set(String group, long index, Command.SetGroup settings) {
     Roster roster = byName.get(NameTable.lowerCase(group));
     roster.settings = settings;
     roster.settingsIndex = index;
@@ -242,6 +243,8 @@ public final class Groups {
     } else {
       present.add(id);
     }
+    return Effect.lasting(
+        Character.BYTES * (settings.displayName().length() + settings.about().length()));
   }
 
   synchronized void make(Change.MembershipSet set) {
@@ -272,5 +275,13 @@ public final class Groups {
     } else {
       byUser.put(set.user(), List.copyOf(own));
     }
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.CreateGroup.class,
+            (create, at) -> set(create.group(), at.index(), create.settings()))
+        .on(Command.SetGroup.class, (set, at) -> set(at.entry().group().name(), at.index(), set));
   }
 }

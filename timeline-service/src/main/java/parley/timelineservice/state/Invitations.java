@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.Deed;
 import parley.log.LinkDigest;
 
@@ -22,6 +23,10 @@ import parley.log.LinkDigest;
  * thread may read it meanwhile.
  */
 public final class Invitations {
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int LINK_BYTES = 150;
+  private static final int LABEL_BYTES = 50;
+
   /** For so long after its end, an invitation still shows who has not joined. */
   private static final long EXPIRED_KEPT_MS = 30L * 24 * 60 * 60 * 1_000;
 
@@ -235,5 +240,29 @@ public final class Invitations {
     }
     invitations.remove(index).command().links().forEach(links::remove);
     uses.remove(index);
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.AddLinks.class,
+            (add, at) -> {
+              long index = at.index();
+              add(index, at.entry().deed(), add);
+              return new Effect(bytes(add), () -> remove(index));
+            })
+        .on(
+            Command.RemoveLinks.class,
+            (remove, at) -> {
+              withdraw(remove, at.index());
+              return Effect.LASTING;
+            });
+  }
+
+  private static int bytes(Command.AddLinks add) {
+    return add.digests().size() * LINK_BYTES
+        + add.labels().stream()
+            .mapToInt(label -> LABEL_BYTES + Character.BYTES * label.length())
+            .sum();
   }
 }

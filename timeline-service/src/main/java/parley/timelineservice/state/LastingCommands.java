@@ -24,19 +24,12 @@ public final class LastingCommands {
    */
   public boolean has(long index, Command command) {
     return switch (Lifetime.of(command)) {
-      case REPORT -> !removals.hasText(index);
-      case POST -> command instanceof Command.Post && isKept(index, command);
-      case MESSAGE -> !((Command.TalkMessage) command).removed() && isKept(index, command);
-      case REACT -> {
-        Command.React react = (Command.React) command;
-        yield isKept(index, react) && hasPost(react.index(), react.author());
-      }
-      case VOTE -> {
-        Command.Vote vote = (Command.Vote) command;
-        yield isKept(index, vote) && hasPost(vote.index(), vote.author());
-      }
-      case FOLLOW -> isKept(index, command) && stillFollows(index, (Command.Follow) command);
-      case FOLLOW_REQUEST -> graph.community().isInForce(index);
+      case UNTIL_CLOSED -> !removals.hasText(index);
+      case WITH_TEXT -> !command.removed() && isKept(index, command);
+      case WITH_POST -> isKept(index, command) && hasPost((Command.OfPost) command);
+      case WHILE_FOLLOWING ->
+          isKept(index, command) && stillFollows(index, (Command.Follow) command);
+      case WHILE_IN_FORCE -> graph.community().isInForce(index);
       case UNTIL_REMOVED -> isKept(index, command);
     };
   }
@@ -56,8 +49,8 @@ public final class LastingCommands {
     return !removals.hasText(index) && graph.isThere(graph.idAt(command.user(), index));
   }
 
-  private boolean hasPost(long index, String author) {
-    return !removals.hasText(index) && isUser(author);
+  private boolean hasPost(Command.OfPost command) {
+    return !removals.hasText(command.index()) && isUser(command.author());
   }
 
   private boolean stillFollows(long index, Command.Follow follow) {

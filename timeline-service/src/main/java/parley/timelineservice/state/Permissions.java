@@ -42,7 +42,7 @@ final class Permissions {
     // The outcome of a SetPassword checks its link, and that of a deletion its retention rule.
     if (SentBy.FRONTEND.maySend(command) && (isAuthenticated || entry.precondition().token() == 0)
         || command instanceof Command.Deletion deletion && deletion.expiredBy() != 0
-        || command instanceof Command.EditPost edit && edit.isAmendment()
+        || command.isAmendment()
         || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
     }

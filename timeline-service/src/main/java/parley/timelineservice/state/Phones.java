@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.TokenDigest;
 
 /**
@@ -14,6 +15,9 @@ import parley.log.TokenDigest;
  * replica's loop changes it, and any thread may read it meanwhile.
  */
 public final class Phones {
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int SUBSCRIPTION_BYTES = 200;
+
   /** A command in force, and its index. */
   public record InForce<C extends Command>(long index, C command) {}
 
@@ -95,11 +99,26 @@ public final class Phones {
     }
   }
 
-  synchronized void set(long index, Command.SetPushKey set) {
+  private synchronized Effect set(long index, Command.SetPushKey set) {
     key = Optional.of(new InForce<>(index, set));
+    return Effect.LASTING;
   }
 
-  synchronized void set(long index, Command.MarkPushed marked) {
+  private synchronized Effect set(long index, Command.MarkPushed marked) {
     mark = Optional.of(new InForce<>(index, marked));
+    return Effect.LASTING;
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.SetPush.class,
+            (set, at) -> {
+              long index = at.index();
+              add(index, set);
+              return new Effect(SUBSCRIPTION_BYTES + set.bytes(), () -> remove(index, set));
+            })
+        .on(Command.SetPushKey.class, (set, at) -> set(at.index(), set))
+        .on(Command.MarkPushed.class, (marked, at) -> set(at.index(), marked));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 
@@ -19,6 +20,9 @@ import parley.log.RecordKind;
  * loop changes them, and any thread may read them meanwhile. Each read is atomic.
  */
 public final class Records {
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int RECORD_BYTES = 100;
+
   /** A record and the index of its command. */
   public record Stored(long index, Command.Put put) {}
 
@@ -146,5 +150,16 @@ public final class Records {
       byOwner.remove(new Id(group, put));
       byKey.remove(new Id(group, put));
     }
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects.on(
+        Command.Put.class,
+        (put, at) -> {
+          long index = at.index();
+          GroupRef group = at.entry().group();
+          add(index, group, put);
+          return new Effect(RECORD_BYTES + put.bytes(), () -> remove(index, group, put));
+        });
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.PendingDeletion;
 import parley.log.RetentionPolicy;
@@ -176,7 +177,7 @@ public final class Retention {
   }
 
   /** Gives an entry its effect, and returns what ends that effect. So do the other overloads. */
-  synchronized Runnable begin(Rule rule) {
+  private synchronized Runnable begin(Rule rule) {
     byGroup.put(rule.group().id(), rule);
     byIndex.put(rule.index(), rule);
     return locked(
@@ -186,7 +187,7 @@ public final class Retention {
         });
   }
 
-  synchronized Runnable begin(Clock next) {
+  private synchronized Runnable begin(Clock next) {
     clock = next;
     start = next.last().replaces() == 0 ? next : start;
     return locked(
@@ -196,13 +197,13 @@ public final class Retention {
         });
   }
 
-  synchronized Runnable begin(long index, Command.MarkExpired command) {
+  private synchronized Runnable begin(long index, Command.MarkExpired command) {
     Mark mark = new Mark(index, command.throughIndex());
     marksByRule.put(command.rule(), mark);
     return locked(() -> marksByRule.remove(command.rule(), mark));
   }
 
-  synchronized Runnable begin(Unpinned end) {
+  private synchronized Runnable begin(Unpinned end) {
     unpinned.put(end.index(), end);
     return locked(() -> unpinned.remove(end.index()));
   }
@@ -228,5 +229,19 @@ public final class Retention {
         change.run();
       }
     };
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.SetRetention.class,
+            (set, at) -> new Effect(begin(new Rule(at.index(), at.entry().group(), set))))
+        .on(
+            Command.SetRetentionClock.class,
+            (set, at) -> new Effect(begin(new Clock(at.index(), set))))
+        .on(Command.MarkExpired.class, (mark, at) -> new Effect(begin(at.index(), mark)))
+        .on(
+            Command.Drop.class,
+            (unpin, at) -> new Effect(begin(new Unpinned(at.index(), unpin.key()))));
   }
 }

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import parley.log.Command;
+import parley.log.CommandTable;
 import parley.timelineservice.state.Phones.InForce;
 
 /**
@@ -12,6 +13,9 @@ import parley.timelineservice.state.Phones.InForce;
  * them meanwhile.
  */
 public final class SecondFactors {
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int FACTORS_BYTES = 100;
+
   /** A user's factors, and their last use unless they have changed since. */
   public record OfUser(
       InForce<Command.SetSecondFactors> set, Optional<InForce<Command.UseSecondFactors>> use) {
@@ -50,20 +54,20 @@ public final class SecondFactors {
   }
 
   /** Gives a command its effect, and returns what ends that effect. */
-  synchronized Runnable begin(long index, Command.SetSecondFactors set) {
+  private synchronized Runnable begin(long index, Command.SetSecondFactors set) {
     byUser.put(set.name(), new OfUser(new InForce<>(index, set), Optional.empty()));
     return () -> end(set.name(), index);
   }
 
   /** A use ends only when a later command replaces it, or together with its factors. */
-  synchronized Runnable begin(long index, Command.UseSecondFactors use) {
+  private synchronized Runnable begin(long index, Command.UseSecondFactors use) {
     byUser.computeIfPresent(
         use.name(),
         (user, before) -> new OfUser(before.set(), Optional.of(new InForce<>(index, use))));
     return () -> {};
   }
 
-  synchronized Runnable begin(long index, Command.SetChallengeKey set) {
+  private synchronized Runnable begin(long index, Command.SetChallengeKey set) {
     challengeKey = Optional.of(new InForce<>(index, set));
     return () -> {};
   }
@@ -71,5 +75,14 @@ public final class SecondFactors {
   private synchronized void end(String user, long index) {
     byUser.computeIfPresent(
         user, (name, present) -> present.set().index() == index ? null : present);
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.SetSecondFactors.class,
+            (set, at) -> new Effect(FACTORS_BYTES + set.bytes(), begin(at.index(), set)))
+        .on(Command.UseSecondFactors.class, (use, at) -> new Effect(begin(at.index(), use)))
+        .on(Command.SetChallengeKey.class, (set, at) -> new Effect(begin(at.index(), set)));
   }
 }

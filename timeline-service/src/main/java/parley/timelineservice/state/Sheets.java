@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
 import parley.log.Command.SheetStep.Kind;
+import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.Poll;
 
@@ -21,6 +22,9 @@ import parley.log.Poll;
  * meanwhile. Each read is atomic.
  */
 public final class Sheets {
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int ENTRY_BYTES = 600;
+
   /** An answer and its index. */
   public record Held(long index, Command.Answer answer) {}
 
@@ -154,7 +158,7 @@ public final class Sheets {
   }
 
   /** Replaces the user's answer at once, so that no reader counts both. Returns what ends it. */
-  synchronized Runnable begin(long index, GroupRef group, Command.Answer answer) {
+  private synchronized Runnable begin(long index, GroupRef group, Command.Answer answer) {
     long post = answer.index();
     answerOf(answer.name(), post).ifPresent(this::end);
     Sheet sheet = byPost.computeIfAbsent(post, first -> new Sheet(answer.author(), group));
@@ -165,7 +169,7 @@ public final class Sheets {
     return () -> end(held);
   }
 
-  synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
+  private synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
     Taken taken = new Taken(index, step);
     byPost
         .computeIfAbsent(step.index(), first -> new Sheet(step.author(), group))
@@ -195,5 +199,15 @@ public final class Sheets {
     if (sheet.answers.isEmpty() && sheet.steps.isEmpty()) {
       byPost.remove(post);
     }
+  }
+
+  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+    effects
+        .on(
+            Command.Answer.class,
+            (answer, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), answer)))
+        .on(
+            Command.SheetStep.class,
+            (step, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), step)));
   }
 }

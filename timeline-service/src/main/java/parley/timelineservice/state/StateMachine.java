@@ -199,16 +199,12 @@ public final class StateMachine implements StateSink {
       make(changes, slot);
       if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
         graph.addPosts(graph.id(remove.author()), -1);
-      } else if (command instanceof Command.React react && !react.isEnd()) {
-        reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
-      } else if (command instanceof Command.EndPoll end) {
-        reactions.take(graph.id(end.author()), end.key(), slot.nextIndex());
+      } else if (command instanceof Command.Once once && once.takesKey()) {
+        reactions.take(graph.id(once.user()), once.key(), slot.nextIndex());
       } else if (command instanceof Command.SheetStep step
           && step.kind() == Command.SheetStep.Kind.CLOSE) {
         reactions.take(
             graph.id(step.author()), SheetRules.closingKey(step.index()), slot.nextIndex());
-      } else if (command instanceof Command.Vote vote) {
-        reactions.take(graph.id(vote.name()), vote.key(), slot.nextIndex());
       } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {
         writers.take(graph.id(message.author()), message.key(), slot.nextIndex());
       }

@@ -154,7 +154,7 @@ final class PostSearch {
   private boolean mayBeWanted(Entry entry) {
     return entry != null
         && (entry.command() instanceof Command.Post
-            || (wanted.withBoosts() && isBoost(entry.command())));
+            || (wanted.withBoosts() && entry.command().isBoost()));
   }
 
   private boolean isFull() {
@@ -193,12 +193,6 @@ final class PostSearch {
       next *= 2;
     }
     return found(up ? behind : upTo);
-  }
-
-  private static boolean isBoost(Command command) {
-    return command instanceof Command.React react
-        && react.kind() == Command.React.Kind.BOOST
-        && !react.isEnd();
   }
 
   /** Offers a post, or the post that this command boosts. */

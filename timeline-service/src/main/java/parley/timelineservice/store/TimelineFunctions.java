@@ -9,6 +9,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.h2.tools.SimpleResultSet;
 import org.h2.tools.SimpleRowSource;
@@ -229,33 +230,24 @@ public final class TimelineFunctions {
     Command command = entry.command();
     if (entry.isPrivate()) {
       return null;
-    } else if (command instanceof Command.EditPost edit) {
-      return Long.toString(edit.index());
-    } else if (command instanceof Command.RemovePost remove) {
-      return Long.toString(remove.index());
     } else if (command instanceof Command.AddPicture add) {
       return add.picture().name();
-    } else if (command instanceof Command.RemovePicture remove) {
-      return Long.toString(remove.index());
-    } else if (command instanceof Command.MarkRead read) {
-      return Long.toString(read.index());
     } else if (command instanceof Command.SetStanding set) {
       return set.membershipEnded() ? "membership ended" : lowerCase(set.standing().name());
     } else if (command instanceof Command.SetCommunity set) {
       String readers = set.settings().closed() ? "closed" : "open";
       return readers + ", " + lowerCase(set.settings().joiners().name());
-    } else if (command instanceof Command.SetDeletion set) {
-      return lowerCase(set.step().name());
     } else if (command instanceof Command.SetLocked set) {
       return set.locked() ? "locked" : "unlocked";
     } else if (command instanceof Command.SetStaff set) {
       return set.staff() ? "granted" : "revoked";
-    } else if (command instanceof Command.AddLinks add) {
-      return add.forUser().isEmpty() ? null : add.forUser();
-    } else if (command instanceof Command.RemoveLinks remove) {
-      return Long.toString(remove.index());
-    } else if (command instanceof Command.CloseReport close) {
-      return Long.toString(close.index());
+    }
+    Optional<String> marked =
+        command
+            .sqlOther()
+            .map(value -> value instanceof Enum<?> it ? lowerCase(it.name()) : value.toString());
+    if (marked.isPresent()) {
+      return marked.get().isEmpty() ? null : marked.get();
     }
     List<String> users = command.users();
     return users.size() > 1 ? users.get(1) : null;

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
@@ -25,6 +27,7 @@ import parley.log.Picture;
 import parley.log.PostingKeys;
 import parley.log.ScheduledPosts;
 import parley.log.Standing;
+import parley.proto.store.LogOptions;
 
 /**
  * The properties of a command never change, because replays and stored indexes depend on them. Each
@@ -96,6 +99,28 @@ class CommandPropertiesTest {
       present.add(describe(line.split(" => ")[0]));
     }
     assertThat(present).isNotEmpty().containsExactlyElementsOf(frozen);
+  }
+
+  @Test
+  void eachCommandDeclaresTheFormatInWhichReleasesFirstWroteIt() throws IOException {
+    List<String> lines =
+        Resources.readLines(Resources.getResource("released/entries.txt"), StandardCharsets.UTF_8);
+    for (var command :
+        parley.proto.store.Entry.getDescriptor().getRealOneofs().get(0).getFields()) {
+      int declared = command.getMessageType().getOptions().getExtension(LogOptions.sinceFormat);
+      Pattern use = Pattern.compile("(\\d+) +(\\w+ = )?" + command.getName() + " .*");
+      // ReleasedData writes the oldest commands in code.
+      if (declared > EntryCodec.TALK_FORMAT) {
+        assertThat(
+                lines.stream()
+                    .map(use::matcher)
+                    .filter(Matcher::matches)
+                    .mapToInt(it -> Integer.parseInt(it.group(1)))
+                    .min())
+            .as(command.getName())
+            .hasValue(declared);
+      }
+    }
   }
 
   private String describe(String text) throws IOException {

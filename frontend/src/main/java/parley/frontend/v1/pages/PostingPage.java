@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
 import parley.log.Command;
-import parley.log.Command.React;
 import parley.log.Deed;
 import parley.log.GroupRef;
 import parley.proto.v1.Post;
@@ -257,16 +256,7 @@ public final class PostingPage {
   }
 
   private Optional<Post> post(long index, Command command, Lookup.Found found) {
-    long at = index;
-    if (command instanceof React react) {
-      at = react.index();
-    } else if (command instanceof Command.EditPost correction) {
-      at = correction.index();
-    } else if (command instanceof Command.EndPoll end) {
-      at = end.index();
-    } else if (command instanceof Command.SheetStep step) {
-      at = step.index();
-    }
+    long at = command instanceof Command.OfPost about ? about.index() : index;
     return details.isPresent()
         ? Optional.ofNullable(details.get().posts().get(at))
         : found.logged(at).map(PostMapping::encode);

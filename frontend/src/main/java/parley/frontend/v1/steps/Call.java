@@ -27,7 +27,6 @@ import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 
@@ -245,8 +244,9 @@ public final class Call implements PendingCall, Steps {
       throw CallError.tooManyConflicts();
     }
     for (Command command : write.commands()) {
-      RecordKind.missingFor(command, services.logFormat().getAsInt())
-          .ifPresent(kind -> requireFormat(kind.format()));
+      if (command.sinceFormat() > services.logFormat().getAsInt()) {
+        requireFormat(command.sinceFormat());
+      }
     }
     List<CommandResult> results =
         await(then -> unary.submit(write, CommandResult.collect(write.commands().size(), then)));
