@@ -243,10 +243,12 @@ test('after two timeouts a stream waits longer to open, until it has had an even
 
 test('a host that lacks only the newest option of a stream still gets the others', async () => {
   const { browser, net } = await open();
-  net.watch('/events', {}, { optional: { withFilters: true, fewerNotices: true, withSheets: true } });
+  const optional = { withFilters: true, fewerNotices: true, withSheets: true, knownKinds: ['A', 'B'] };
+  net.watch('/events', {}, { optional });
   await settle();
   const released = '?withFilters=true&fewerNotices=true';
-  for (const search of [`${released}&withSheets=true`, released, '?withFilters=true', '']) {
+  const withSheets = `${released}&withSheets=true`;
+  for (const search of [`${withSheets}&knownKinds=A&knownKinds=B`, withSheets, released, '?withFilters=true', '']) {
     const request = browser.take();
     assert.equal(request.url.href, `${HOSTS[0]}/events${search}`);
     await request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400);

@@ -111,6 +111,7 @@ test('the stream works at an older host, and resumes with groups once the reader
   await settle();
   await browser.take().fail();
   await browser.advance(100);
+  await browser.take().answer({ error: 'there is no parameter knownKinds' }, 400);
   await browser.take().answer({ error: 'there is no parameter withSheets' }, 400);
   await browser.take().answer({ error: 'there is no parameter fewerNotices' }, 400);
   await browser.take().answer({ error: 'there is no parameter withFilters' }, 400);

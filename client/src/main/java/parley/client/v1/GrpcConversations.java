@@ -2,6 +2,7 @@ package parley.client.v1;
 
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +36,10 @@ import parley.proto.v1.WatchHomeTimelineRequest;
 
 /** Makes the calls about conversations, for one user. */
 record GrpcConversations(GrpcParleyClient client, String user) implements Conversations {
+  /** Release 1.3 ignores these names, so requests also set with_sheets. */
+  private static final List<String> KNOWN_KINDS =
+      Arrays.stream(NotificationDetails.Matter.values()).map(Enum::name).toList();
+
   GrpcConversations {
     Objects.requireNonNull(user);
   }
@@ -258,7 +263,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
       ListNotificationsRequest.Builder request) {
     return client.call(
         ParleyGrpc.getListNotificationsMethod(),
-        request.setUser(user).setWithSheets(true).build(),
+        request.setUser(user).addAllKnownKinds(KNOWN_KINDS).setWithSheets(true).build(),
         response ->
             Messages.page(
                 response.getNotificationsList(),
@@ -281,6 +286,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
         WatchHomeTimelineRequest.newBuilder()
             .setUser(user)
             .setWithInbox(true)
+            .addAllKnownKinds(KNOWN_KINDS)
             .setWithSheets(true)
             .build(),
         response -> {

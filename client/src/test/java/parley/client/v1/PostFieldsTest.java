@@ -44,6 +44,24 @@ class PostFieldsTest {
           .inLanguage("en");
 
   @Test
+  void eachKindOfNotificationIsMappedUnlessTheLibraryNeverAsksForIt() {
+    assertThat(Notification.Kind.values())
+        .filteredOn(
+            kind -> Messages.known(Conversations.Notification.Kind.values(), kind).isEmpty())
+        .filteredOn(kind -> Messages.known(NotificationDetails.Matter.values(), kind).isEmpty())
+        .extracting(Notification.Kind::name)
+        .containsExactlyInAnyOrder(
+            "KIND_UNSPECIFIED",
+            "UNRECOGNIZED",
+            "POLL_CLOSED",
+            "SCHEDULE_FAILED",
+            "REPORT_CLOSED",
+            "MESSAGE",
+            "POSTED",
+            "QUOTED");
+  }
+
+  @Test
   void newPostKeepsWhatItWasGiven() {
     assertThat(FULL)
         .returns("Look", NewPost::text)

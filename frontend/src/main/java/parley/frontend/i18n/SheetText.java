@@ -24,21 +24,11 @@ public final class SheetText {
 
   private SheetText() {}
 
-  /** Returns the text of any post as its author wrote it, without a sheet's notice. */
-  public static String written(Post post) {
-    String text = post.getText();
-    int notice =
-        post.getPoll().hasSheet()
-            ? text.lastIndexOf("\n\n" + post.getPoll().getSheet().getNotice())
-            : -1;
-    return notice < 0 ? text : text.substring(0, notice);
-  }
-
-  /** Returns the same text, followed by a sheet's time, location and places. */
+  /** Returns the author's own text, followed by a sheet's time, location and places. */
   public static String withDetails(Post post, Language language) {
     return details(post.getPoll(), language).stream()
         .map(line -> "\n" + line)
-        .collect(Collectors.joining("", written(post), ""));
+        .collect(Collectors.joining("", SheetNotice.written(post), ""));
   }
 
   /** Returns a line each for the time, the location and the places, as far as a poll has them. */

@@ -13,6 +13,17 @@ import { noteCursor } from './refresh/schedule.js';
 import { bus, me, tell, token } from './session.js';
 import { recall } from './storage.js';
 
+/** The kinds of notification that hosts send only on request. Up to release 1.3, hosts need flags instead. */
+export const KNOWN_KINDS = [
+  'POSTED',
+  'REPORT_CLOSED',
+  'POLL_CLOSED',
+  'SCHEDULE_FAILED',
+  'SHEET_REMINDER',
+  'SHEET_CHANGED',
+  'SHEET_DELETED',
+];
+
 const NOTHING = { unread: 0, newestIndex: '0', unreadTalks: 0 };
 
 /**
@@ -98,6 +109,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
             countAnnouncements: true,
             fewerNotices: true,
             withSheets: true,
+            knownKinds: KNOWN_KINDS,
           },
         },
       )

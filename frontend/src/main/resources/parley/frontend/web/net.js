@@ -365,7 +365,7 @@ export function path(strings, ...values) {
 
 /** Builds a query string. Leaves out absent values. */
 export function query(values) {
-  const pairs = Object.entries(values).filter(([, value]) => value);
+  const pairs = Object.entries(values).flatMap(([name, value]) => [value || []].flat().map(one => [name, one]));
   return pairs.length ? `?${new URLSearchParams(pairs)}` : '';
 }
 
@@ -424,6 +424,9 @@ let back;
 addEventListener('pagehide', () => {
   back = new Promise(resolve => addEventListener('pageshow', resolve, { once: true }));
 });
+
+/** The optional parameters of streams that release 1.0 lacks, newest first. */
+const NEWER_OPTIONS = ['knownKinds', 'withSheets', 'fewerNotices'];
 
 /**
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that
@@ -496,8 +499,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     if (!response.ok) {
       const refused = await refusal(response);
       if (more && refused.outdated && !stopped) {
-        const { withSheets, fewerNotices, ...older } = more; // release 1.0 knows all the others
-        return listen(base, withSheets ? { ...older, fewerNotices } : fewerNotices && older);
+        const newest = NEWER_OPTIONS.find(name => more[name]);
+        return listen(base, newest && { ...more, [newest]: null });
       }
       throw refused;
     }

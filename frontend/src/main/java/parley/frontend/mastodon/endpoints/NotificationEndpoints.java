@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.NotificationLookup;
@@ -91,9 +92,9 @@ final class NotificationEndpoints {
     }
     List<String> wanted = request.form().all("types");
     List<String> unwanted = request.form().all("exclude_types");
-    return NotificationLookup.KINDS.stream()
-        .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationEntities.type(kind)))
-        .filter(kind -> !unwanted.contains(NotificationEntities.type(kind)))
+    return NotificationTypes.KINDS.stream()
+        .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationTypes.type(kind)))
+        .filter(kind -> !unwanted.contains(NotificationTypes.type(kind)))
         .toList();
   }
 
@@ -147,7 +148,7 @@ final class NotificationEndpoints {
   }
 
   static Response clear(AppRequest request) {
-    var all = NotificationLookup.question(request, NotificationLookup.KINDS);
+    var all = NotificationLookup.question(request, NotificationTypes.KINDS);
     List<Notification> newest = source(request, all).read(1, "").items();
     return newest.isEmpty() ? Response.json(object()) : clear(request, newest.get(0).getIndex());
   }
@@ -166,7 +167,7 @@ final class NotificationEndpoints {
    */
   static Response dismiss(AppRequest request, long id, Notification.Kind... grouped) {
     ListNotificationsRequest.Builder upToIt =
-        NotificationLookup.question(request, NotificationLookup.KINDS)
+        NotificationLookup.question(request, NotificationTypes.KINDS)
             .addAllGroupedKinds(List.of(grouped))
             .setRange(Range.newBuilder().setBefore(id + 1));
     List<Notification> found = ForwardPage.first(distinct(source(request, upToIt)), 2);

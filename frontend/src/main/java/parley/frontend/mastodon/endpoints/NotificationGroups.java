@@ -9,6 +9,7 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.ForwardPage;
@@ -66,7 +67,7 @@ final class NotificationGroups {
     return NotificationLookup.question(request, NotificationEndpoints.kinds(request))
         .addAllGroupedKinds(
             GROUPABLE.stream()
-                .filter(kind -> types.isEmpty() || types.contains(NotificationEntities.type(kind)))
+                .filter(kind -> types.isEmpty() || types.contains(NotificationTypes.type(kind)))
                 .toList());
   }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import parley.frontend.i18n.SheetText;
+import parley.frontend.i18n.SheetNotice;
 import parley.frontend.mastodon.entities.AddressPrefix;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Document;
@@ -29,7 +29,8 @@ final class RedraftText {
 
   /** Returns the text that an app must send to get the same post again. */
   static String of(Post post) {
-    StringBuilder text = new StringBuilder(AddressPrefix.withGroup(post, SheetText.written(post)));
+    StringBuilder text =
+        new StringBuilder(AddressPrefix.withGroup(post, SheetNotice.written(post)));
     if (post.getPoll().hasSheet()) {
       text.append('\n').append(SheetLine.of(post.getPoll()));
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.Filter;
@@ -139,7 +140,7 @@ public record Entities(
    */
   Object[] statusFields(Post post) {
     String url = url(post);
-    String text = AddressPrefix.withGroup(post, SheetText.written(post));
+    String text = AddressPrefix.withGroup(post, SheetNotice.written(post));
     List<User> group =
         post.getGroup().isEmpty()
             ? List.of()

@@ -88,7 +88,7 @@ public record NotificationEntities(
                 "group_key",
                 groupKey(one),
                 "type",
-                type(one.getKind()),
+                NotificationTypes.type(one.getKind()),
                 "created_at",
                 time(one.getTime()))
             .with("account", account(one));
@@ -128,7 +128,7 @@ public record NotificationEntities(
       List<User> sample = found.isEmpty() ? List.of(orDeleted(one.getUser())) : found;
       sample.forEach(user -> accounts.put(user.getId(), entities.accounts().account(user)));
       JsonObject group = group(one.hasSummary() ? one.getSummary() : alone(one));
-      group.addProperty("type", type(one.getKind()));
+      group.addProperty("type", NotificationTypes.type(one.getKind()));
       group.add(
           "sample_account_ids", Json.array(Lists.transform(sample, user -> id(user.getId()))));
       long statusId = one.hasPost() ? one.getPost().getIndex() : one.getMessage().getIndex();
@@ -190,31 +190,6 @@ public record NotificationEntities(
           NoticeGroup.ofFollowAt(TimeUnit.SECONDS.toMillis(notification.getTime().getSeconds()))
               .key();
       default -> GROUP + notification.getIndex();
-    };
-  }
-
-  /** Returns Mastodon's name for a kind of notifications. */
-  public static String type(Notification.Kind kind) {
-    return switch (kind) {
-      case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED, SHEET_REMINDER, SHEET_DELETED -> "mention";
-      case SHEET_CHANGED -> "update";
-      case QUOTED -> "quote";
-      case LIKED -> "favourite";
-      case BOOSTED -> "reblog";
-      case POSTED -> "status";
-      case FOLLOWED -> "follow";
-      case FOLLOW_REQUEST -> "follow_request";
-      case WAITS -> "admin.sign_up";
-      case REPORTED -> "admin.report";
-      case POLL_CLOSED -> "poll";
-      case MODERATED,
-          SECOND_FACTORS_RESET,
-          REPORT_CLOSED,
-          GROUP_REQUEST,
-          GROUP_JOINED,
-          KIND_UNSPECIFIED,
-          UNRECOGNIZED ->
-          throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }
 

@@ -12,46 +12,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import parley.frontend.i18n.SheetText;
-import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Report;
-import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
 /** Reads notifications for endpoints and streams. Never blocks. */
 public final class NotificationLookup {
   public static final int PAGE_MAX = 80;
-
-  /** MODERATED is missing, because Mastodon's notifications need an account that has acted. */
-  public static final List<Notification.Kind> KINDS =
-      List.of(
-          Notification.Kind.REPLY,
-          Notification.Kind.MENTION,
-          Notification.Kind.QUOTED,
-          Notification.Kind.MESSAGE,
-          Notification.Kind.LIKED,
-          Notification.Kind.POLL_CLOSED,
-          Notification.Kind.SCHEDULE_FAILED,
-          Notification.Kind.SHEET_REMINDER,
-          Notification.Kind.SHEET_CHANGED,
-          Notification.Kind.SHEET_DELETED,
-          Notification.Kind.BOOSTED,
-          Notification.Kind.FOLLOWED,
-          Notification.Kind.FOLLOW_REQUEST,
-          Notification.Kind.POSTED,
-          Notification.Kind.WAITS,
-          Notification.Kind.REPORTED);
 
   private NotificationLookup() {}
 
@@ -59,7 +36,7 @@ public final class NotificationLookup {
   public static CompletionStage<ListNotificationsResponse> readWithoutMessagesAsync(
       AppRequest request, Range range, int limit) {
     List<Notification.Kind> kinds =
-        KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList();
+        NotificationTypes.KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList();
     return readAsync(request, question(request, kinds).setRange(range).setPageSize(limit).build());
   }
 
@@ -91,14 +68,9 @@ public final class NotificationLookup {
       AppRequest request, List<Notification.Kind> kinds) {
     return ListNotificationsRequest.newBuilder()
         .setUser(request.self())
-        .setWithTimedEvents(
-            kinds.contains(Notification.Kind.POLL_CLOSED)
-                || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
-        .setWithSheets(true)
-        .setWithQuotes(true)
+        .addAllKnownKinds(NotificationTypes.KNOWN_KINDS)
         .setWithUsers(true)
         .setWithoutUnread(true)
-        .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
         .setWithMessages(kinds.contains(Notification.Kind.MESSAGE))
         .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
         .addAllKinds(kinds);
@@ -144,7 +116,10 @@ public final class NotificationLookup {
             reports,
             (entities, byIndex) ->
                 new NotificationEntities(
-                    entities, Lists.transform(all, each -> explained(request, each)), byIndex));
+                    entities,
+                    Lists.transform(
+                        all, each -> NotificationTypes.explained(request.language(), each)),
+                    byIndex));
   }
 
   /**
@@ -172,47 +147,5 @@ public final class NotificationLookup {
             ParleyGrpc.getListReportsMethod(),
             ListReportsRequest.newBuilder().setPageSize(count).build())
         .thenApply(found -> Maps.uniqueIndex(found.getReportsList(), Report::getIndex));
-  }
-
-  /**
-   * Mastodon has no notification for a failed post or a deleted sheet, so apps get a direct status
-   * from its author.
-   */
-  private static Notification explained(AppRequest request, Notification notification) {
-    return switch (notification.getKind()) {
-      case SCHEDULE_FAILED ->
-          withMessage(request, notification, Text.of("A scheduled post was not published"));
-      case SHEET_DELETED ->
-          withMessage(request, notification, SheetText.deleted(notification.getUser()));
-      case SHEET_REMINDER -> withFullHint(request, notification);
-      default -> notification;
-    };
-  }
-
-  /** Apps show a reminder as a bare mention, and some show a refused vote as cast. */
-  private static Notification withFullHint(AppRequest request, Notification reminder) {
-    Post post = reminder.getPost();
-    Poll poll = post.getPoll();
-    if (poll.getEnded()
-        || poll.getOwnChoicesCount() > 0
-        || poll.getOptionsList().stream().noneMatch(SheetText::isFull)) {
-      return reminder;
-    }
-    Text hint = Text.of("You are not signed up. An answer with a full option is not saved.");
-    return reminder.toBuilder()
-        .setPost(post.toBuilder().setText(hint.in(request.language()) + "\n\n" + post.getText()))
-        .build();
-  }
-
-  private static Notification withMessage(
-      AppRequest request, Notification notification, Text text) {
-    return notification.toBuilder()
-        .setMessage(
-            TalkMessage.newBuilder()
-                .setIndex(notification.getIndex())
-                .setAuthor(notification.getUser())
-                .setCreateTime(notification.getTime())
-                .setText(text.in(request.language())))
-        .build();
   }
 }

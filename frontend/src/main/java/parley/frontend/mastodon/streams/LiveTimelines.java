@@ -23,6 +23,7 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.GroupLookup;
 import parley.frontend.mastodon.request.NotificationLookup;
@@ -158,11 +159,9 @@ final class LiveTimelines {
             .setWithLists(true)
             .setWithHiddenGroups(true)
             .setWithInbox(true)
-            .setWithTimedEvents(true)
-            .setWithSheets(true)
+            .addAllKnownKinds(NotificationTypes.KNOWN_KINDS)
             .setWithFilters(true)
             .setWithEditedPosts(true)
-            .setWithPostAlerts(true)
             .setWithAnnouncements(true)
             .setWithMessages(withMessages)
             .build(),

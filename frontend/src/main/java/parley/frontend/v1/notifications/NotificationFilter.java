@@ -6,21 +6,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
-import parley.log.Command;
-import parley.log.Command.React;
-import parley.log.GroupRole;
-import parley.log.More;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
-import parley.log.ScheduledPosts;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.Notification.Kind;
-import parley.proto.v1.Post;
 
 /**
  * Selects notifications by kind and group. It remembers the groups it has seen, so use it for one
@@ -31,26 +25,26 @@ final class NotificationFilter {
 
   private final String user;
   private final Collection<Kind> kinds;
-  private final boolean withQuotes;
+  private final KnownKinds known;
   private final List<PostingKind> grouped;
   private final Optional<NoticeGroup> onlyGroup;
   private final Set<NoticeGroup> seen = new HashSet<>();
   private long lastAdmitted;
 
   /** Selects some kinds, or all if none is named. */
-  NotificationFilter(String user, Collection<Kind> kinds) {
-    this(user, kinds, true, List.of(), Optional.empty());
+  NotificationFilter(String user, Collection<Kind> kinds, KnownKinds known) {
+    this(user, kinds, known, List.of(), Optional.empty());
   }
 
   private NotificationFilter(
       String user,
       Collection<Kind> kinds,
-      boolean withQuotes,
+      KnownKinds known,
       List<PostingKind> grouped,
       Optional<NoticeGroup> onlyGroup) {
     this.user = user;
     this.kinds = kinds;
-    this.withQuotes = withQuotes;
+    this.known = known;
     this.grouped = grouped;
     this.onlyGroup = onlyGroup;
   }
@@ -60,10 +54,10 @@ final class NotificationFilter {
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          "the kinds can be REPLY, MENTION, QUOTED, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED,"
-              + " MODERATED, FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED,"
-              + " SHEET_REMINDER, SHEET_CHANGED, SHEET_DELETED,"
-              + " REPORT_CLOSED, SECOND_FACTORS_RESET, GROUP_REQUEST and GROUP_JOINED");
+          NotificationKind.ROWS.stream()
+              .map(row -> row.kind().name())
+              .sorted()
+              .collect(Collectors.joining(", ", "the kinds can be ", "")));
     }
     if (!GROUPABLE.containsAll(request.getGroupedKindsList())) {
       throw new InvalidInput(
@@ -77,11 +71,15 @@ final class NotificationFilter {
               .formatted(ApiError.quote(request.getGroupKey())));
     }
     return new NotificationFilter(
-        user, kinds, request.getWithQuotes(), lists(request.getGroupedKindsList()), group);
+        user, kinds, KnownKinds.of(request), lists(request.getGroupedKindsList()), group);
   }
 
   boolean wants(Kind kind) {
-    return kinds.isEmpty() || kinds.contains(kind);
+    return known.has(kind) && (kinds.isEmpty() || kinds.contains(kind));
+  }
+
+  KnownKinds known() {
+    return known;
   }
 
   boolean isGrouping() {
@@ -91,7 +89,7 @@ final class NotificationFilter {
   /** Tells the replica which lists it can skip. */
   Lookup narrow(Lookup lookup) {
     List<Kind> stored = new ArrayList<>(kinds);
-    if (!withQuotes && kinds.contains(Kind.MENTION)) {
+    if (!known.has(Kind.QUOTED) && kinds.contains(Kind.MENTION)) {
       stored.add(Kind.QUOTED);
     }
     return lookup.notices(
@@ -101,7 +99,9 @@ final class NotificationFilter {
   }
 
   boolean matches(Posting posting) {
-    return wants(kind(posting))
+    NotificationKind row = row(posting);
+    return wants(row.kind())
+        && !row.subject().isGone(posting)
         && (onlyGroup.isEmpty()
             || onlyGroup.equals(NoticeGroup.of(posting.command())) && !posting.user().equals(user));
   }
@@ -129,69 +129,16 @@ final class NotificationFilter {
 
   private static List<PostingKind> lists(Collection<Kind> kinds) {
     return kinds.stream()
-        .filter(kind -> kind != Kind.MESSAGE && kind != Kind.POSTED)
-        .map(
-            kind ->
-                switch (kind) {
-                  case MENTION -> PostingKind.NOTICES;
-                  case REPLY -> PostingKind.REPLY_NOTICES;
-                  case QUOTED -> PostingKind.QUOTE_NOTICES;
-                  case LIKED -> PostingKind.LIKE_NOTICES;
-                  case BOOSTED -> PostingKind.BOOST_NOTICES;
-                  case FOLLOWED -> PostingKind.FOLLOW_NOTICES;
-                  case FOLLOW_REQUEST -> PostingKind.REQUEST_NOTICES;
-                  default -> PostingKind.OTHER_NOTICES;
-                })
+        .flatMap(kind -> NotificationKind.of(kind).source().list().stream())
         .distinct()
         .toList();
   }
 
-  Kind kind(Posting posting) {
-    if (posting.command() instanceof React react) {
-      return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
-    } else if (posting.command() instanceof Command.CreateUser) {
-      return Kind.WAITS;
-    } else if (posting.command() instanceof Command.RequestFollow) {
-      return Kind.FOLLOW_REQUEST;
-    } else if (posting.command() instanceof Command.SetMembership set) {
-      return set.role() == GroupRole.REQUESTED ? Kind.GROUP_REQUEST : Kind.GROUP_JOINED;
-    } else if (posting.command() instanceof Command.Report) {
-      return Kind.REPORTED;
-    } else if (posting.command() instanceof Command.CloseReport) {
-      return Kind.REPORT_CLOSED;
-    } else if (posting.command() instanceof Command.RemovePost) {
-      return Kind.MODERATED;
-    } else if (posting.command() instanceof Command.RemoveSecondFactors) {
-      return Kind.SECOND_FACTORS_RESET;
-    } else if (posting.command() instanceof Command.EndPoll) {
-      return Kind.POLL_CLOSED;
-    } else if (posting.command() instanceof Command.SheetStep step) {
-      return switch (step.kind()) {
-        case REMIND -> Kind.SHEET_REMINDER;
-        case CHANGED -> Kind.SHEET_CHANGED;
-        case DELETED -> Kind.SHEET_DELETED;
-        case CLOSE, RELEASE ->
-            throw new IllegalArgumentException(
-                "step %d notifies nobody".formatted(posting.index()));
-      };
-    } else if (ScheduledPosts.isFailure(posting.command())) {
-      return Kind.SCHEDULE_FAILED;
-    } else if (posting.command() instanceof Command.TalkMessage) {
-      return Kind.MESSAGE;
-    } else if (posting.command() instanceof Command.Post post
-        && More.decode(post.more()).onlyQuotes(user)) {
-      return withQuotes ? Kind.QUOTED : Kind.MENTION;
-    } else if (posting.source() == PostingPage.Source.POST_ALERTS
-        && posting.post().filter(post -> addresses(post, user)).isEmpty()) {
-      return Kind.POSTED;
-    }
-    return posting
-        .post()
-        .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
-        .orElse(Kind.FOLLOWED);
-  }
-
-  private static boolean addresses(Post post, String user) {
-    return post.getReplyToAuthor().equals(user) || post.getMentionsList().contains(user);
+  /** Classifies an entry. A client that knows no quotes gets them as mentions. */
+  NotificationKind row(Posting posting) {
+    NotificationKind row = NotificationKind.of(posting, user);
+    return row.kind() == Kind.QUOTED && !known.has(Kind.QUOTED)
+        ? NotificationKind.of(Kind.MENTION)
+        : row;
   }
 }

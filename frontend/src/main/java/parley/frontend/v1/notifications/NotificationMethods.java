@@ -35,7 +35,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkNews;
-import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.NoticeGroup;
 import parley.log.ScheduledPosts;
@@ -47,7 +46,6 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
-import parley.proto.v1.Report;
 import parley.proto.v1.User;
 
 /** Answers ListNotifications, and reads the same for phones. */
@@ -59,6 +57,10 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
                   "GET /v1/users/{user}/notifications",
                   NotificationMethods::list)
               .needs(TokenScope.READ_NOTIFICATIONS));
+
+  /** The kinds that are mailed, and pushed to a phone that takes no others. */
+  public static final Set<Kind> URGENT_KINDS =
+      NotificationKind.where(row -> row.urgency() == NotificationKind.Urgency.URGENT);
 
   private static final int FOR_PHONES_AT_ONCE = 99;
 
@@ -113,14 +115,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
         request.getWithAnnouncements()
             ? call.begin(own, AnnouncementsMethod.current(call, range))
             : List::of;
-    NotificationRules rules =
-        new NotificationRules(
-            user,
-            call.ask(personal.of(user)),
-            request.getWithPostAlerts(),
-            request.getWithTimedEvents(),
-            request.getWithSheets(),
-            request.getWithReportResults());
+    NotificationRules rules = new NotificationRules(user, call.ask(personal.of(user)));
     NotificationFilter filter = NotificationFilter.of(user, request);
     Reader reader = (own.readsGroups() ? own : call.reader().withoutGroups()).withoutMutedBy(user);
     PostDetails details =
@@ -153,7 +148,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
         request.getWithoutUnread()
             ? () ->
                 new UnreadCount.Unread(List.of(), account.reply().getNotificationsIndex(), false)
-            : call.begin(own, UnreadCount.read(account, draft.rules));
+            : call.begin(own, UnreadCount.read(account, draft.rules, draft.page.filter().known()));
     NotificationPage page = draft.page;
     Map<Long, Notification.Summary> summaries =
         page.summaries(call, draft.reader, account.reply().getClearedIndex());
@@ -238,7 +233,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
                     .flatMap(
                         own ->
                             pushed(
-                                new NotificationRules(user, own, true, true, true, true),
+                                new NotificationRules(user, own),
                                 account.id(),
                                 stretch,
                                 kinds,
@@ -247,7 +242,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
 
   private static Query<Slice<Notification>> pushed(
       NotificationRules rules, int userId, Stretch stretch, Set<Kind> kinds, TalkNews.Page news) {
-    NotificationFilter filter = new NotificationFilter(rules.user(), kinds);
+    NotificationFilter filter = new NotificationFilter(rules.user(), kinds, KnownKinds.ALL);
     Function<Posting, Notification> plain = one -> encode(one, filter, post -> post, news);
     return rules
         .select(userId, filter, news.size())
@@ -272,26 +267,13 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       NotificationFilter filter,
       UnaryOperator<Post> detailed,
       TalkNews.Page news) {
+    NotificationKind row = filter.row(posting);
     Notification.Builder notification =
-        Notification.newBuilder()
+        row.subject()
+            .describe(posting)
             .setIndex(posting.index())
-            .setKind(filter.kind(posting))
+            .setKind(row.kind())
             .setGroup(posting.group().name());
-    if (notification.getKind() == Kind.MODERATED) {
-      notification.setRule(posting.deed().rule());
-    } else if (notification.getKind() != Kind.SECOND_FACTORS_RESET) {
-      notification.setUser(posting.user());
-    }
-    if (posting.command() instanceof Command.Report report) {
-      notification.setAbout(report.about());
-    } else if (posting.command() instanceof Command.CloseReport close) {
-      notification
-          .setAbout(close.about())
-          .setReportResult(Report.Result.valueOf(close.result().name()));
-    } else if (posting.command() instanceof Command.SetMembership set) {
-      boolean isByManager = !set.name().equals(set.member());
-      notification.setUser(set.member()).setAbout(isByManager ? set.name() : posting.deed().by());
-    }
     if (notification.getKind() == Kind.MESSAGE) {
       notification.setMessage(news.messages().get(posting.index()));
     }

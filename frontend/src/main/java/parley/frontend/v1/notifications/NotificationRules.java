@@ -5,9 +5,7 @@ import java.util.Map;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
-import parley.log.Command;
 import parley.log.PostingKind;
-import parley.log.ScheduledPosts;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
 import parley.proto.v1.Notification;
@@ -18,18 +16,12 @@ import parley.proto.v1.TalkMessage;
  * Applies a user's filters, muted threads and post alerts alike to lists, unread counts and push
  * notifications.
  */
-record NotificationRules(
-    String user,
-    PersonalRules rules,
-    boolean withPostAlerts,
-    boolean withTimedEvents,
-    boolean withSheets,
-    boolean withReportResults) {
+record NotificationRules(String user, PersonalRules rules) {
 
   /** Selects the user's notifications, as far as they pass a filter. Ask with the user's mutes. */
   PostingPage select(int userId, NotificationFilter filter, int size) {
     Map<Integer, Long> alerts =
-        withPostAlerts && filter.wants(Notification.Kind.POSTED) ? rules.postAlerts() : Map.of();
+        filter.wants(Notification.Kind.POSTED) ? rules.postAlerts() : Map.of();
     return new PostingPage(List.of(PostingKind.NOTICES.key(userId)), size)
         .where(posting -> filter.matches(posting) && isListed(posting) && filter.admit(posting))
         .options(
@@ -40,20 +32,6 @@ record NotificationRules(
   }
 
   private boolean isListed(Posting posting) {
-    if (posting.command() instanceof Command.CloseReport) {
-      return withReportResults;
-    }
-    if (ScheduledPosts.isWrite(posting.command())) {
-      return withTimedEvents;
-    }
-    if (posting.command() instanceof Command.EndPoll
-        && (!withTimedEvents || posting.post().isEmpty())) {
-      return false;
-    }
-    if (posting.command() instanceof Command.SheetStep step
-        && (!withSheets || posting.post().isEmpty())) {
-      return withSheets && step.kind() == Command.SheetStep.Kind.DELETED;
-    }
     // A post from elsewhere is an announcement, which nothing hides.
     if (posting.post().isEmpty() || posting.source() == PostingPage.Source.OTHERS) {
       return true;

@@ -13,9 +13,8 @@ import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
-import parley.log.Command;
 import parley.log.GroupRef;
-import parley.log.GroupRole;
+import parley.proto.v1.Notification.Kind;
 
 /**
  * Counts the notifications that a user has not read. Removed and cleared ones do not count, nor
@@ -57,16 +56,18 @@ public final class UnreadCount {
   }
 
   /** Identifies a line such as "29 people joined Class 4a". */
-  private record Join(GroupRef group, boolean isRequest) {
+  private record Join(GroupRef group, Kind kind) {
     /** Returns empty for other notifications, including those about a user whom somebody added. */
     static Optional<Join> of(Posting posting) {
-      if (posting.command() instanceof Command.CreateUser) {
-        return Optional.of(new Join(posting.group(), true));
+      // These kinds do not depend on who is notified.
+      NotificationKind row = NotificationKind.of(posting, "");
+      if (row.kind() == Kind.WAITS) {
+        return Optional.of(new Join(posting.group(), Kind.GROUP_REQUEST));
       }
-      return posting.command() instanceof Command.SetMembership set
-              && set.name().equals(set.member())
+      return row.subject() == NotificationSubject.MEMBER
               && posting.deed().isNone()
-          ? Optional.of(new Join(posting.group(), set.role() == GroupRole.REQUESTED))
+              && row.subject().describe(posting).getAbout().isEmpty()
+          ? Optional.of(new Join(posting.group(), row.kind()))
           : Optional.empty();
     }
   }
@@ -81,12 +82,14 @@ public final class UnreadCount {
   public record Owner(
       String user,
       boolean withMessages,
-      boolean withPostAlerts,
-      boolean withTimedEvents,
-      boolean withSheets,
-      boolean withReportResults,
+      KnownKinds kinds,
       boolean withGroups,
-      boolean withAnnouncements) {}
+      boolean withAnnouncements) {
+    /** Returns whether the posts of users and groups with an alert count. */
+    public boolean withPostAlerts() {
+      return kinds.has(Kind.POSTED);
+    }
+  }
 
   private UnreadCount() {}
 
@@ -98,14 +101,7 @@ public final class UnreadCount {
    */
   public static Query<Unread> read(
       FrontendServices services, Owner owner, PersonalRules own, Optional<PrivateAccount> known) {
-    NotificationRules rules =
-        new NotificationRules(
-            owner.user,
-            own,
-            owner.withPostAlerts,
-            owner.withTimedEvents,
-            owner.withSheets,
-            owner.withReportResults);
+    NotificationRules rules = new NotificationRules(owner.user, own);
     Query<PrivateAccount> current =
         known.isPresent()
             ? Query.answered(known.get())
@@ -115,19 +111,19 @@ public final class UnreadCount {
         .flatMap(
             account ->
                 owner.withAnnouncements
-                    ? read(account, rules)
+                    ? read(account, rules, owner.kinds)
                         .and(
                             announcements(owner.user, account, services.time().nowMs()),
                             Unread::with)
-                    : read(account, rules))
+                    : read(account, rules, owner.kinds))
         .as(reader -> owner.withGroups ? reader.withGroups() : reader);
   }
 
   /** Does the same for an account that is already known. */
-  static Query<Unread> read(PrivateAccount account, NotificationRules rules) {
+  static Query<Unread> read(PrivateAccount account, NotificationRules rules, KnownKinds kinds) {
     long readIndex = account.reply().getNotificationsIndex();
     return rules
-        .select(account.id(), new NotificationFilter(rules.user(), List.of()), MAX)
+        .select(account.id(), new NotificationFilter(rules.user(), List.of(), kinds), MAX)
         .toCount()
         .read(account.seenIndex(), Long.MAX_VALUE)
         .as(reader -> reader.withoutMutedBy(rules.user()))

@@ -3,6 +3,7 @@ package parley.frontend.v1.pages;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import java.util.Optional;
+import parley.frontend.i18n.SheetNotice;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
@@ -70,7 +71,7 @@ public final class PostMapping {
       encoded.getQuoteBuilder().setState(Quote.State.DETACHED);
     }
     more.poll().map(poll -> PollMapping.encode(poll, more.language())).ifPresent(encoded::setPoll);
-    SheetMapping.addNotice(encoded);
+    SheetNotice.addTo(encoded);
     more.linkPreview().map(PostMapping::encode).ifPresent(encoded::setLinkPreview);
   }
 

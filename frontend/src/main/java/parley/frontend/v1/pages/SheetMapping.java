@@ -7,11 +7,9 @@ import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.i18n.Language;
-import parley.frontend.i18n.Text;
+import parley.frontend.i18n.SheetNotice;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Poll;
@@ -19,7 +17,6 @@ import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
 import parley.proto.v1.NewPoll;
 import parley.proto.v1.NewSheet;
-import parley.proto.v1.Post;
 import parley.proto.v1.Sheet.Event;
 import parley.proto.v1.Sheet.Names;
 
@@ -31,7 +28,6 @@ public final class SheetMapping {
   public static final Duration REMINDER_PAUSE = Duration.ofDays(1);
 
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
-  private static final String BEFORE_NOTICE = "\n\n";
 
   private SheetMapping() {}
 
@@ -117,7 +113,7 @@ public final class SheetMapping {
     poll.setEnded(sheet.getEndedEarly())
         .getSheetBuilder()
         .setNames(sheet.getNamesShared() ? Names.READERS : Names.AUTHOR)
-        .setNotice(notice(sheet, language))
+        .setNotice(SheetNotice.of(sheet.getNamesShared(), language))
         .setRevision(sheet.getRevision());
     Sheet.Event event = sheet.getEvent();
     if (event.getSerializedSize() > 0) {
@@ -151,35 +147,10 @@ public final class SheetMapping {
         .filter(nextMs -> results.getReminder() != 0 && nextMs > nowMs);
   }
 
-  private static String notice(Sheet sheet, String language) {
-    Text notice =
-        sheet.getNamesShared()
-            ? Text.of(
-                "Not anonymous: signed-in readers of this post see your name and your answer.")
-            : Text.of("Not anonymous: the author of this post sees your name and your answer.");
-    return notice.in(Language.accepted(language));
-  }
-
-  /** Appends a sheet's notice, because clients that know only polls can answer too. */
-  static void addNotice(Post.Builder post) {
-    if (post.getPoll().hasSheet()) {
-      post.setText(post.getText() + BEFORE_NOTICE + post.getPoll().getSheet().getNotice());
-    }
-  }
-
   /** Returns the new text for a post with these additions, without its notice. */
   public static String withoutNotice(String text, More more) {
     return more.poll()
-        .map(poll -> withoutNotice(text, PollMapping.encode(poll, more.language())))
+        .map(poll -> SheetNotice.removeFromDraft(text, PollMapping.encode(poll, more.language())))
         .orElse(text);
-  }
-
-  /**
-   * Returns a text without the notice of a poll. Clients may trim it, or change its line breaks.
-   */
-  public static String withoutNotice(String text, parley.proto.v1.Poll poll) {
-    return poll.hasSheet()
-        ? text.replaceAll("(\r?\n){0,2}" + Pattern.quote(poll.getSheet().getNotice()), "")
-        : text;
   }
 }

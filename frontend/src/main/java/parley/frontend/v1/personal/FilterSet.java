@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import parley.frontend.i18n.SheetText;
+import parley.frontend.i18n.SheetNotice;
 import parley.log.TextFolding;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
@@ -77,7 +77,7 @@ final class FilterSet {
     if (isEmpty()) {
       return List.of();
     }
-    List<String> texts = new ArrayList<>(List.of(post.getWarning(), SheetText.written(post)));
+    List<String> texts = new ArrayList<>(List.of(post.getWarning(), SheetNotice.written(post)));
     post.getPicturesList().forEach(picture -> texts.add(picture.getDescription()));
     post.getDocumentsList().forEach(document -> texts.add(document.getName()));
     post.getPoll().getOptionsList().forEach(option -> texts.add(option.getText()));

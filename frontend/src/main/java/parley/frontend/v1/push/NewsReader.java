@@ -34,15 +34,6 @@ record NewsReader(
     NotificationMethods notifications, PendingCall call, String user, PrivateAccount account) {
 
   static final Set<Notification.Kind> ALL_KINDS = Set.of();
-  static final Set<Notification.Kind> URGENT_KINDS =
-      Set.of(
-          Notification.Kind.REPLY,
-          Notification.Kind.MENTION,
-          Notification.Kind.QUOTED,
-          Notification.Kind.SHEET_REMINDER,
-          Notification.Kind.SHEET_CHANGED,
-          Notification.Kind.SHEET_DELETED,
-          Notification.Kind.MESSAGE);
 
   /** An announcement or a notification with its wording. */
   record Entry<T>(T source, Ring ring) {}

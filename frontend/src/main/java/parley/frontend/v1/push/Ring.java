@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import com.google.common.net.UrlEscapers;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
@@ -295,7 +296,7 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
   private static Text body(Post post) {
     return body(
         post.getWarning(),
-        SheetText.written(post),
+        SheetNotice.written(post),
         post.getPicturesList(),
         post.getDocumentsCount());
   }

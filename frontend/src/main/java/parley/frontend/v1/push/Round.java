@@ -212,7 +212,7 @@ final class Round implements PendingCall {
     ask(
         reader(),
         news.notifications(
-            behind, newest, takesOthers ? NewsReader.ALL_KINDS : NewsReader.URGENT_KINDS),
+            behind, newest, takesOthers ? NewsReader.ALL_KINDS : NotificationMethods.URGENT_KINDS),
         page -> {
           offer(
               page.entries().stream()

@@ -115,7 +115,7 @@ public record UnreadNews(
     private void readNotifications(long upTo, List<Long> unreadTalks) {
       ask(
           reader(),
-          news.notifications(query.afterIndex, upTo, NewsReader.URGENT_KINDS),
+          news.notifications(query.afterIndex, upTo, NotificationMethods.URGENT_KINDS),
           page -> {
             page.entries().forEach(one -> addNotification(one.source(), one.ring(), unreadTalks));
             if (page.next() != 0 && items.size() < ITEMS_MAX) {

@@ -17,6 +17,7 @@ import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.notifications.KnownKinds;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.ResumeToken;
@@ -123,10 +124,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
         new UnreadCount.Owner(
             user.name(),
             request.getWithMessages(),
-            request.getWithPostAlerts(),
-            request.getWithTimedEvents(),
-            request.getWithSheets(),
-            request.getWithReportResults(),
+            KnownKinds.of(request),
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());
     if (!request.getCursor().isEmpty()) {

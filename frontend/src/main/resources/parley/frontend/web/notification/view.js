@@ -8,7 +8,7 @@ import { addedElement, addsReader } from '../group/added.js';
 import { groupAddress } from '../group/labels.js';
 import { groupNamed, groupsKnown, titleOf } from '../group/memberships.js';
 import { list, rich, t } from '../i18n/translate.js';
-import { inbox, markSeen } from '../inbox.js';
+import { inbox, KNOWN_KINDS, markSeen } from '../inbox.js';
 import { call, path, query } from '../net.js';
 import { avatar, introduce, nameLabel, userLink } from '../people.js';
 import { mediaName } from '../pictures.js';
@@ -43,6 +43,7 @@ const FACES_MAX = 7;
 const NEWER_KINDS = [
   '&withPostAlerts=true&withReportResults=true&withTimedEvents=true&withAnnouncements=true',
   '&withSheets=true',
+  KNOWN_KINDS.map(kind => `&knownKinds=${kind}`).join(''),
 ];
 
 /**
@@ -130,6 +131,17 @@ const OFFICIAL = {
   MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
 
+/**
+ * The kinds that show a poll or a sheet. Each takes a link to the author, and returns its icon and its words.
+ *
+ * @type {Record<string, (name: Node) => [string, Words | string]>}
+ */
+const ABOUT_POLLS = {
+  POLL_CLOSED: () => ['poll', t('A poll has ended')],
+  SHEET_REMINDER: name => ['bell', rich('{name} is waiting for your answer', { name })],
+  SHEET_CHANGED: name => ['poll', rich('{name} changed a sign-up that you answered', { name })],
+};
+
 /** @param {Notice} notification */
 function deletionWords({ rule, group }) {
   if (group) {
@@ -214,14 +226,8 @@ const fileWords = ({ pictures = [], documents = [] }) =>
 /** Returns the icon and the words above a post. @param {Notice} notification */
 function reasonFor({ kind, index, user: name, post }) {
   const user = userLink(name);
-  if (kind === 'POLL_CLOSED') {
-    return ['poll', t('A poll has ended')];
-  }
-  if (kind === 'SHEET_REMINDER') {
-    return ['bell', rich('{name} is waiting for your answer', { name: user })];
-  }
-  if (kind === 'SHEET_CHANGED') {
-    return ['poll', rich('{name} changed a sign-up that you answered', { name: user })];
+  if (kind in ABOUT_POLLS) {
+    return ABOUT_POLLS[kind](user);
   }
   if (post.announcement) {
     return ['announce', headline({ ...post, corrected: index !== post.index }, user)];

@@ -99,6 +99,20 @@ class SheetNotificationsTest {
     return page.getNotificationsList().stream().map(Notification::getKind).toList();
   }
 
+  @Test
+  void aClientGetsOnlyTheKindsThatItNames() {
+    cause(Kind.SHEET_REMINDER, Kind.SHEET_CHANGED);
+    String known = "known_kinds: ['SHEET_CHANGED', 'OF_A_LATER_RELEASE']";
+    var changed = bob.call(getListNotificationsMethod(), known);
+    assertThat(changed.getNotificationsList())
+        .extracting(Notification::getKind)
+        .containsExactly(Kind.SHEET_CHANGED);
+    assertThat(changed.getUnread()).isOne();
+    var reminded = cy.call(getListNotificationsMethod(), known);
+    assertThat(reminded.getNotificationsList()).isEmpty();
+    assertThat(reminded.getUnread()).isZero();
+  }
+
   private long batches() {
     return LongStream.rangeClosed(sheet, store.index())
         .filter(

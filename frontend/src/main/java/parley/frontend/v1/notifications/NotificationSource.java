@@ -1,0 +1,67 @@
+package parley.frontend.v1.notifications;
+
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.log.Command;
+import parley.log.More;
+import parley.log.PostingKind;
+import parley.proto.v1.Post;
+
+/**
+ * The entries that cause a kind of notification.
+ *
+ * @param matches takes an entry and the notified user
+ * @param list the user's list in which replicas keep them; empty if they are read from elsewhere
+ */
+record NotificationSource(BiPredicate<Posting, String> matches, Optional<PostingKind> list) {
+  static final NotificationSource QUOTE =
+      new NotificationSource(
+          (posting, user) ->
+              posting.command() instanceof Command.Post post
+                  && More.decode(post.more()).onlyQuotes(user),
+          Optional.of(PostingKind.QUOTE_NOTICES));
+  static final NotificationSource POST_ALERT =
+      new NotificationSource(
+          (posting, user) ->
+              posting.source() == PostingPage.Source.POST_ALERTS
+                  && posting.post().filter(post -> addresses(post, user)).isEmpty(),
+          Optional.empty());
+  static final NotificationSource REPLY =
+      new NotificationSource(
+          (posting, user) ->
+              posting.post().filter(post -> post.getReplyToAuthor().equals(user)).isPresent(),
+          Optional.of(PostingKind.REPLY_NOTICES));
+  static final NotificationSource ANY_POST =
+      new NotificationSource(
+          (posting, user) -> posting.post().isPresent(), Optional.of(PostingKind.NOTICES));
+
+  static NotificationSource command(Class<? extends Command> type) {
+    return command(type, any -> true);
+  }
+
+  static <C extends Command> NotificationSource command(Class<C> type, Predicate<C> test) {
+    return new NotificationSource(
+        (posting, user) ->
+            type.isInstance(posting.command()) && test.test(type.cast(posting.command())),
+        Optional.of(PostingKind.OTHER_NOTICES));
+  }
+
+  static NotificationSource sheetStep(Command.SheetStep.Kind kind) {
+    return command(Command.SheetStep.class, step -> step.kind() == kind);
+  }
+
+  NotificationSource in(PostingKind ownList) {
+    return new NotificationSource(matches, Optional.of(ownList));
+  }
+
+  NotificationSource readApart() {
+    return new NotificationSource(matches, Optional.empty());
+  }
+
+  private static boolean addresses(Post post, String user) {
+    return post.getReplyToAuthor().equals(user) || post.getMentionsList().contains(user);
+  }
+}
