@@ -1091,6 +1091,7 @@ public sealed interface Command {
       List<String> told,
       List<Integer> totals,
       int voters,
+      String by,
       long timeMs)
       implements OfPost, Notifying {
     /** The most users that one command notifies. */
@@ -1102,12 +1103,31 @@ public sealed interface Command {
       CHANGED,
       DELETED,
       CLOSE,
-      RELEASE
+      RELEASE,
+      CANCELLED,
+      REMOVED,
+      FREED,
+      LIST
     }
 
     public SheetStep {
       told = List.copyOf(told);
       totals = List.copyOf(totals);
+    }
+
+    /** Creates a step that names no manager. */
+    public SheetStep(
+        String author,
+        long index,
+        SheetStep.Kind kind,
+        long replaces,
+        long round,
+        long next,
+        List<String> told,
+        List<Integer> totals,
+        int voters,
+        long timeMs) {
+      this(author, index, kind, replaces, round, next, told, totals, voters, "", timeMs);
     }
 
     /** Creates a step that notifies nobody. */
@@ -1118,7 +1138,35 @@ public sealed interface Command {
     /** Returns the same step with a batch of users, after which its round continues. */
     public SheetStep telling(List<String> users, long continueAt) {
       return new SheetStep(
-          author, index, kind, replaces, round, continueAt, users, totals, voters, timeMs);
+          author, index, kind, replaces, round, continueAt, users, totals, voters, by, timeMs);
+    }
+
+    /** Returns the same step for the action of an organizer. */
+    public SheetStep causedBy(String organizer) {
+      return new SheetStep(
+          author,
+          index,
+          kind,
+          replaces,
+          round,
+          next,
+          told,
+          totals,
+          voters,
+          organizer.equals(author) ? "" : organizer,
+          timeMs);
+    }
+
+    /** Returns whose action the step reports. */
+    public String organizer() {
+      return by.isEmpty() ? author : by;
+    }
+
+    @Override
+    public int sinceFormat() {
+      return kind.compareTo(SheetStep.Kind.RELEASE) > 0 || !by.isEmpty()
+          ? EntryCodec.ORGANIZER_FORMAT
+          : OfPost.super.sinceFormat();
     }
 
     @Override
@@ -1538,7 +1586,13 @@ public sealed interface Command {
      * of the author, notifies nobody, and does not mark the post as edited.
      */
     public static EditPost amending(long index, Post post, More more, long readIndex) {
-      OptionalLong kept = OptionalLong.of(post.editedMs());
+      return amending(index, post, more, readIndex, post.editedMs());
+    }
+
+    /** Creates an amendment that marks the post as edited at this cluster time. */
+    public static EditPost amending(
+        long index, Post post, More more, long readIndex, long editedMs) {
+      OptionalLong kept = OptionalLong.of(editedMs);
       return new EditPost(
           post.author(), index, post.text(), more.encode(), false, 0, readIndex, kept);
     }

@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 32;
+  public static final int FORMAT = 33;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -149,6 +149,9 @@ public final class EntryCodec {
    * deletion is pending.
    */
   public static final int PROVISIONAL_FORMAT = 32;
+
+  /** The first format in which organizers correct and cancel sheets, and members list them. */
+  public static final int ORGANIZER_FORMAT = 33;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

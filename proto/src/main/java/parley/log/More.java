@@ -225,7 +225,10 @@ public record More(parley.proto.store.More message) {
    */
   public int format() {
     if (message.getPoll().hasSheet()) {
-      return EntryCodec.SHEET_FORMAT;
+      boolean isNewer =
+          message.getPoll().getSheet().getManagersSeeNames()
+              || message.getPoll().getOptionsCount() < Poll.OPTIONS_MIN;
+      return isNewer ? EntryCodec.ORGANIZER_FORMAT : EntryCodec.SHEET_FORMAT;
     }
     if (message.getReplyPolicy() != Policy.EVERYBODY
         || message.getQuotePolicy() != Policy.EVERYBODY) {

@@ -35,6 +35,9 @@ public record Poll(
   /** The longest location of a sheet's event, in Unicode code points. */
   public static final int LOCATION_CHARS_MAX = 200;
 
+  /** The same for a location that is a web address. */
+  public static final int ADDRESS_CHARS_MAX = 2_000;
+
   /** How long hosts wait after an end, so that the commands from just before it can commit. */
   public static final long GRACE_MS = 2_000;
 
@@ -62,7 +65,7 @@ public record Poll(
     return new Poll(options, multiple, hideTotals, endsMs + ms, sheet);
   }
 
-  /** Returns the same sheet, ended by its author at this cluster time. */
+  /** Returns the same sheet, ended by an organizer at this cluster time. */
   public Poll endedAt(long nowMs) {
     return with(it -> it.setEndedEarly(true)).delayedBy(nowMs - endsMs);
   }
@@ -75,6 +78,40 @@ public record Poll(
   /** Returns the same sheet with another time and place. */
   public Poll withEvent(Sheet.Event event) {
     return with(it -> it.setEvent(event));
+  }
+
+  /** Returns the same sheet with other options, and one number of places for each. */
+  public Poll withOptions(List<String> texts, List<Integer> places) {
+    return new Poll(texts, multiple, hideTotals, endsMs, sheet)
+        .with(it -> it.clearPlaces().addAllPlaces(places));
+  }
+
+  /** Returns the same sheet, cancelled at this cluster time. */
+  public Poll cancelledAt(long nowMs) {
+    return endedAt(Math.min(nowMs, endsMs)).with(it -> it.setCancelled(true));
+  }
+
+  /**
+   * Records a change under the present revision, in place of the last one of its kind and option.
+   */
+  public Poll recording(Sheet.Change change) {
+    return with(
+        it -> {
+          List<Sheet.Change> others =
+              it.getChangesList().stream()
+                  .filter(
+                      old ->
+                          old.getKind() != change.getKind()
+                              || old.getOption() != change.getOption())
+                  .toList();
+          return it.clearChanges()
+              .addAllChanges(others)
+              .addChanges(change.toBuilder().setRevision(it.getRevision()));
+        });
+  }
+
+  public boolean isCancelled() {
+    return sheet.filter(Sheet::getCancelled).isPresent();
   }
 
   private Poll with(UnaryOperator<Sheet.Builder> change) {

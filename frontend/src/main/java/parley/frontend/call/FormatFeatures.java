@@ -37,6 +37,9 @@ public final class FormatFeatures {
       case EntryCodec.SHEET_FORMAT -> "a post can't have a sign-up sheet";
       case EntryCodec.RESTORE_FORMAT -> "members can only be signed out one by one";
       case EntryCodec.PROVISIONAL_FORMAT -> "a group that awaits deletion can't be moderated";
+      case EntryCodec.ORGANIZER_FORMAT ->
+          "a sign-up needs two options, only its author can move or end it, and there are no"
+              + " calendars";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

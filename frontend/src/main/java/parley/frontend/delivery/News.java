@@ -35,16 +35,16 @@ public final class News {
   public void add(long index, Entry entry) {
     noticed.addAll(PostingKeys.noticed(entry));
     noticed.addAll(NoticeChanges.users(entry.command()));
-    Poll.in(entry.command()).ifPresent(poll -> pollEndsMs.put(index, poll.endsMs()));
+    Poll.in(entry.command()).ifPresent(poll -> addPoll(index, poll));
     if (entry.command() instanceof Command.Answer answer) {
-      sheetsWithWork.putIfAbsent(answer.index(), false);
+      sheetsWithWork.merge(answer.index(), answer.replaces() != 0, Boolean::logicalOr);
     } else if (entry.command() instanceof Command.SheetStep step) {
       sheetsWithWork.put(step.index(), true);
     } else if (entry.command() instanceof Command.EditPost edit) {
       More.decode(edit.more())
           .poll()
-          .filter(Poll::endedEarly)
-          .ifPresent(poll -> pollEndsMs.put(edit.index(), poll.endsMs()));
+          .filter(poll -> poll.endedEarly() || !poll.hasEnded(edit.timeMs()))
+          .ifPresent(poll -> addPoll(edit.index(), poll));
     }
     if (entry.group().isNone()) {
       long post = entry.command() instanceof Command.EditPost edit ? edit.index() : index;
@@ -65,6 +65,11 @@ public final class News {
     } else if (entry.command() instanceof Command.SetDeletion && !entry.group().isNone()) {
       hiddenOrShown.add(entry.group());
     }
+  }
+
+  private void addPoll(long post, Poll poll) {
+    pollEndsMs.put(post, poll.endsMs());
+    poll.sheet().ifPresent(sheet -> sheetsWithWork.put(post, true));
   }
 
   private static boolean marksRead(Command command) {

@@ -3,6 +3,7 @@ package parley.frontend.i18n;
 import java.util.regex.Pattern;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
+import parley.proto.v1.Sheet.Names;
 
 /** Words, adds and removes the sentence that tells who sees the answers on a sheet. Stateless. */
 public final class SheetNotice {
@@ -11,12 +12,19 @@ public final class SheetNotice {
   private SheetNotice() {}
 
   /** Returns the sentence in the language of a post. */
-  public static String of(boolean namesShared, String language) {
+  public static String of(Names names, String language) {
     Text notice =
-        namesShared
-            ? Text.of(
-                "Not anonymous: signed-in readers of this post see your name and your answer.")
-            : Text.of("Not anonymous: the author of this post sees your name and your answer.");
+        switch (names) {
+          case READERS, NAMES_UNSPECIFIED, UNRECOGNIZED ->
+              Text.of(
+                  "Not anonymous: signed-in readers of this post see your name and your answer.");
+          case ORGANIZERS ->
+              Text.of(
+                  "Not anonymous: the author and the group’s managers see your name and your"
+                      + " answer.");
+          case AUTHOR ->
+              Text.of("Not anonymous: the author of this post sees your name and your answer.");
+        };
     return notice.in(Language.accepted(language));
   }
 

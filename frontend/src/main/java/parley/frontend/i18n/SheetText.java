@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -22,7 +23,24 @@ import parley.proto.v1.Sheet;
 public final class SheetText {
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
+  private static final Pattern WEB_ADDRESS = Pattern.compile("(?i)https?://\\S+");
+  private static final int TITLE_CHARS_MAX = 200;
+
   private SheetText() {}
+
+  /** Returns whether an event's location is nothing but a web address. */
+  public static boolean isWebAddress(String location) {
+    return WEB_ADDRESS.matcher(location).matches();
+  }
+
+  /** Names a sheet in one line. A content warning stands in for the text that it hides. */
+  public static String title(String written, String warning) {
+    String line =
+        (warning.isBlank() ? written : warning).strip().lines().findFirst().orElse("").strip();
+    return line.codePointCount(0, line.length()) <= TITLE_CHARS_MAX
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";
+  }
 
   /** Returns the author's own text, followed by a sheet's time, location and places. */
   public static String withDetails(Post post, Language language) {

@@ -65,6 +65,7 @@ import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
 import parley.frontend.v1.posts.SheetMethods;
 import parley.frontend.v1.posts.ThreadMethods;
+import parley.frontend.v1.posts.UpcomingMethod;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.push.PushMethods;
 import parley.frontend.v1.push.PushSender;
@@ -131,6 +132,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
           new Feature<>(SheetMethods.CALLS, s -> new SheetMethods()),
+          new Feature<>(UpcomingMethod.CALLS, s -> new UpcomingMethod()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),

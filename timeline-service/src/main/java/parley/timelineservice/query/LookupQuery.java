@@ -218,11 +218,25 @@ final class LookupQuery {
       throw QueryException.invalid(
           "a sheet's page needs a position, and a limit from 1 to " + LIMIT_MAX);
     }
-    boolean isWork =
-        wanted.getPart() == SheetRequest.Part.STEP || wanted.getPart() == SheetRequest.Part.INDEXES;
-    return isWork && Deed.isHost(request.getCaller())
-        ? new SheetStepQuery(request, reads).answer().build()
-        : new SheetNamesQuery(wanted, reads, visibility).answer();
+    SheetReply forbidden = SheetReply.newBuilder().setForbidden(true).build();
+    return switch (wanted.getPart()) {
+      case ANSWERS, UNANSWERED -> new SheetNamesQuery(wanted, reads, visibility).answer();
+      case STEP, INDEXES, VACANCIES ->
+          Deed.isHost(request.getCaller())
+              ? new SheetStepQuery(request, reads, visibility).answer().build()
+              : forbidden;
+      case UPCOMING -> upcoming(wanted.getLimit());
+      case UNRECOGNIZED -> forbidden;
+    };
+  }
+
+  private SheetReply upcoming(int limit) {
+    List<Integer> groups =
+        visibility.groupsOf(visibility.callerId()).stream().map(own -> own.group().id()).toList();
+    return SheetReply.newBuilder()
+        .addAllIndexes(
+            reads.graph().community().sheets().concerning(request.getCaller(), groups, limit))
+        .build();
   }
 
   private HistoryReply.Builder page(PageQuery details) {

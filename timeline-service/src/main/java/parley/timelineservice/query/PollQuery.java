@@ -10,14 +10,15 @@ import java.util.TreeSet;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
 import parley.log.Command.SheetStep.Kind;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.proto.store.PollResults;
-import parley.timelineservice.state.Sheets;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.sheets.Sheets;
 
 /**
  * Counts the votes in polls, and finds the caller's own. For one thread and one request.
@@ -45,7 +46,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
                       results.put(
                           found.index(),
                           poll.sheet().isPresent()
-                              ? countAnswers(found.index(), poll)
+                              ? countAnswers(found, poll)
                               : count(found.index(), poll)));
         }
       }
@@ -71,7 +72,9 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
    * Reads the memory first. If a release has begun to empty it, the posting index then has the
    * closing step, which is from an earlier slot.
    */
-  private PollResults countAnswers(long post, Poll poll) {
+  private PollResults countAnswers(TimelineReads.IndexedEntry found, Poll poll) {
+    long post = found.index();
+    SheetRights rights = SheetRights.of(reads, visibility, found.entry());
     int caller = visibility.callerId();
     String user = caller == SocialGraph.UNKNOWN ? "" : reads.graph().name(caller);
     Sheets.Snapshot sheet = reads.graph().community().sheets().at(post, user);
@@ -79,6 +82,9 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     List<Integer> totals = closing.map(SheetStep::totals).orElse(sheet.totals());
     PollResults.Builder results =
         PollResults.newBuilder()
+            .setCorrectable(reads.format() >= EntryCodec.ORGANIZER_FORMAT)
+            .setOrganizes(rights.organizes())
+            .setManagesAnswers(rights.managesAnswers())
             .setClosed(closing.isPresent())
             .setVoters(closing.map(SheetStep::voters).orElse(sheet.voters()));
     for (int i = 0; i < poll.options().size(); i++) {
@@ -90,8 +96,12 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     sheet
         .own()
         .ifPresent(
-            own -> results.setOwnAnswer(own.index()).addAllOwnChoices(own.answer().choices()));
-    if (visibility.isOwn(sheet.author())) {
+            own ->
+                results
+                    .setOwnAnswer(own.index())
+                    .setOwnRevision(own.answer().revision())
+                    .addAllOwnChoices(own.answer().choices()));
+    if (rights.organizes() || visibility.isOwn(sheet.author())) {
       results
           .setReminder(sheet.indexOf(Kind.REMIND))
           .setRemindedMs(sheet.last(Kind.REMIND).map(SheetStep::round).orElse(0L));
@@ -132,6 +142,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
         return PollResults.newBuilder()
             .addAllOwnChoices(answer.choices())
             .setOwnAnswer(found.index())
+            .setOwnRevision(answer.revision())
             .build();
       }
     }

@@ -9,14 +9,13 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
-import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.timelineservice.state.Sheets;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.sheets.Sheets;
 
 /** Lists who has answered a sign-up sheet, or who has not. For one thread and one request. */
 record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility visibility) {
@@ -32,20 +31,11 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
   }
 
   private boolean mayReadNames(TimelineReads.IndexedEntry post) {
-    int caller = visibility.callerId();
-    Command command = post.entry().command();
-    boolean isAuthor = reads.graph().id(command.user()) == caller;
-    return caller != SocialGraph.UNKNOWN
-        && visibility.standing(caller).isMember()
-        && visibility.mayRead(post.index(), post.entry())
-        && Poll.in(command)
-            .flatMap(Poll::sheet)
-            .filter(
-                sheet ->
-                    isAuthor
-                        || (sheet.getNamesShared()
-                            && request.getPart() == SheetRequest.Part.ANSWERS))
-            .isPresent();
+    SheetRights rights = SheetRights.of(reads, visibility, post.entry());
+    return visibility.mayRead(post.index(), post.entry())
+        && (request.getPart() == SheetRequest.Part.ANSWERS
+            ? rights.seesNames()
+            : rights.managesAnswers());
   }
 
   private SheetReply answered(GroupRef group) {
@@ -69,7 +59,12 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
       Command.Answer answer = held.answer();
       row(group, answer.name())
           .ifPresent(
-              row -> page.addRows(row.addAllChoices(answer.choices()).setTimeMs(answer.timeMs())));
+              row ->
+                  page.addRows(
+                      row.addAllChoices(answer.choices())
+                          .setTimeMs(answer.timeMs())
+                          .setIndex(held.index())
+                          .setRevision(answer.revision())));
     }
     return page.build();
   }

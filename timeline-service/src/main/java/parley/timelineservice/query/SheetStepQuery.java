@@ -13,15 +13,18 @@ import parley.log.Command.SheetStep.Kind;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Poll;
 import parley.proto.store.LookupRequest;
+import parley.proto.store.Sheet;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
 import parley.timelineservice.state.IdSet;
-import parley.timelineservice.state.Sheets;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.sheets.Sheets;
 
 /**
  * Finds a host's next step for a sign-up sheet, by comparing its post with the steps in force. So
@@ -31,14 +34,19 @@ final class SheetStepQuery {
   /** No event reports a deleted author or a repaired post. */
   private static final long RECHECK_MS = Duration.ofDays(1).toMillis();
 
+  /** Nor does one report that all hosts are upgraded. */
+  private static final long UPGRADE_RECHECK_MS = Duration.ofMinutes(1).toMillis();
+
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Sheets sheets;
+  private final PollQuery polls;
   private final long post;
   private final int limit;
   private final Sheets.Snapshot sheet;
 
-  SheetStepQuery(LookupRequest request, TimelineReads reads) {
+  SheetStepQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
+    polls = new PollQuery(reads, visibility, reads.appliedIndex());
     this.request = request;
     this.reads = reads;
     sheets = reads.graph().community().sheets();
@@ -49,40 +57,133 @@ final class SheetStepQuery {
 
   SheetReply.Builder answer() {
     SheetReply.Builder reply = SheetReply.newBuilder();
-    if (request.getSheet().getPart() == SheetRequest.Part.INDEXES) {
-      List<Long> posts = sheets.posts(request.getSheet().getFrom(), limit);
+    if (request.getSheet().getPart() != SheetRequest.Part.STEP) {
+      long from = request.getSheet().getFrom();
+      List<Long> posts =
+          request.getSheet().getPart() == SheetRequest.Part.INDEXES
+              ? sheets.posts(from, limit)
+              : sheets.vacancies(from, limit);
       return reply
           .addAllIndexes(posts)
           .setNext(posts.size() == limit ? posts.get(limit - 1) + 1 : 0);
     } else if (!sheet.exists()) {
-      return reply;
+      return firstStep();
     } else if (sheet.isClosed() || reads.graph().id(sheet.author()) == SocialGraph.UNKNOWN) {
       return due(step(Kind.RELEASE, 0));
     } else if (reads.graph().isRemoved(post, sheet.author())) {
       return due(tellAnswered(step(Kind.DELETED, 0), any -> true).orElse(step(Kind.RELEASE, 0)));
     }
-    Optional<Poll> poll =
-        reads.commands(new TreeSet<>(List.of(post))).stream()
-            .findFirst()
-            .flatMap(found -> Poll.in(found.entry().command()));
+    Optional<Poll> poll = readPost().flatMap(entry -> Poll.in(entry.command()));
     long closesMs = poll.map(it -> it.closesMs() + Poll.GRACE_MS).orElse(Long.MAX_VALUE);
     return poll.flatMap(this::notice)
         .or(() -> request.getNowMs() < closesMs ? Optional.empty() : Optional.of(closing()))
         .map(this::due)
-        .orElse(reply.setDueMs(Math.min(closesMs, request.getNowMs() + RECHECK_MS)))
+        .orElse(reply.setDueMs(Math.min(closesMs, recheckMs())))
         .setFinalByHand(
             poll.filter(it -> it.endedEarly() && it.closesMs() == it.endsMs()).isPresent());
   }
 
+  private Optional<Entry> readPost() {
+    return reads.commands(new TreeSet<>(List.of(post))).stream()
+        .findFirst()
+        .map(TimelineReads.IndexedEntry::entry);
+  }
+
+  private boolean listsSheets() {
+    return reads.format() >= EntryCodec.ORGANIZER_FORMAT;
+  }
+
+  private long recheckMs() {
+    return request.getNowMs() + (listsSheets() ? RECHECK_MS : UPGRADE_RECHECK_MS);
+  }
+
+  /**
+   * Brings a sheet that is not final into memory, because the state machine cannot read its post.
+   */
+  private SheetReply.Builder firstStep() {
+    Optional<Entry> open =
+        readPost()
+            .filter(
+                entry ->
+                    Poll.in(entry.command())
+                        .filter(
+                            poll ->
+                                poll.sheet().isPresent() && request.getNowMs() < poll.closesMs())
+                        .isPresent());
+    if (open.isEmpty() || polls.closing(post).isPresent()) {
+      return SheetReply.newBuilder();
+    }
+    SheetStep first =
+        new SheetStep(open.get().command().user(), post, Kind.FREED, 0, request.getAppliedIndex());
+    return listsSheets()
+        ? due(first, open.get().group().at(post))
+        : SheetReply.newBuilder().setDueMs(recheckMs());
+  }
+
+  /** Reports a place that has become free, or tells the state machine which places are limited. */
+  private Optional<SheetStep> watchPlaces(Poll poll) {
+    List<Integer> places = poll.sheet().orElseThrow().getPlacesList();
+    Optional<List<Integer>> listed = sheet.last(Kind.LIST).map(SheetStep::totals);
+    if (sheet.indexOf(Kind.FREED) == 0) {
+      boolean isNews = listed.isPresent() && !poll.isCancelled();
+      return Optional.of(
+          step(Kind.FREED, request.getAppliedIndex())
+              .telling(isNews ? List.of(sheet.author()) : List.of(), 0));
+    }
+    return listed.equals(Optional.of(places))
+        ? Optional.empty()
+        : Optional.of(counted(Kind.LIST, places, 0));
+  }
+
+  /** A cancellation comes first, because a later edit of the post must not take its place. */
+  private Optional<SheetStep> tellChanges(Sheet present) {
+    int revision = present.getRevision();
+    Optional<Sheet.Change> cancellation =
+        present.getChangesList().stream()
+            .filter(it -> it.getKind() == Sheet.Change.Kind.CANCELLED)
+            .findFirst();
+    Optional<SheetStep> cancelled =
+        cancellation.flatMap(
+            it -> tellChange(step(Kind.CANCELLED, it.getRevision()).causedBy(it.getBy())));
+    if (cancelled.isPresent()
+        || revision == cancellation.map(Sheet.Change::getRevision).orElse(0)) {
+      return cancelled;
+    }
+    // An early end has no revision of its own.
+    String organizer =
+        present.getChangesList().stream()
+            .filter(
+                it ->
+                    it.getRevision() == revision
+                        && !(present.getEndedEarly() && it.getKind() == Sheet.Change.Kind.END))
+            .map(Sheet.Change::getBy)
+            .findFirst()
+            .orElse(sheet.author());
+    return tellChange(step(Kind.CHANGED, revision).causedBy(organizer));
+  }
+
+  /** A manager's change first reaches the author, whether or not she has answered. */
+  private Optional<SheetStep> tellChange(SheetStep step) {
+    boolean hasBegun =
+        sheet.last(step.kind()).filter(last -> last.round() == step.round()).isPresent();
+    return hasBegun || step.by().isEmpty()
+        ? tellAnswered(step, answer -> answer.revision() < step.round())
+        : Optional.of(step.telling(List.of(sheet.author()), 0));
+  }
+
   private Optional<SheetStep> notice(Poll poll) {
-    int revision = poll.sheet().orElseThrow().getRevision();
-    return tellAnswered(step(Kind.CHANGED, revision), answer -> answer.revision() < revision)
+    return tellChanges(poll.sheet().orElseThrow())
         .or(
             () ->
                 sheet
                     .last(Kind.REMIND)
                     .filter(last -> last.next() < IdSet.END && !poll.hasEnded(request.getNowMs()))
-                    .map(this::remind));
+                    .map(this::remind))
+        .or(
+            () ->
+                listsSheets() && request.getNowMs() < poll.closesMs()
+                    ? watchPlaces(poll)
+                    : Optional.empty());
   }
 
   /** Revisions grow with the index, so the outdated answers come first. */
@@ -100,7 +201,7 @@ final class SheetStepQuery {
     if (batch.isEmpty()) {
       return Optional.empty();
     }
-    List<String> told = withoutAuthor(batch.stream().map(held -> held.answer().name()));
+    List<String> told = others(step, batch.stream().map(held -> held.answer().name()));
     return Optional.of(step.telling(told, batch.get(batch.size() - 1).index() + 1));
   }
 
@@ -114,26 +215,31 @@ final class SheetStepQuery {
             .limit(limit)
             .toArray();
     return step(Kind.REMIND, last.round())
+        .causedBy(last.organizer())
         .telling(
-            withoutAuthor(Arrays.stream(batch).mapToObj(graph::name)),
+            others(last, Arrays.stream(batch).mapToObj(graph::name)),
             batch.length < limit ? IdSet.END : batch[limit - 1] + 1L);
   }
 
-  private List<String> withoutAuthor(Stream<String> users) {
-    return users.filter(user -> !user.equals(sheet.author())).toList();
+  private static List<String> others(SheetStep step, Stream<String> users) {
+    return users.filter(user -> !user.equals(step.author()) && !user.equals(step.by())).toList();
   }
 
   private SheetStep closing() {
+    return counted(Kind.CLOSE, sheet.totals(), sheet.voters());
+  }
+
+  private SheetStep counted(Kind kind, List<Integer> totals, int voters) {
     return new SheetStep(
         sheet.author(),
         post,
-        Kind.CLOSE,
-        0,
+        kind,
+        sheet.indexOf(kind),
         request.getAppliedIndex(),
         0,
         List.of(),
-        sheet.totals(),
-        sheet.voters(),
+        totals,
+        voters,
         0);
   }
 
@@ -142,7 +248,11 @@ final class SheetStepQuery {
   }
 
   private SheetReply.Builder due(SheetStep step) {
+    return due(step, sheet.group());
+  }
+
+  private static SheetReply.Builder due(SheetStep step, GroupRef group) {
     return SheetReply.newBuilder()
-        .setStep(EntryCodec.message(new Entry(0, 0, false, Deed.NONE, sheet.group(), step)));
+        .setStep(EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, step)));
   }
 }

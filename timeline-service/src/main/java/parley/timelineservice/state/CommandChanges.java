@@ -19,6 +19,7 @@ import parley.log.SignUpPart;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
+import parley.timelineservice.state.sheets.SheetChanges;
 
 /**
  * Says what one command changes, once {@link CommandOutcomes} has judged it DONE. Posts change only
@@ -220,16 +221,12 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.Answer answer) {
-    return join(
-        answer.choices().isEmpty() ? List.of() : List.of(inForce()),
-        answer.replaces() == 0 ? List.of() : erased(answer.replaces()));
+    return new SheetChanges(graph).of(answer, inForce());
   }
 
   @Override
   public List<Change> of(Command.SheetStep step) {
-    return step.kind() == Command.SheetStep.Kind.RELEASE
-        ? ended(community.sheets().entriesOf(step.index()))
-        : join(List.of(inForce()), ended(step.replaces()));
+    return new SheetChanges(graph).of(step, inForce());
   }
 
   @Override
@@ -249,7 +246,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
         remove.keepsPictures()
             ? List.of(new Change.TextRemoved(remove.index()))
             : withPictures(remove.index()),
-        remove.expiredBy() == 0 ? List.of() : ended(community.sheets().entriesOf(remove.index())));
+        remove.expiredBy() == 0 ? List.of() : new SheetChanges(graph).released(remove.index()));
   }
 
   @Override

@@ -15,6 +15,7 @@ import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
 import parley.log.WriteRule;
+import parley.timelineservice.state.sheets.SheetRules;
 
 /**
  * Decides which outcome each command has in the present state, and so whether it takes effect. The
@@ -364,12 +365,12 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.Answer answer) {
-    return new SheetRules(graph, reactions, edits).judge(answer);
+    return sheetRules().judge(answer);
   }
 
   @Override
   public Outcome of(Command.SheetStep step) {
-    return new SheetRules(graph, reactions, edits).judge(step);
+    return sheetRules().judge(step);
   }
 
   @Override
@@ -652,7 +653,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   public Outcome of(Command.EditPost edit) {
     Outcome ofPost = ofUser(edit.author(), isThere(edit.index()), Outcome.NO_SUCH_POST);
     boolean isStale =
-        edit.readIndex() != 0 && edits.mayHaveEditAfter(edit.index(), edit.readIndex());
+        edit.readIndex() != 0
+            && (edits.mayHaveEditAfter(edit.index(), edit.readIndex())
+                || sheetRules().missesAnswer(edit, format));
     return ofPost == Outcome.DONE && isStale ? Outcome.OUT_OF_SEQUENCE : ofPost;
   }
 
@@ -861,6 +864,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   @Override
   public Outcome of(Command.SetAsset set) {
     return Outcome.DONE;
+  }
+
+  private SheetRules sheetRules() {
+    return new SheetRules(graph, reactions, edits);
   }
 
   private Outcome needsGroup() {

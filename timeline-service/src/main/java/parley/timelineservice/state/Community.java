@@ -23,6 +23,7 @@ import parley.log.PendingDeletion;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.WriteRule;
+import parley.timelineservice.state.sheets.Sheets;
 
 /**
  * The settings of the community, standings, staff, reasons to join, freed names, blocks, locks,
@@ -298,7 +299,7 @@ public final class Community {
   }
 
   /** Returns the index at which a block began; 0 if there is none. */
-  synchronized long blocksSince(String user, String blocked) {
+  public synchronized long blocksSince(String user, String blocked) {
     return blocks.getOrDefault(user, Map.of()).getOrDefault(blocked, 0L);
   }
 

@@ -15,7 +15,7 @@ public final class RecentEdits {
 
   RecentEdits() {}
 
-  boolean mayHaveEditAfter(long post, long index) {
+  public boolean mayHaveEditAfter(long post, long index) {
     return newest[bucket(post)] > index;
   }
 

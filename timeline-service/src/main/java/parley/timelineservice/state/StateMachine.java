@@ -7,6 +7,8 @@ import parley.log.GroupRef;
 import parley.log.Hash64;
 import parley.log.Outcome;
 import parley.log.PostingKeys;
+import parley.timelineservice.state.sheets.SheetChanges;
+import parley.timelineservice.state.sheets.SheetRules;
 
 /**
  * The replicated state machine. It turns committed slots, in order, into users, follows and indexes
@@ -28,7 +30,7 @@ public final class StateMachine implements StateSink {
   private final Writers reactions = Writers.ofReactions(checksum);
   private final RecentEdits edits = new RecentEdits();
   private final Permissions permissions = new Permissions(graph);
-  private final SheetRules sheets = new SheetRules(graph, reactions, edits);
+  private final SheetChanges sheets = new SheetChanges(graph);
   private final ChangeMaker maker = new ChangeMaker();
   private long appliedSlot;
   private long appliedIndex;

@@ -18,7 +18,7 @@ import parley.log.Outcome;
  * #KEPT_MAX} writers with the newest posts are kept, for any length of time. Any other writer
  * counts as new, and begins with 1.
  */
-final class Writers {
+public final class Writers {
 
   /**
    * These take about 15 MB. Outcomes depend on this number, so it is a part of the log's format.
@@ -65,7 +65,7 @@ final class Writers {
   }
 
   /** Returns the outcome of a post with this key. */
-  Outcome judge(int author, Command.PostKey key) {
+  public Outcome judge(int author, Command.PostKey key) {
     Change.WriterAdvanced advanced = writers.get(new Writer(author, key.writer()));
     long last = advanced == null ? 0 : advanced.sequence();
     if (key.sequence() == last + 1) {
@@ -77,7 +77,7 @@ final class Writers {
   }
 
   /** Returns whether a key that took effect after this index may be missing. */
-  boolean mayHaveForgottenAfter(long index) {
+  public boolean mayHaveForgottenAfter(long index) {
     return writers.size() >= KEPT_MAX && writers.values().iterator().next().index() > index;
   }
 

@@ -43,8 +43,8 @@ import parley.proto.store.Sheet;
 import parley.proto.store.SheetRequest;
 import parley.testing.Sampled;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.Sheets;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.sheets.Sheets;
 import parley.timelineservice.store.TestReplica;
 
 /** Sign-up sheets on real storage. Ann asks, and the first two options have one place each. */

@@ -30,9 +30,10 @@ public final class PollMapping {
   public static void check(String field, NewPoll poll) {
     int count = poll.getOptionsCount();
     int countMax = poll.hasSheet() ? Poll.SHEET_OPTIONS_MAX : Poll.OPTIONS_MAX;
-    if (count < Poll.OPTIONS_MIN || count > countMax) {
-      throw invalid(
-          field, "a poll needs {} to {} options, not {}", Poll.OPTIONS_MIN, countMax, count);
+    int countMin = poll.hasSheet() ? 1 : Poll.OPTIONS_MIN;
+    String noun = poll.hasSheet() ? "a sign-up" : "a poll";
+    if (count < countMin || count > countMax) {
+      throw invalid(field, noun + " needs {} to {} options, not {}", countMin, countMax, count);
     }
     checkOptions(field + ".options", options(poll));
     if (poll.hasSheet()) {
@@ -43,14 +44,15 @@ public final class PollMapping {
     if (seconds < Poll.DURATION_MIN.toSeconds() || seconds > longest.toSeconds()) {
       throw invalid(
           field + ".duration_seconds",
-          "a poll lasts from {} minutes to {} days, not {} seconds",
+          noun + " lasts from {} minutes to {} days, not {} seconds",
           Poll.DURATION_MIN.toMinutes(),
           longest.toDays(),
           seconds);
     }
   }
 
-  private static void checkOptions(String field, List<String> options) {
+  /** Validates stripped options, or throws {@link InvalidInput}. */
+  public static void checkOptions(String field, List<String> options) {
     for (String option : options) {
       if (INVISIBLE.matcher(option).matches()) {
         throw invalid(field, "an option is blank: fill it in, or remove it");
@@ -65,13 +67,13 @@ public final class PollMapping {
             Poll.OPTION_CHARS_MAX);
       }
       if (Collections.frequency(options, option) > 1) {
-        throw invalid(field, "the poll has the option '{}' twice: remove one", option);
+        throw invalid(field, "the post has the option '{}' twice: remove one", option);
       }
       InputRules.checkOneLine(field, option);
     }
   }
 
-  static InvalidInput invalid(String field, String template, Object... values) {
+  public static InvalidInput invalid(String field, String template, Object... values) {
     return new InvalidInput(field, ErrorReason.INVALID_POLL, template, values);
   }
 
@@ -81,11 +83,14 @@ public final class PollMapping {
 
   /** Converts a valid new poll that starts at this cluster time. */
   public static Poll start(NewPoll poll, long nowMs) {
+    long latestMs = nowMs + TimeUnit.SECONDS.toMillis(poll.getDurationSeconds());
+    long wantedMs =
+        poll.getSheet().hasEndTime() ? SheetMapping.millis(poll.getSheet().getEndTime()) : latestMs;
     return new Poll(
         options(poll),
         poll.getMultiple(),
         poll.getHideTotals(),
-        nowMs + TimeUnit.SECONDS.toMillis(poll.getDurationSeconds()),
+        Math.min(latestMs, Math.max(wantedMs, nowMs + Poll.DURATION_MIN.toMillis())),
         Optional.of(poll).filter(NewPoll::hasSheet).map(SheetMapping::start));
   }
 
@@ -119,7 +124,8 @@ public final class PollMapping {
             .setTotalsHidden(poll.getHideTotals() && !hasEnded)
             .setVoterCount(results.getVoters());
     if (!counted.getTotalsHidden()) {
-      for (int i = 0; i < poll.getOptionsCount(); i++) {
+      // An edit may have added an option between the two reads.
+      for (int i = 0; i < Math.min(poll.getOptionsCount(), results.getTotalsCount()); i++) {
         counted.getOptionsBuilder(i).setVoteCount(results.getTotalsList().get(i));
       }
     }

@@ -1,15 +1,18 @@
 package parley.frontend.v1.pages;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.i18n.SheetNotice;
+import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Poll;
@@ -17,8 +20,10 @@ import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
 import parley.proto.v1.NewPoll;
 import parley.proto.v1.NewSheet;
+import parley.proto.v1.Sheet.Change;
 import parley.proto.v1.Sheet.Event;
 import parley.proto.v1.Sheet.Names;
+import parley.proto.v1.SheetOrBuilder;
 
 /**
  * Converts what a sign-up sheet adds to a poll between {@code parley.v1} and the log. Stateless.
@@ -33,8 +38,9 @@ public final class SheetMapping {
 
   static void check(String field, NewPoll poll) {
     NewSheet sheet = poll.getSheet();
-    if (sheet.getNames() != Names.AUTHOR && sheet.getNames() != Names.READERS) {
-      throw PollMapping.invalid(field + ".names", "say who sees the names: AUTHOR or READERS");
+    if (sheet.getNames() == Names.NAMES_UNSPECIFIED || sheet.getNames() == Names.UNRECOGNIZED) {
+      throw PollMapping.invalid(
+          field + ".names", "say who sees the names: AUTHOR, ORGANIZERS or READERS");
     }
     if (poll.getHideTotals()) {
       throw PollMapping.invalid(field, "a sheet shows its totals: leave out 'hide_totals'");
@@ -46,16 +52,24 @@ public final class SheetMapping {
           poll.getOptionsCount(),
           sheet.getPlacesCount());
     }
-    for (int places : sheet.getPlacesList()) {
+    if (sheet.hasEndTime() && millis(sheet.getEndTime()) <= 0) {
+      throw PollMapping.invalid(field + ".end_time", "the sign-up must end between 1970 and 9999");
+    }
+    checkPlaces(field + ".places", sheet.getPlacesList());
+    check(field + ".event", sheet.getEvent());
+  }
+
+  /** Validates the places of all options, or throws {@link InvalidInput}. */
+  public static void checkPlaces(String field, List<Integer> all) {
+    for (int places : all) {
       if (places < 0 || places > Command.Answer.PER_SHEET_MAX) {
         throw PollMapping.invalid(
-            field + ".places",
+            field,
             "an option can't have {} places: use 1 to {}, or 0 for any number",
             places,
             Command.Answer.PER_SHEET_MAX);
       }
     }
-    check(field + ".event", sheet.getEvent());
   }
 
   /** Validates the event at a path of a request, or throws {@link InvalidInput}. */
@@ -69,17 +83,19 @@ public final class SheetMapping {
       throw PollMapping.invalid(field + ".end_time", "the event's end needs an earlier start");
     }
     int chars = event.getLocation().codePointCount(0, event.getLocation().length());
-    if (chars > Poll.LOCATION_CHARS_MAX) {
+    int charsMax =
+        SheetText.isWebAddress(event.getLocation().strip())
+            ? Poll.ADDRESS_CHARS_MAX
+            : Poll.LOCATION_CHARS_MAX;
+    if (chars > charsMax) {
       throw PollMapping.invalid(
-          field + ".location",
-          "the location has {} characters: use at most {}",
-          chars,
-          Poll.LOCATION_CHARS_MAX);
+          field + ".location", "the location has {} characters: use at most {}", chars, charsMax);
     }
     InputRules.checkOneLine(field + ".location", event.getLocation());
   }
 
-  private static long millis(Timestamp time) {
+  /** Returns a time in milliseconds since 1970; 0 if it is absent or invalid. */
+  public static long millis(Timestamp time) {
     return Timestamps.isValid(time) ? Timestamps.toMillis(time) : 0;
   }
 
@@ -87,6 +103,7 @@ public final class SheetMapping {
     NewSheet sheet = poll.getSheet();
     return Sheet.newBuilder()
         .setNamesShared(sheet.getNames() == Names.READERS)
+        .setManagersSeeNames(sheet.getNames() == Names.ORGANIZERS)
         .addAllPlaces(
             sheet.getPlacesCount() == 0
                 ? Collections.nCopies(poll.getOptionsCount(), 0)
@@ -112,19 +129,60 @@ public final class SheetMapping {
     }
     poll.setEnded(sheet.getEndedEarly())
         .getSheetBuilder()
-        .setNames(sheet.getNamesShared() ? Names.READERS : Names.AUTHOR)
-        .setNotice(SheetNotice.of(sheet.getNamesShared(), language))
+        .setNames(names(sheet))
+        .setCancelled(sheet.getCancelled())
+        .setEndedEarly(sheet.getEndedEarly())
+        .addAllChanges(Lists.transform(sheet.getChangesList(), SheetMapping::encode))
+        .setNotice(SheetNotice.of(names(sheet), language))
         .setRevision(sheet.getRevision());
-    Sheet.Event event = sheet.getEvent();
-    if (event.getSerializedSize() > 0) {
-      Event.Builder encoded =
-          poll.getSheetBuilder()
-              .getEventBuilder()
-              .setLocation(event.getLocation())
-              .setTimeZone(event.getTimeZone());
-      PostMapping.timeIfAny(event.getStartMs()).ifPresent(encoded::setStartTime);
-      PostMapping.timeIfAny(event.getEndMs()).ifPresent(encoded::setEndTime);
+    if (sheet.getEvent().getSerializedSize() > 0) {
+      poll.getSheetBuilder().setEvent(encode(sheet.getEvent()));
     }
+  }
+
+  private static Event encode(Sheet.Event event) {
+    Event.Builder encoded =
+        Event.newBuilder().setLocation(event.getLocation()).setTimeZone(event.getTimeZone());
+    PostMapping.timeIfAny(event.getStartMs()).ifPresent(encoded::setStartTime);
+    PostMapping.timeIfAny(event.getEndMs()).ifPresent(encoded::setEndTime);
+    return encoded.build();
+  }
+
+  private static Change encode(Sheet.Change change) {
+    Change.Builder encoded =
+        Change.newBuilder()
+            .setKindValue(change.getKindValue())
+            .setOption(change.getOption())
+            .setRevision(change.getRevision())
+            .setBy(change.getBy())
+            .setTime(PostMapping.time(change.getTimeMs()))
+            .setOldText(change.getOldText())
+            .setOldPlaces(change.getOldPlaces());
+    PostMapping.timeIfAny(change.getOldEndsMs()).ifPresent(encoded::setOldEndTime);
+    return (change.hasOldEvent() ? encoded.setOldEvent(encode(change.getOldEvent())) : encoded)
+        .build();
+  }
+
+  private static Names names(Sheet sheet) {
+    if (sheet.getNamesShared()) {
+      return Names.READERS;
+    }
+    return sheet.getManagersSeeNames() ? Names.ORGANIZERS : Names.AUTHOR;
+  }
+
+  /**
+   * Returns whether an answer to this revision predates a new wording of the text or of its
+   * choices.
+   */
+  public static boolean isOutdated(SheetOrBuilder sheet, int revision, List<Integer> choices) {
+    return !choices.isEmpty()
+        && sheet.getChangesList().stream()
+            .filter(change -> change.getRevision() > revision)
+            .anyMatch(
+                change ->
+                    change.getKind() == Change.Kind.TEXT_REWORDED
+                        || change.getKind() == Change.Kind.OPTION_REWORDED
+                            && choices.contains(change.getOption()));
   }
 
   static void addResults(
@@ -133,10 +191,21 @@ public final class SheetMapping {
     // Hosts close only the sheets that they have in memory, and not always at once.
     boolean isOver =
         nowMs >= Poll.closesMs(millis(poll.getEndTime()), decode(sheet.getEvent())) + Poll.GRACE_MS;
-    sheet
-        .setIsFinal(results.getClosed() || isOver)
-        .setOwnAnswer(withOwn ? results.getOwnAnswer() : 0);
+    sheet.setIsFinal(results.getClosed() || isOver).setCorrectable(results.getCorrectable());
     if (withOwn) {
+      boolean isBeforeEvent =
+          results.getCorrectable()
+              && !sheet.getIsFinal()
+              && !sheet.getCancelled()
+              && nowMs < millis(sheet.getEvent().getStartTime());
+      sheet
+          .setOwnAnswer(results.getOwnAnswer())
+          .setOwnRevision(results.getOwnRevision())
+          .setOwnAnswerOutdated(
+              isOutdated(sheet, results.getOwnRevision(), results.getOwnChoicesList()))
+          .setMayWithdraw(results.getOwnAnswer() != 0 && (!poll.getEnded() || isBeforeEvent))
+          .setOrganizes(results.getOrganizes())
+          .setManagesAnswers(results.getManagesAnswers());
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);
     }
   }

@@ -103,14 +103,16 @@ public record EditMethod(Pages pages) {
       }
       checkVersion(request, post);
       DraftRules.checkNotEmpty(text, more, "write something, add a picture, or delete the post");
-      if (before.poll().isPresent()
-          && !(keeps(post.text(), text) && keeps(before.warning(), more.warning()))) {
-        requireNoVotes(call, author, index);
+      if (before.poll().isPresent()) {
+        boolean rewords = !(keeps(post.text(), text) && keeps(before.warning(), more.warning()));
+        more = more.withPoll(revise(call, author, index, before.poll().get(), rewords));
       }
-      more = more.poll().map(Poll::revised).map(more::withPoll).orElse(more);
       Optional<Command> edit =
           PostPipeline.change(
-              call, new PublishedPost(found, readIndex), new PostChange.Edit(text, more));
+              call,
+              author.name(),
+              new PublishedPost(found, readIndex),
+              new PostChange.Edit(text, more));
       if (edit.isPresent()) {
         Command.Post after = post.after((Command.EditPost) edit.get());
         return new LoggedPost(
@@ -123,22 +125,33 @@ public record EditMethod(Pages pages) {
   /**
    * Returns whether a text still has all its words in one piece. "Pay 50" does not keep "Pay 5".
    */
-  private static boolean keeps(String before, String after) {
+  static boolean keeps(String before, String after) {
     return Collections.indexOfSubList(WORDS.splitToList(after), WORDS.splitToList(before)) >= 0;
   }
 
-  private static void requireNoVotes(Call call, NamedUser author, long index) {
+  /** Only a sheet that is not final can be reworded after answers, because it marks them. */
+  private static Poll revise(Call call, NamedUser author, long index, Poll poll, boolean rewords) {
+    if (!rewords && poll.sheet().isEmpty()) {
+      return poll;
+    }
     PollResults results =
         call.ask(call.readerAs(author.name()), new Lookup().poll(index))
             .reply()
-            .getPollsMap()
-            .get(index);
-    if (results != null && results.getVoters() > 0) {
+            .getPollsOrDefault(index, PollResults.getDefaultInstance());
+    long nowMs = call.services().time().nowMs();
+    if (results.getCorrectable() && !results.getClosed() && nowMs < poll.closesMs()) {
+      return poll.revised()
+          .recording(SheetCorrection.ofText(rewords).setBy(author.name()).setTimeMs(nowMs).build());
+    }
+    if (rewords && results.getVoters() > 0) {
       String why =
-          "people have already voted, so the wording must stay: add text before or after it, or"
-              + " start a new poll";
+          poll.sheet().isPresent()
+              ? "the sign-up is final, so its wording must stay: add text before or after it"
+              : "people have already voted, so the wording must stay: add text before or after it,"
+                    + " or start a new poll";
       throw CallError.unmet("POLL", "text", new ApiError(ErrorReason.POLL_HAS_VOTES, why));
     }
+    return poll.revised();
   }
 
   private static void checkVersion(UpdatePostRequest request, Command.Post post) {

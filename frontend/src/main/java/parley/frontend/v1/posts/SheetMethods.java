@@ -20,7 +20,6 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostChange;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.More;
 import parley.log.Outcome;
 import parley.log.TokenScope;
 import parley.proto.store.Sheet;
@@ -33,6 +32,7 @@ import parley.proto.v1.ListSheetAnswersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
 import parley.proto.v1.RemindSheetRequest;
+import parley.proto.v1.RemoveSheetAnswerRequest;
 import parley.proto.v1.UpdateSheetRequest;
 
 /**
@@ -60,6 +60,12 @@ public record SheetMethods() {
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SHEET_FORMAT),
           Rpc.of(
+                  ParleyGrpc.getRemoveSheetAnswerMethod(),
+                  "POST /v1/posts/{index}/sheet/removals",
+                  SheetMethods::remove)
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
+              .since(EntryCodec.ORGANIZER_FORMAT),
+          Rpc.of(
                   ParleyGrpc.getRemindSheetMethod(),
                   "POST /v1/posts/{index}/sheet/reminders",
                   SheetMethods::remind)
@@ -79,11 +85,18 @@ public record SheetMethods() {
     Tally tally;
     do {
       tally = read(call, user, request.getIndex());
+      Poll present = tally.encode(call, user.name());
+      boolean confirms =
+          present.getSheet().getOwnAnswerOutdated()
+              && present.getSheet().getMayWithdraw()
+              && request.getReplaces() == tally.results().getOwnAnswer();
       // This comes first, so that a late retry learns that it counted.
-      if (choices.equals(tally.results().getOwnChoicesList())) {
-        return tally.encode(call, user.name());
+      if (choices.equals(present.getOwnChoicesList()) && !confirms) {
+        return present;
       }
-      tally.requireOpen(call);
+      if (!present.getSheet().getMayWithdraw() || !takesNoPlace(tally, choices)) {
+        tally.requireOpen(call);
+      }
       if (!choices.isEmpty()) {
         tally.checkChoices(choices);
       }
@@ -92,6 +105,11 @@ public record SheetMethods() {
       }
     } while (!maybeAnswer(call, user, tally, choices));
     return Tally.current(call, tally.post().index(), user.name());
+  }
+
+  private static boolean takesNoPlace(Tally tally, List<Integer> choices) {
+    return tally.results().getCorrectable()
+        && tally.results().getOwnChoicesList().containsAll(choices);
   }
 
   static ApiError conflict() {
@@ -117,7 +135,9 @@ public record SheetMethods() {
             tally.post().index(),
             sorted,
             Lists.transform(sorted, sheet::getPlaces),
-            tally.poll().endsMs(),
+            Math.max(
+                tally.poll().endsMs(),
+                takesNoPlace(tally, choices) ? sheet.getEvent().getStartMs() : 0),
             sheet.getRevision(),
             replaces,
             tally.checkedIndex(),
@@ -153,7 +173,9 @@ public record SheetMethods() {
           "the page_token %s is not valid: use one from a response"
               .formatted(ApiError.quote(request.getPageToken())));
     }
-    long post = read(call, user, request.getIndex()).post().index();
+    Tally tally = read(call, user, request.getIndex());
+    long post = tally.post().index();
+    var sheet = tally.encode(call, user.name()).getSheet();
     var part = request.getUnanswered() ? SheetRequest.Part.UNANSWERED : SheetRequest.Part.ANSWERS;
     SheetReply page = call.ask(Lookup.sheet(post, part, from, size));
     if (page.getForbidden()) {
@@ -168,7 +190,9 @@ public record SheetMethods() {
               .addAnswersBuilder()
               .setUser(row.getUser())
               .setDisplayName(row.getDisplayName())
-              .addAllChoices(row.getChoicesList());
+              .addAllChoices(row.getChoicesList())
+              .setIndex(row.getIndex())
+              .setOutdated(SheetMapping.isOutdated(sheet, row.getRevision(), row.getChoicesList()));
       PostMapping.timeIfAny(row.getTimeMs()).ifPresent(answer::setTime);
     }
     return response.build();
@@ -177,42 +201,57 @@ public record SheetMethods() {
   private Poll update(Call call, UpdateSheetRequest request) {
     NamedUser user = call.user("user", request.getUser());
     SheetMapping.check("event", request.getEvent());
+    InputRules.checkCount(
+        "options",
+        request.getOptionsCount(),
+        parley.log.Poll.SHEET_OPTIONS_MAX,
+        "options",
+        "per sign-up");
+    if (request.hasText()
+        || request.hasEndTime()
+        || request.getOptionsCount() > 0
+        || request.getCancel()) {
+      call.requireFormat(EntryCodec.ORGANIZER_FORMAT);
+    }
     while (true) {
-      Tally tally = readOwn(call, user, request.getIndex(), "change it");
-      parley.log.Poll wanted = request.hasEvent() ? withEvent(call, tally, request) : tally.poll();
-      boolean onlyEnds = wanted.equals(tally.poll());
-      if (request.getEnd() && !tally.hasEnded(call)) {
-        wanted = wanted.endedAt(call.services().time().nowMs());
-      }
-      PostChange change =
-          onlyEnds
-              ? new PostChange.End(wanted)
-              : new PostChange.Edit(
-                  tally.content().text(), More.decode(tally.content().more()).withPoll(wanted));
-      if (wanted.equals(tally.poll()) || tally.maybeChange(call, change)) {
+      Tally tally = readOrganized(call, user, request.getIndex(), "change it");
+      Optional<PostChange> change = new SheetCorrection(call, user.name(), tally).apply(request);
+      if (change.isEmpty() || tally.maybeChange(call, user, change.get())) {
         return Tally.current(call, tally.post().index(), user.name());
       }
     }
   }
 
-  private static parley.log.Poll withEvent(Call call, Tally tally, UpdateSheetRequest request) {
-    Sheet sheet = tally.poll().sheet().orElseThrow();
-    Sheet.Event event = SheetMapping.decode(request.getEvent());
-    if (event.equals(sheet.getEvent())) {
-      return tally.poll();
-    } else if (tally.results().getClosed()
-        || call.services().time().nowMs() >= tally.poll().closesMs()) {
-      throw Tally.ended();
-    } else if (request.hasReplaces() && request.getReplaces() != sheet.getRevision()) {
-      throw EditMethod.conflict(request.getIndex());
+  private Poll remove(Call call, RemoveSheetAnswerRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    InputRules.checkIndex("answer", request.getAnswer());
+    while (true) {
+      Tally tally = read(call, user, request.getIndex());
+      long post = tally.post().index();
+      if (!tally.results().getManagesAnswers()) {
+        throw authorOnly("remove answers");
+      }
+      Optional<PostChange> removal =
+          call
+              .ask(Lookup.sheet(post, SheetRequest.Part.ANSWERS, request.getAnswer(), 1))
+              .getRowsList()
+              .stream()
+              .filter(row -> row.getIndex() == request.getAnswer())
+              .findFirst()
+              .map(row -> new PostChange.AnswerRemoval(row.getUser(), row.getIndex()));
+      if (removal.isPresent() && tally.isFinal(call)) {
+        throw tally.ended();
+      }
+      if (removal.isEmpty() || tally.maybeChange(call, user, removal.get())) {
+        return Tally.current(call, post, user.name());
+      }
     }
-    return tally.poll().withEvent(event).revised();
   }
 
   private Poll remind(Call call, RemindSheetRequest request) {
     NamedUser user = call.user("user", request.getUser());
     while (true) {
-      Tally tally = readOwn(call, user, request.getIndex(), "send reminders");
+      Tally tally = readOrganized(call, user, request.getIndex(), "send reminders");
       PostPlace post = tally.post();
       if (post.group().isNone() || post.group().isFollowers()) {
         throw new InvalidInput(
@@ -228,7 +267,7 @@ public record SheetMethods() {
             "a sheet allows one reminder a day: try again after {}",
             Instant.ofEpochMilli(nextMs.get()));
       }
-      if (tally.maybeChange(call, new PostChange.Reminder(tally.results().getReminder()))) {
+      if (tally.maybeChange(call, user, new PostChange.Reminder(tally.results().getReminder()))) {
         return Tally.current(call, post.index(), user.name());
       }
     }
@@ -245,9 +284,9 @@ public record SheetMethods() {
     return tally;
   }
 
-  private static Tally readOwn(Call call, NamedUser user, long index, String action) {
+  private static Tally readOrganized(Call call, NamedUser user, long index, String action) {
     Tally tally = read(call, user, index);
-    if (!tally.post().author().equals(user.name())) {
+    if (!tally.post().author().equals(user.name()) && !tally.results().getOrganizes()) {
       throw authorOnly(action);
     }
     return tally;
@@ -255,6 +294,7 @@ public record SheetMethods() {
 
   private static ApiError authorOnly(String action) {
     return new ApiError(
-        ErrorReason.SHEET_AUTHOR_ONLY, "only the author of the sheet can " + action);
+        ErrorReason.SHEET_AUTHOR_ONLY,
+        "only the author of the sign-up, or a manager with that right, can " + action);
   }
 }

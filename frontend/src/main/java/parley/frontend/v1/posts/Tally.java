@@ -10,6 +10,7 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PublishedPost;
@@ -60,17 +61,24 @@ record Tally(
   }
 
   /** Changes the post. Returns false if this tally is outdated. */
-  boolean maybeChange(Call call, PostChange change) {
+  boolean maybeChange(Call call, NamedUser user, PostChange change) {
     PublishedPost found = new PublishedPost(post.index(), content, post.group(), checkedIndex);
-    return PostPipeline.change(call, found, change).isPresent();
+    return PostPipeline.change(call, user.name(), found, change).isPresent();
   }
 
-  static ApiError ended() {
-    return new ApiError(ErrorReason.POLL_ENDED, "the poll has ended");
+  ApiError ended() {
+    return new ApiError(
+        ErrorReason.POLL_ENDED,
+        poll.sheet().isPresent() ? "the sign-up has ended" : "the poll has ended");
   }
 
   boolean hasEnded(Call call) {
     return results.getClosed() || poll.hasEnded(call.services().time().nowMs());
+  }
+
+  /** Returns whether a sheet can no longer change. */
+  boolean isFinal(Call call) {
+    return results.getClosed() || call.services().time().nowMs() >= poll.closesMs();
   }
 
   void requireOpen(Call call) {
@@ -84,8 +92,9 @@ record Tally(
       throw new InvalidInput(
           "choices",
           ErrorReason.INVALID_CHOICE,
-          "the choices '{}' don't fit this poll: choose {} from 0 to {}",
+          "the choices '{}' don't fit this {}: choose {} from 0 to {}",
           choices,
+          poll.sheet().isPresent() ? "sign-up" : "poll",
           poll.multiple() ? "different options" : "one option",
           poll.options().size() - 1);
     }

@@ -24,7 +24,7 @@ record PollEndTask(long post) implements TimedTask {
   private static final long LATE_MS_MAX = TimeUnit.DAYS.toMillis(1);
 
   /** Finds the open and the recently ended polls up to an index, one page at a time. */
-  record Scan(long list, Duration longest, long upToIndex) implements TimedTask {
+  record Scan(long list, Duration longest, long upToIndex, ClockTrust clock) implements TimedTask {
     private static final int PAGE = 100;
 
     @Override
@@ -43,11 +43,21 @@ record PollEndTask(long post) implements TimedTask {
                       .filter(poll -> poll.endsMs() > oldestEndMs)
                       .ifPresent(
                           poll -> next.put(new PollEndTask(index), poll.endsMs() + Poll.GRACE_MS)));
+      if (list == PostingKind.SHEETS) {
+        // A sheet without answers may not be in the replicas' memory yet.
+        found
+            .commands()
+            .forEach(
+                (index, command) ->
+                    Poll.in(command)
+                        .filter(poll -> host.nowMs() < poll.closesMs())
+                        .ifPresent(poll -> next.put(new SheetTask(index, clock), host.nowMs())));
+      }
       List<Long> page = found.lists().get(0);
       long oldestStartMs = oldestEndMs - longest.toMillis();
       if (page.size() == PAGE
           && found.commands().values().stream().allMatch(it -> it.timeMs() > oldestStartMs)) {
-        next.put(new Scan(list, longest, page.get(PAGE - 1) - 1), host.nowMs());
+        next.put(new Scan(list, longest, page.get(PAGE - 1) - 1, clock), host.nowMs());
       }
       return next;
     }
@@ -59,8 +69,11 @@ record PollEndTask(long post) implements TimedTask {
         host.ask(
             Reader.HOST.withGroups(), new Lookup().command(post).list(PostingKind.POLLS.key(post)));
     PostPlace place = found.post(post);
-    if (place.isNone()) {
+    Optional<Poll> poll = found.logged(post).flatMap(it -> Poll.in(it.post()));
+    if (poll.isEmpty() || poll.get().isCancelled()) {
       return Map.of();
+    } else if (!poll.get().hasEnded(host.nowMs())) {
+      return Map.of(this, poll.get().endsMs() + Poll.GRACE_MS);
     }
     Optional<Command.EndPoll> batch =
         found.commands().lastEntry().getValue() instanceof Command.EndPoll last

@@ -18,6 +18,7 @@ import parley.log.EntryCodec;
 import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
+import parley.proto.store.SheetRequest;
 
 /**
  * Publishes scheduled posts, reports the ends of polls, and works on sign-up sheets, on the
@@ -57,9 +58,11 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   public void beginTerm() {
     isInTerm = true;
     add(new PublishTask.Scan(), 0);
-    add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE), 0);
-    add(new PollEndTask.Scan(PostingKind.SHEETS, Poll.SHEET_DURATION_MAX, Long.MAX_VALUE), 0);
-    add(new SheetTask.Scan(0, clock), 0);
+    add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE, clock), 0);
+    add(
+        new PollEndTask.Scan(PostingKind.SHEETS, Poll.SHEET_DURATION_MAX, Long.MAX_VALUE, clock),
+        0);
+    add(new SheetTask.Scan(SheetRequest.Part.INDEXES, 0, clock), 0);
   }
 
   @Override

@@ -21,17 +21,24 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
   /** Keeps a step that the log refuses from being sent in a tight loop. */
   private static final long RETRY_MS = 1_000;
 
+  /**
+   * No event names the sheets on which somebody loses her place, for example by leaving a group.
+   */
+  private static final long VACANCY_POLL_MS = 60_000;
+
   /** Finds the sheets in the replicas' memory, one page at a time. */
-  record Scan(long fromIndex, ClockTrust clock) implements TimedTask {
+  record Scan(SheetRequest.Part part, long fromIndex, ClockTrust clock) implements TimedTask {
     private static final int PAGE = 100;
 
     @Override
     public Map<TimedTask, Long> run(HostSteps host) {
-      SheetReply page = host.ask(Lookup.sheet(0, SheetRequest.Part.INDEXES, fromIndex, PAGE));
+      SheetReply page = host.ask(Lookup.sheet(0, part, fromIndex, PAGE));
       Map<TimedTask, Long> next = new HashMap<>();
       page.getIndexesList().forEach(post -> next.put(new SheetTask(post, clock), host.nowMs()));
       if (page.getNext() != 0) {
-        next.put(new Scan(page.getNext(), clock), host.nowMs());
+        next.put(new Scan(part, page.getNext(), clock), host.nowMs());
+      } else if (part == SheetRequest.Part.VACANCIES) {
+        next.put(new Scan(part, 0, clock), host.nowMs() + VACANCY_POLL_MS);
       }
       return next;
     }
@@ -39,7 +46,11 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
 
   @Override
   public Map<TimedTask, Long> run(HostSteps host) {
-    return send(host, Command.SheetStep.TOLD_MAX);
+    Map<TimedTask, Long> next = new HashMap<>(send(host, Command.SheetStep.TOLD_MAX));
+    if (host.knows(EntryCodec.ORGANIZER_FORMAT)) {
+      next.put(new Scan(SheetRequest.Part.VACANCIES, 0, clock), host.nowMs() + VACANCY_POLL_MS);
+    }
+    return next;
   }
 
   private Map<TimedTask, Long> send(HostSteps host, int usersMax) {

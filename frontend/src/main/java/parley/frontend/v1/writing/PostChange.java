@@ -8,7 +8,7 @@ import parley.log.Poll;
  * demands.
  */
 public sealed interface PostChange {
-  /** Replaces what the post says. Its author must still be allowed to post there. */
+  /** Replaces what the post says. Its sender must be allowed to post there. */
   record Edit(String text, More more) implements PostChange {}
 
   /**
@@ -18,6 +18,9 @@ public sealed interface PostChange {
    */
   record Reminder(long replaces) implements PostChange {}
 
-  /** Ends a sheet. This says nothing new, so its author may always do it. */
+  /** Removes the answer at an index, and notifies its owner. It needs the rights of an edit. */
+  record AnswerRemoval(String owner, long answer) implements PostChange {}
+
+  /** Ends or cancels a sheet. This adds no words, so its organizers may always do it. */
   record End(Poll ended) implements PostChange {}
 }

@@ -34,6 +34,7 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
+import parley.log.Command.SheetStep;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
@@ -148,8 +149,12 @@ public record PostPipeline(
     // The log refuses an outsider, who must not learn the group's rule.
     boolean mayPost =
         PostingRights.predict(call, draft.author(), to, draft.more().isReply()) == Outcome.DONE;
-    var rules =
-        RetentionRequest.newBuilder().setGroup((mayPost ? to.group() : GroupRef.NONE).message());
+    checkRetention(call, mayPost ? to.group() : GroupRef.NONE, seconds, "poll.duration_seconds");
+  }
+
+  /** Does the same for a sheet that lasts this long in a group of the caller. */
+  public static void checkRetention(Call call, GroupRef group, long seconds, String field) {
+    var rules = RetentionRequest.newBuilder().setGroup(group.message());
     long days =
         call.ask(Queries.retention(rules)).rules().stream()
             .mapToLong(rule -> rule.set().days())
@@ -163,7 +168,7 @@ public record PostPipeline(
               "old posts are deleted here, so a sheet lasts at most {limit} days: let it end"
                   + " earlier",
               limit)
-          .at("poll.duration_seconds");
+          .at(field);
     }
   }
 
@@ -201,30 +206,39 @@ public record PostPipeline(
   }
 
   /**
-   * Checks the author's present rights, and submits her change of a post. Blocks.
+   * Checks a member's present rights, and submits her change of a post. Blocks.
    *
+   * @param user the author, or another organizer of the post's sheet, who cannot change its text
    * @return the committed command; empty if the post has changed since it was read
    */
-  public static Optional<Command> change(Call call, PublishedPost found, PostChange change) {
+  public static Optional<Command> change(
+      Call call, String user, PublishedPost found, PostChange change) {
     String author = found.post().author();
     // Otherwise people could go on quarrelling in their old posts.
     Optional<Denial> denial =
         Denial.inThread(
-            call.ask(call.readerAs(author), Lookup.rules(List.of(found.index())))
-                .rules(found.index()));
+                call.ask(call.readerAs(user), Lookup.rules(List.of(found.index())))
+                    .rules(found.index()))
+            .filter(why -> user.equals(author) || why == Denial.Rule.THREAD_CLOSED);
     Write write;
     if (change instanceof PostChange.End end) {
       More ended = found.more().withPoll(end.ended());
       write =
-          denial.isEmpty() && PostingRights.mayWriteIn(call, author, found.group())
-              ? edit(call, found, found.post().text(), ended, ended.isCorrected())
+          denial.isEmpty() && PostingRights.mayWriteIn(call, user, found.group())
+              ? edit(
+                  call,
+                  user,
+                  found,
+                  found.post().text(),
+                  ended,
+                  ended.isCorrected() || end.ended().isCancelled())
               : amendment(found, ended);
     } else if (denial.isPresent()) {
       throw AudienceErrors.of("", denial.get());
     } else if (change instanceof PostChange.Edit edit) {
-      write = edit(call, found, edit.text(), edit.more(), true);
+      write = edit(call, user, found, edit.text(), edit.more(), true);
     } else {
-      write = reminder(call, found, (PostChange.Reminder) change);
+      write = step(call, user, found, change);
     }
     CommandResult result =
         call.submit(write)
@@ -241,8 +255,19 @@ public record PostPipeline(
    * @param corrects whether an announcement notifies again. An edit erases the correction before it
    */
   private static Write edit(
-      Call call, PublishedPost found, String text, More wanted, boolean corrects) {
+      Call call, String user, PublishedPost found, String text, More wanted, boolean corrects) {
     String author = found.post().author();
+    if (!user.equals(author)) {
+      return write(
+              Command.EditPost.amending(
+                  found.index(),
+                  found.post(),
+                  wanted,
+                  found.readIndex(),
+                  call.services().time().nowMs()))
+          .byFrontend()
+          .in(found.group());
+    }
     More more = wanted.withMentions(List.of());
     if (found.more().isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
       // A former administrator or manager may still edit, but no longer notifies everybody.
@@ -256,20 +281,25 @@ public record PostPipeline(
         .in(found.group());
   }
 
-  private static Write reminder(Call call, PublishedPost found, PostChange.Reminder reminder) {
-    String author = found.post().author();
-    if (!PostingRights.mayWriteIn(call, author, found.group())) {
+  private static Write step(Call call, String user, PublishedPost found, PostChange change) {
+    if (!PostingRights.mayWriteIn(call, user, found.group())) {
       throw AudienceErrors.notManager(found.group());
     }
-    call.requireRoom("reminders");
-    Command first =
-        new Command.SheetStep(
-            author,
-            found.index(),
-            Command.SheetStep.Kind.REMIND,
-            reminder.replaces(),
-            call.services().time().nowMs());
-    return Write.of(first).in(found.group()).sizedBy("index");
+    String author = found.post().author();
+    SheetStep step;
+    if (change instanceof PostChange.AnswerRemoval removal) {
+      step =
+          new SheetStep(author, found.index(), SheetStep.Kind.REMOVED, 0, removal.answer())
+              .telling(List.of(removal.owner()), 0);
+    } else {
+      call.requireRoom("reminders");
+      long last = ((PostChange.Reminder) change).replaces();
+      step =
+          new SheetStep(
+              author, found.index(), SheetStep.Kind.REMIND, last, call.services().time().nowMs());
+    }
+    Write write = Write.of(step.causedBy(user)).in(found.group()).sizedBy("index");
+    return user.equals(author) ? write : write.byFrontend();
   }
 
   /**

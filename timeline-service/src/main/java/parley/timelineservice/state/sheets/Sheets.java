@@ -1,13 +1,16 @@
-package parley.timelineservice.state;
+package parley.timelineservice.state.sheets;
 
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
@@ -15,11 +18,13 @@ import parley.log.Command.SheetStep.Kind;
 import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.Poll;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.Effect;
 
 /**
  * The answers and steps in force of all sign-up sheets. A sheet is here from its first answer or
- * reminder until its release. The replica's loop changes them, and any thread may read them
- * meanwhile. Each read is atomic.
+ * step until its release. The replica's loop changes them, and any thread may read them meanwhile.
+ * Each read is atomic.
  */
 public final class Sheets {
   // Approximate sizes in a JVM with compressed pointers.
@@ -65,6 +70,14 @@ public final class Sheets {
       return Optional.ofNullable(steps.get(kind)).map(Taken::step);
     }
 
+    /** Returns whether an option has limited places, as far as a host has listed them. */
+    boolean isLimited(int option) {
+      return last(Kind.LIST)
+          .map(SheetStep::totals)
+          .filter(places -> option < places.size() && places.get(option) > 0)
+          .isPresent();
+    }
+
     int heldByOthers(int option) {
       boolean isOwn = own.filter(it -> it.answer().choices().contains(option)).isPresent();
       return (option < totals.size() ? totals.get(option) : 0) - (isOwn ? 1 : 0);
@@ -89,7 +102,11 @@ public final class Sheets {
   /** Each user's answers, by the index of their post. */
   private final Map<String, Map<Long, Held>> byUser = new TreeMap<>();
 
-  Sheets() {}
+  private final Map<Integer, NavigableSet<Long>> byGroup = new TreeMap<>();
+  private final Map<String, NavigableSet<Long>> byAuthor = new TreeMap<>();
+
+  /** The listed sheets whose step of the kind FREED has ended. */
+  private final NavigableMap<Long, Sheet> vacancies = new TreeMap<>();
 
   /** Reads the sheet of a post, with the answer of a user, whose name may be empty. */
   public synchronized Snapshot at(long post, String user) {
@@ -127,6 +144,24 @@ public final class Sheets {
     return keys(byPost, fromIndex).limit(limit).toList();
   }
 
+  /** Does the same for the sheets whose authors must learn of a free place. */
+  public synchronized List<Long> vacancies(long fromIndex, int limit) {
+    return keys(vacancies, fromIndex).limit(limit).toList();
+  }
+
+  /** Returns the newest sheets in some groups, or which a user has written or answered. */
+  public synchronized List<Long> concerning(String user, List<Integer> groups, int limit) {
+    NavigableSet<Long> newest = new TreeSet<>(byUser.getOrDefault(user, Map.of()).keySet());
+    Stream.concat(Stream.of(user).map(byAuthor::get), groups.stream().map(byGroup::get))
+        .filter(Objects::nonNull)
+        .forEach(
+            posts ->
+                Stream.iterate(posts.last(), Objects::nonNull, posts::lower)
+                    .limit(limit)
+                    .forEach(newest::add));
+    return newest.descendingSet().stream().limit(limit).toList();
+  }
+
   /** A stream of a tail map would first count all its entries. */
   private static Stream<Long> keys(NavigableMap<Long, ?> map, long from) {
     return Stream.iterate(map.ceilingKey(from), Objects::nonNull, map::higherKey);
@@ -161,7 +196,7 @@ public final class Sheets {
   private synchronized Runnable begin(long index, GroupRef group, Command.Answer answer) {
     long post = answer.index();
     answerOf(answer.name(), post).ifPresent(this::end);
-    Sheet sheet = byPost.computeIfAbsent(post, first -> new Sheet(answer.author(), group));
+    Sheet sheet = add(post, answer.author(), group);
     Held held = new Held(index, answer);
     sheet.answers.put(index, held);
     answer.choices().forEach(option -> sheet.totals[option]++);
@@ -171,10 +206,8 @@ public final class Sheets {
 
   private synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
     Taken taken = new Taken(index, step);
-    byPost
-        .computeIfAbsent(step.index(), first -> new Sheet(step.author(), group))
-        .steps
-        .put(step.kind(), taken);
+    add(step.index(), step.author(), group).steps.put(step.kind(), taken);
+    reindex(step.index());
     return () -> end(taken);
   }
 
@@ -185,29 +218,51 @@ public final class Sheets {
       answer.choices().forEach(option -> sheet.totals[option]--);
       byUser.get(answer.name()).remove(answer.index());
       byUser.remove(answer.name(), Map.of());
-      dropIfEmpty(answer.index());
+      reindex(answer.index());
     }
   }
 
   private synchronized void end(Taken taken) {
     byPost.get(taken.step().index()).steps.remove(taken.step().kind(), taken);
-    dropIfEmpty(taken.step().index());
+    reindex(taken.step().index());
   }
 
-  private void dropIfEmpty(long post) {
+  private Sheet add(long post, String author, GroupRef group) {
+    if (!byPost.containsKey(post)) {
+      byPost.put(post, new Sheet(author, group));
+      byAuthor.computeIfAbsent(author, first -> new TreeSet<>()).add(post);
+      byGroup.computeIfAbsent(group.id(), first -> new TreeSet<>()).add(post);
+    }
+    return byPost.get(post);
+  }
+
+  private void reindex(long post) {
     Sheet sheet = byPost.get(post);
+    if (sheet.steps.containsKey(Kind.LIST) && !sheet.steps.containsKey(Kind.FREED)) {
+      vacancies.put(post, sheet);
+    } else {
+      vacancies.remove(post);
+    }
     if (sheet.answers.isEmpty() && sheet.steps.isEmpty()) {
       byPost.remove(post);
+      remove(byAuthor, sheet.author, post);
+      remove(byGroup, sheet.group.id(), post);
     }
   }
 
-  void register(CommandTable<Change.CameIntoForce, Effect> effects) {
+  private static <K> void remove(Map<K, NavigableSet<Long>> index, K key, long post) {
+    index.get(key).remove(post);
+    index.remove(key, Set.of());
+  }
+
+  /** Adds the effects of answers and steps. */
+  public void register(CommandTable<Change.CameIntoForce, Effect> effects) {
     effects
         .on(
             Command.Answer.class,
             (answer, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), answer)))
         .on(
-            Command.SheetStep.class,
+            SheetStep.class,
             (step, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), step)));
   }
 }

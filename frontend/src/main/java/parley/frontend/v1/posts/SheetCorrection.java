@@ -1,0 +1,201 @@
+package parley.frontend.v1.posts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import parley.frontend.error.ApiError;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.pages.SheetMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostChange;
+import parley.frontend.v1.writing.PostPipeline;
+import parley.log.LinkPreview;
+import parley.log.More;
+import parley.log.Poll;
+import parley.proto.store.Sheet;
+import parley.proto.store.Sheet.Change;
+import parley.proto.store.Sheet.Change.Kind;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.UpdateSheetRequest;
+import parley.proto.v1.UpdateSheetRequest.OptionChange;
+
+/**
+ * Applies an UpdateSheet request to a sheet as it was read, and records what differs. For one
+ * attempt of one call.
+ */
+final class SheetCorrection {
+  private final Call call;
+  private final String organizer;
+  private final Tally tally;
+  private final Sheet before;
+  private final long nowMs;
+  private final List<Change.Builder> changes = new ArrayList<>();
+  private Poll poll;
+  private String text;
+
+  SheetCorrection(Call call, String organizer, Tally tally) {
+    this.call = call;
+    this.organizer = organizer;
+    this.tally = tally;
+    poll = tally.poll();
+    text = tally.content().text();
+    before = poll.sheet().orElseThrow();
+    nowMs = call.services().time().nowMs();
+  }
+
+  static Change.Builder ofText(boolean rewords) {
+    return Change.newBuilder().setKind(rewords ? Kind.TEXT_REWORDED : Kind.POST_EDITED);
+  }
+
+  /** Returns the change to send; empty if the sheet already is as the request wants it. */
+  Optional<PostChange> apply(UpdateSheetRequest request) {
+    More more = More.decode(tally.content().more());
+    if (request.hasText()) {
+      reword(SheetMapping.withoutNotice(request.getText(), more), more);
+    }
+    if (request.hasEvent()) {
+      move(SheetMapping.decode(request.getEvent()));
+    }
+    if (request.hasEndTime()) {
+      endAt(SheetMapping.millis(request.getEndTime()));
+    }
+    changeOptions(request.getOptionsList());
+    boolean corrects = !changes.isEmpty();
+    boolean cancels = request.getCancel() && !before.getCancelled();
+    if (corrects || cancels) {
+      if (before.getCancelled() || tally.isFinal(call)) {
+        throw tally.ended();
+      } else if (request.hasReplaces() && request.getReplaces() != before.getRevision()) {
+        throw EditMethod.conflict(request.getIndex());
+      }
+      poll = poll.revised();
+    }
+    if (cancels) {
+      add(Kind.CANCELLED);
+      poll = poll.cancelledAt(nowMs);
+    } else if (request.getEnd() && !tally.hasEnded(call)) {
+      add(Kind.END).setOldEndsMs(tally.poll().endsMs());
+      poll = poll.endedAt(nowMs);
+    }
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+
+    if (tally.results().getCorrectable()) {
+      changes.forEach(
+          change -> poll = poll.recording(change.setBy(organizer).setTimeMs(nowMs).build()));
+    }
+    return Optional.of(
+        corrects
+            ? new PostChange.Edit(text, withPreview(more).withPoll(poll))
+            : new PostChange.End(poll));
+  }
+
+  /** A new text may have another link. */
+  private More withPreview(More more) {
+    return LinkPreview.keptFrom(
+        tally.content(), text, new More(more.message().toBuilder().clearLinkPreview().build()));
+  }
+
+  private Change.Builder add(Kind kind) {
+    Change.Builder change = Change.newBuilder().setKind(kind);
+    changes.add(change);
+    return change;
+  }
+
+  private void reword(String wanted, More more) {
+    if (wanted.equals(text)) {
+      return;
+    }
+    if (!organizer.equals(tally.post().author())) {
+      throw new ApiError(
+          ErrorReason.SHEET_AUTHOR_ONLY, "only the author of the sign-up can change its text");
+    }
+    call.rules().checkPost("", wanted, more.warning());
+    DraftRules.checkNotEmpty(wanted, more, "write something, or cancel the sign-up");
+    changes.add(ofText(!EditMethod.keeps(text, wanted)));
+    text = wanted;
+  }
+
+  private void move(Sheet.Event event) {
+    Sheet.Event old = before.getEvent();
+    if (!event.toBuilder().setLocation(old.getLocation()).build().equals(old)) {
+      add(Kind.TIME).setOldEvent(old.toBuilder().clearLocation());
+    }
+    if (!event.getLocation().equals(old.getLocation())) {
+      add(Kind.LOCATION).getOldEventBuilder().setLocation(old.getLocation());
+    }
+    poll = poll.withEvent(event);
+  }
+
+  private void endAt(long endsMs) {
+    if (endsMs == poll.endsMs()) {
+      return;
+    }
+    Duration length = Duration.ofMillis(endsMs - tally.content().timeMs());
+    if (poll.endedEarly()) {
+      throw tally.ended();
+    } else if (endsMs <= nowMs || length.compareTo(Poll.SHEET_DURATION_MAX) > 0) {
+      throw PollMapping.invalid(
+          "end_time",
+          "the sign-up can't end at {}: choose a future time within {} days of its post",
+          Instant.ofEpochMilli(endsMs),
+          Poll.SHEET_DURATION_MAX.toDays());
+    }
+    if (endsMs > poll.endsMs()) {
+      PostPipeline.checkRetention(call, tally.post().group(), length.toSeconds(), "end_time");
+    }
+    add(Kind.END).setOldEndsMs(poll.endsMs());
+    poll = poll.delayedBy(endsMs - poll.endsMs());
+  }
+
+  private void changeOptions(List<OptionChange> wanted) {
+    List<String> texts = new ArrayList<>(poll.options());
+    List<Integer> places = new ArrayList<>(before.getPlacesList());
+    for (OptionChange option : wanted) {
+      int at = option.getPosition();
+      int last = Math.min(texts.size(), Poll.SHEET_OPTIONS_MAX - 1);
+      if (at < 0 || at > last) {
+        throw PollMapping.invalid(
+            "options.position", "an option can't have position {}: use 0 to {}", at, last);
+      } else if (at == texts.size()) {
+        texts.add("");
+        places.add(0);
+      }
+      texts.set(at, option.hasText() ? option.getText().strip() : texts.get(at));
+      places.set(at, option.hasPlaces() ? option.getPlaces() : places.get(at));
+    }
+    PollMapping.checkOptions("options.text", texts);
+    SheetMapping.checkPlaces("options.places", places);
+    for (int at = 0; at < texts.size(); at++) {
+      compareOption(at, texts.get(at), places.get(at));
+    }
+    poll = poll.withOptions(texts, places);
+  }
+
+  private void compareOption(int at, String wording, int places) {
+    if (at >= poll.options().size()) {
+      add(Kind.OPTION_ADDED).setOption(at);
+      return;
+    }
+    if (!wording.equals(poll.options().get(at))) {
+      add(Kind.OPTION_REWORDED).setOption(at).setOldText(poll.options().get(at));
+    }
+    if (places != before.getPlaces(at)) {
+      int taken = tally.results().getTotals(at);
+      if (places != 0 && places < taken) {
+        throw new ApiError(
+                ErrorReason.PLACES_TAKEN,
+                "{count} places of '{}' are taken: keep at least that many, or remove answers"
+                    + " first",
+                taken,
+                wording)
+            .at("options.places");
+      }
+      add(Kind.PLACES).setOption(at).setOldPlaces(before.getPlaces(at));
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package parley.frontend.v1.posts;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import parley.frontend.i18n.SheetText;
+import parley.frontend.replicas.LoggedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.SheetMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
+import parley.log.TokenScope;
+import parley.proto.store.PollResults;
+import parley.proto.store.SheetRequest;
+import parley.proto.v1.ListUpcomingRequest;
+import parley.proto.v1.ListUpcomingResponse;
+import parley.proto.v1.ListUpcomingResponse.Entry;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Post;
+import parley.proto.v1.Sheet;
+
+/**
+ * Answers ListUpcoming. Replicas know which sheets concern a member, and their posts have the
+ * dates.
+ */
+public record UpcomingMethod() {
+  public static final List<Rpc<UpcomingMethod>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getListUpcomingMethod(),
+                  "GET /v1/users/{user}/upcoming",
+                  UpcomingMethod::list)
+              .needs(TokenScope.READ_STATUSES));
+
+  private static final int SHEETS_MAX = 500;
+
+  /** This many posts of any length fit into one answer of a replica. */
+  private static final int POSTS_AT_ONCE = 50;
+
+  private static final int POSTS_FOR_ANY = 5;
+
+  private static final Comparator<Entry> BY_DATE =
+      Comparator.<Entry>comparingLong(
+              it ->
+                  SheetMapping.millis(
+                      it.getEvent().hasStartTime()
+                          ? it.getEvent().getStartTime()
+                          : it.getEndTime()))
+          .thenComparingLong(Entry::getIndex);
+
+  private ListUpcomingResponse list(Call call, ListUpcomingRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    call.sync();
+    call.requireOwnToken(user, "use sign-up sheets");
+    return read(call, call.reader(), request.getAny());
+  }
+
+  /** Reads the entries of a signed-in reader, or only one of them. Blocks. */
+  static ListUpcomingResponse read(Call call, Reader reader, boolean any) {
+    if (!call.knows(EntryCodec.ORGANIZER_FORMAT)) {
+      return ListUpcomingResponse.getDefaultInstance();
+    }
+    List<Long> posts =
+        call.ask(reader, Lookup.sheet(0, SheetRequest.Part.UPCOMING, 0, SHEETS_MAX))
+            .getIndexesList();
+    long nowMs = call.services().time().nowMs();
+    List<Entry> entries = new ArrayList<>();
+    for (List<Long> some : Lists.partition(posts, any ? POSTS_FOR_ANY : POSTS_AT_ONCE)) {
+      Lookup lookup = new Lookup().commands(some);
+      some.forEach(lookup::poll);
+      Lookup.Found found = call.ask(reader, lookup);
+      found
+          .reply()
+          .getPollsMap()
+          .forEach(
+              (index, results) ->
+                  found
+                      .logged(index)
+                      .flatMap(post -> entry(post, results, nowMs))
+                      .ifPresent(entries::add));
+      if (any && !entries.isEmpty()) {
+        return ListUpcomingResponse.newBuilder().addEntries(entries.get(0)).build();
+      }
+    }
+    entries.sort(BY_DATE);
+    return ListUpcomingResponse.newBuilder()
+        .addAllEntries(entries)
+        .setIncomplete(posts.size() == SHEETS_MAX)
+        .build();
+  }
+
+  private static Optional<Entry> entry(LoggedPost found, PollResults results, long nowMs) {
+    Post post = PostMapping.encode(found);
+    Poll poll = PollMapping.withResults(post.getPoll(), results, true, nowMs);
+    Sheet sheet = poll.getSheet();
+    if (sheet.getIsFinal() || poll.getEnded() && !sheet.getEvent().hasStartTime()) {
+      return Optional.empty();
+    }
+    Entry.Builder entry =
+        Entry.newBuilder()
+            .setIndex(found.index())
+            .setAuthor(post.getAuthor())
+            .setGroup(post.getGroup())
+            .setTitle(SheetText.title(found.post().text(), post.getWarning()))
+            .setUpdateTime(post.hasEditTime() ? post.getEditTime() : post.getCreateTime())
+            .setEvent(sheet.getEvent())
+            .setEndTime(poll.getEndTime())
+            .setEnded(poll.getEnded())
+            .setCancelled(sheet.getCancelled())
+            .setRevision(sheet.getRevision())
+            .setOwnAnswerOutdated(sheet.getOwnAnswerOutdated());
+    // The answer may be newer than the post, and have an option that was just added.
+    poll.getOwnChoicesList().stream()
+        .filter(choice -> choice < poll.getOptionsCount())
+        .forEach(choice -> entry.addOwnChoices(poll.getOptions(choice).getText()));
+    return Optional.of(entry.build());
+  }
+}

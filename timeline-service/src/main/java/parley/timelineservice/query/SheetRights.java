@@ -1,0 +1,39 @@
+package parley.timelineservice.query;
+
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.GroupRole;
+import parley.log.Poll;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
+/** What a reader of a sign-up sheet may do there, beyond answering. */
+record SheetRights(boolean organizes, boolean seesNames) {
+  private static final SheetRights NONE = new SheetRights(false, false);
+
+  /** Returns the caller's present rights, which are none if the entry has no sheet. */
+  static SheetRights of(TimelineReads reads, Visibility visibility, Entry post) {
+    int caller = visibility.callerId();
+    if (caller == SocialGraph.UNKNOWN || !visibility.standing(caller).isMember()) {
+      return NONE;
+    }
+    boolean isAuthor = reads.graph().id(post.command().user()) == caller;
+    boolean manages =
+        reads.format() >= EntryCodec.ORGANIZER_FORMAT
+            && visibility.role(post.group().id()) == GroupRole.MANAGER;
+    return Poll.in(post.command())
+        .flatMap(Poll::sheet)
+        .map(
+            sheet ->
+                new SheetRights(
+                    isAuthor || manages,
+                    isAuthor || sheet.getNamesShared() || manages && sheet.getManagersSeeNames()))
+        .orElse(NONE);
+  }
+
+  /** Removing an answer and listing who has not answered would reveal names. */
+  boolean managesAnswers() {
+    return organizes && seesNames;
+  }
+}
