@@ -343,4 +343,21 @@ class StoredSheetsTest {
     done(step(LATER_MS));
     done(step(LATER_MS), oneMore);
   }
+
+  @Test
+  @Tag("exhaustive")
+  void aFreePlaceIsReportedOnceAfterARestart() throws IOException {
+    done(step(1));
+    done(step(1));
+    done(answer("bob", 0));
+    done(answer("bob", 2));
+    restart(false);
+
+    assertThat(sheets().vacancies(0, 9)).containsExactly(post);
+    assertThat(sheets().concerning("ann", List.of(), 9)).containsExactly(post);
+    SheetStep notice = step(1);
+    assertThat(notice.told()).containsExactly("ann");
+    assertThat(commit(notice, notice)).containsExactly(DONE, OUT_OF_SEQUENCE);
+    assertThat(sheets().vacancies(0, 9)).isEmpty();
+  }
 }

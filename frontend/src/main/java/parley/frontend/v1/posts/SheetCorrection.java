@@ -12,6 +12,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
+import parley.log.EntryCodec;
 import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Poll;
@@ -84,7 +85,7 @@ final class SheetCorrection {
       return Optional.empty();
     }
 
-    if (tally.results().getCorrectable()) {
+    if (call.knows(EntryCodec.ORGANIZER_FORMAT)) {
       changes.forEach(
           change -> poll = poll.recording(change.setBy(organizer).setTimeMs(nowMs).build()));
     }

@@ -346,6 +346,7 @@ class SheetCorrectionsTest {
       assertRefused(ErrorReason.UPGRADE_PENDING, () -> update(bob, "cancel: true"));
 
       older.store().setFormat(EntryCodec.ORGANIZER_FORMAT);
+      bob.post("The store raises its format with the next write");
       older.store().setTime((START_S + 120) * 1_000);
       Simulation.advance(Duration.ofSeconds(3));
 
