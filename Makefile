@@ -33,9 +33,10 @@ PRODUCT := -Dmaven.test.skip -pl '!acceptance'
 
 # Hashes the names, sizes and times of the files in some folders, which may be missing.
 digest = $$({ echo "$$JAVA_HOME"; find $(1) -type f -printf '%p %s %T@\n' 2>/dev/null | sort; } | md5sum)
-POMS := pom.xml */pom.xml scripts/distribution/pom.xml
-INPUT = $(call digest,$(POMS) .mvn */src)
-OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance */target/*classes */target/*.jar)
+MODULES := $(shell sed -n 's|^ *<module>\(.*\)</module>|\1|p' pom.xml)
+POMS := pom.xml $(MODULES:=/pom.xml)
+INPUT = $(call digest,$(POMS) .mvn $(wildcard $(MODULES:=/src)))
+OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance $(MODULES:=/target/*classes) $(MODULES:=/target/*.jar))
 
 # Fills target/parley. The argument has further options for Maven, which runs only if a file has changed since this target or a whole build ran.
 define package
@@ -74,7 +75,7 @@ BY_MODULE = acceptance/show_progress.sh module
 
 # Runs a command that tests, and summarizes the reports of the suite with this target's name.
 define suite
-	@rm -rf */target/reports/$@
+	@rm -rf $(MODULES:=/target/reports/$@)
 	@set -o pipefail; $(1); status=$$?; acceptance/summarize_tests.sh $@ && exit $$status
 endef
 TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ | $(BY_CLASS)

@@ -12,10 +12,16 @@
   <description>A timeline service on three machines that keeps working whatever breaks.</description>
 
   <modules>
-    <module>proto</module>
+    <module>proto/api</module>
+    <module>proto/log</module>
+    <module>proto/host</module>
     <module>coordinator</module>
     <module>timeline-service</module>
     <module>frontend</module>
+    <module>client/library</module>
+    <module>client/cli</module>
+    <!-- Programs depend on these two as jars, so they cannot list the modules in their folders. -->
+    <module>proto</module>
     <module>client</module>
     <module>scripts/distribution</module>
     <module>acceptance</module>
@@ -127,14 +133,29 @@
       </dependency>
       <dependency>
         <groupId>parley</groupId>
-        <artifactId>parley-proto</artifactId>
+        <artifactId>parley-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-api</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-log</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>parley</groupId>
         <artifactId>parley-proto</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>parley</groupId>
@@ -165,14 +186,30 @@
       </dependency>
       <dependency>
         <groupId>parley</groupId>
-        <artifactId>parley-client</artifactId>
+        <artifactId>parley-library</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-library</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>parley</groupId>
         <artifactId>parley-client</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>
@@ -475,7 +512,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Compiles the sources whose classes are missing or older. proto/pom.xml deletes all other stale ones first. -->
+            <!-- Compiles the sources whose classes are missing or older. proto/api/pom.xml deletes all other stale ones first. -->
             <useIncrementalCompilation>false</useIncrementalCompilation>
             <showWarnings>false</showWarnings>
             <proc>none</proc>
@@ -522,6 +559,8 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <!-- It would name Maven's version, and not the release. -->
+              <addMavenDescriptor>false</addMavenDescriptor>
               <manifest>
                 <!-- What processes and commands say of their version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

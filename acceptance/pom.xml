@@ -32,7 +32,7 @@
   <dependencies>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-client</artifactId>
+      <artifactId>parley-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -100,29 +100,19 @@
     </dependency>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-client</artifactId>
+      <artifactId>parley-library</artifactId>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- The client's optional dependencies, which its commands need. -->
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-proto</artifactId>
+      <artifactId>parley-cli</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

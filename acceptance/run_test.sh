@@ -19,7 +19,7 @@ fi
 class=${name%%#*}
 method=${name:${#class}}
 class=${class%.java}
-mapfile -t files < <(find ./*/src/test/java -path "*/${class//.//}.java" \( -name '*Test.java' -o -name '*IT.java' \))
+mapfile -t files < <(find ./{*,*/*}/src/test/java -path "*/${class//.//}.java" \( -name '*Test.java' -o -name '*IT.java' \))
 if ((${#files[@]} == 0)); then
   echo "No test class is named $class. Give a class whose name ends in Test or IT, such as PortsTest or PortsTest#method." >&2
   exit 1
@@ -30,7 +30,7 @@ unit_tests=""
 cluster_tests=""
 for file in "${files[@]}"; do
   module=${file#./}
-  modules+=,${module%%/*}
+  modules+=,${module%%/src/*}
   class=${file#*/src/test/java/}
   if [[ $class == *IT.java ]]; then
     cluster_tests+=,$class$method
@@ -51,6 +51,8 @@ scripts/install_tools.sh "${tools:-build}"
 # An empty selection would run all tests. The caller fails if none has run.
 options=(-pl "${modules#,}" -am -Dtest="none$unit_tests" -Dit.test="none$cluster_tests"
   -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false)
+# Some modules have no logger, which SLF4J would say in three lines.
+options+=(-Dslf4j.internal.verbosity=ERROR)
 if [[ $modules == *acceptance* ]]; then
   # These tests run or compare the packaged jars.
   make --no-print-directory build

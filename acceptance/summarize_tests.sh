@@ -41,4 +41,4 @@ LC_ALL=C awk '
       delete seconds[slowest]
     }
   }
-' /dev/null ./*/target/reports/"$1"/{TEST-*.xml,page-tests*.txt}
+' /dev/null ./{*,*/*}/target/reports/"$1"/{TEST-*.xml,page-tests*.txt}

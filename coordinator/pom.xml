@@ -27,7 +27,7 @@
   <dependencies>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-proto</artifactId>
+      <artifactId>parley-host</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -113,7 +113,7 @@
     </dependency>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-proto</artifactId>
+      <artifactId>parley-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

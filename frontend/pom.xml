@@ -27,7 +27,7 @@
   <dependencies>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-proto</artifactId>
+      <artifactId>parley-host</artifactId>
     </dependency>
     <dependency>
       <groupId>parley</groupId>
@@ -175,7 +175,7 @@
     </dependency>
     <dependency>
       <groupId>parley</groupId>
-      <artifactId>parley-proto</artifactId>
+      <artifactId>parley-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -42,16 +42,12 @@
     </dependency>
     <dependency>
       <groupId>parley</groupId>
+      <artifactId>parley-cli</artifactId>
+    </dependency>
+    <!-- Its empty jars replace the full ones of an older release that was unpacked in the same folder. -->
+    <dependency>
+      <groupId>parley</groupId>
       <artifactId>parley-client</artifactId>
-    </dependency>
-    <!-- The client's optional dependencies that no service brings. -->
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
     </dependency>
   </dependencies>
 

@@ -48,7 +48,7 @@ test('lists and dates follow the language and the region', async () => {
 
 test('every error reason has a sentence', async () => {
   const proto = readFileSync(
-    new URL('../../../../../proto/src/main/proto/parley/v1/parley.proto', import.meta.url),
+    new URL('../../../../../proto/api/src/main/proto/parley/v1/parley.proto', import.meta.url),
     'utf8',
   );
   const reasons = proto.match(/enum ErrorReason \{.*?\n}/s)[0].match(/\w+(?= = \d+;)/g);

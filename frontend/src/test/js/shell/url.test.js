@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
-const EXAMPLES = new URL('../../../../../proto/src/test/resources/parley/log/links.txt', import.meta.url);
+const EXAMPLES = new URL('../../../../../proto/log/src/test/resources/parley/log/links.txt', import.meta.url);
 
 const tab = new Browser().open();
 const { linked, linksIn } = await tab.load('links.js');

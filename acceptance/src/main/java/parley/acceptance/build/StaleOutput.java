@@ -70,8 +70,8 @@ public final class StaleOutput {
   private static final List<String> CLASS_FOLDERS = List.of("classes", "test-classes", "lint");
   private static final List<String> GENERATOR_FOLDERS =
       List.of("generated-sources", "generated-test-sources", "protobuf-maven-plugin");
-  private static final Pattern JAVA = Pattern.compile("[^/]+/src/(main|test)/java/.*\\.java");
-  private static final Pattern RESOURCE = Pattern.compile("[^/]+/src/(main|test)/resources/.*");
+  private static final Pattern JAVA = Pattern.compile(".+/src/(main|test)/java/.*\\.java");
+  private static final Pattern RESOURCE = Pattern.compile(".+/src/(main|test)/resources/.*");
   private static final Pattern WORD = Pattern.compile("\\w++");
 
   private final Path root;
@@ -111,7 +111,8 @@ public final class StaleOutput {
         deleteClasses(changed.stream().filter(JAVA.asMatchPredicate()).toList());
       }
       for (String resource : changed.stream().filter(RESOURCE.asMatchPredicate()).toList()) {
-        deleteTree(outputFolder(resource).resolve(resource.split("/", 5)[4]), file -> true);
+        deleteTree(
+            outputFolder(resource).resolve(belowSrc(resource).split("/", 3)[2]), file -> true);
         deleteJars(module(resource));
       }
     }
@@ -120,7 +121,7 @@ public final class StaleOutput {
   }
 
   private static boolean affectsGeneratedCode(String path) {
-    return path.equals(GENERATOR) || path.equals("proto/pom.xml") || path.endsWith(".proto");
+    return path.equals(GENERATOR) || path.matches("proto/.*pom\\.xml") || path.endsWith(".proto");
   }
 
   private void deleteClasses(List<String> changed) throws IOException {
@@ -208,7 +209,7 @@ public final class StaleOutput {
 
   private void deleteInAllModules(List<String> folders, Predicate<Path> isStale)
       throws IOException {
-    for (Path module : modules()) {
+    for (Path module : modules(root)) {
       for (String folder : folders) {
         deleteTree(module.resolve("target").resolve(folder), isStale);
       }
@@ -233,25 +234,30 @@ public final class StaleOutput {
     return Files.isDirectory(folder) ? List.of(folder.toFile().listFiles()) : List.of();
   }
 
-  private List<Path> modules() {
-    return children(root).stream()
+  private static List<Path> modules(Path parent) {
+    return children(parent).stream()
         .map(File::toPath)
         .filter(folder -> Files.exists(folder.resolve("pom.xml")))
+        .flatMap(module -> Stream.concat(Stream.of(module), modules(module).stream()))
         .toList();
   }
 
   private Path module(String source) {
-    return root.resolve(source.split("/", 2)[0]);
+    return root.resolve(source.split("/src/", 2)[0]);
+  }
+
+  private static String belowSrc(String source) {
+    return source.split("/src/", 2)[1];
   }
 
   private Path outputFolder(String source) {
-    boolean isTest = source.split("/", 4)[2].equals("test");
+    boolean isTest = belowSrc(source).startsWith("test/");
     return module(source).resolve(isTest ? "target/test-classes" : "target/classes");
   }
 
   private Map<String, byte[]> readInputs(String generator) throws IOException {
     List<Path> files = new ArrayList<>(List.of(root.resolve("pom.xml")));
-    for (Path module : modules()) {
+    for (Path module : modules(root)) {
       files.add(module.resolve("pom.xml"));
       files.addAll(tree(module.resolve("src")));
     }

@@ -1,2 +1,2 @@
-/** A step of the build, which {@code proto/pom.xml} runs before any module is compiled. */
+/** A step of the build, which {@code proto/api/pom.xml} runs before any module is compiled. */
 package parley.acceptance.build;

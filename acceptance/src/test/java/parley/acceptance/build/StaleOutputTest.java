@@ -20,8 +20,8 @@ import parley.testing.Sampled;
 /** A build recreates all that a change can affect, and little else. */
 class StaleOutputTest {
   private static final String GENERATOR = "protoc 1";
-  private static final String BASE = "proto/src/main/java/p/Base.java";
-  private static final String PROTO = "proto/src/main/proto/a.proto";
+  private static final String BASE = "proto/api/src/main/java/p/Base.java";
+  private static final String PROTO = "proto/api/src/main/proto/a.proto";
   private static final String SCRIPT = "app/src/main/resources/web/page.js";
   private static final Map<String, String> SOURCES =
       Map.of(
@@ -58,13 +58,13 @@ class StaleOutputTest {
           "run();");
   private static final List<String> OUTPUT =
       List.of(
-          "proto/target/classes/p/Base.class",
-          "proto/target/classes/p/Base$Pair.class",
-          "proto/target/classes/p/Second.class",
-          "proto/target/classes/p/BaseLine.class",
-          "proto/target/classes/descriptors.binpb",
-          "proto/target/generated-sources/protobuf/Post.java",
-          "proto/target/proto.jar",
+          "proto/api/target/classes/p/Base.class",
+          "proto/api/target/classes/p/Base$Pair.class",
+          "proto/api/target/classes/p/Second.class",
+          "proto/api/target/classes/p/BaseLine.class",
+          "proto/api/target/classes/descriptors.binpb",
+          "proto/api/target/generated-sources/protobuf/Post.java",
+          "proto/api/target/proto.jar",
           "app/target/classes/p/Child.class",
           "app/target/classes/p/Caller.class",
           "app/target/classes/q/Limit.class",
@@ -82,7 +82,7 @@ class StaleOutputTest {
 
   @BeforeEach
   void build() throws IOException {
-    for (String pom : List.of("pom.xml", "proto/pom.xml", "app/pom.xml")) {
+    for (String pom : List.of("pom.xml", "proto/pom.xml", "proto/api/pom.xml", "app/pom.xml")) {
       write(pom, "<project/>");
     }
     for (Map.Entry<String, String> source : SOURCES.entrySet()) {
@@ -193,7 +193,7 @@ class StaleOutputTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PROTO, "proto/pom.xml"})
+  @ValueSource(strings = {PROTO, "proto/api/pom.xml"})
   void aRenamedMessageOrOtherOptionsLeaveNothing(String file) throws IOException {
     write(file, "message Note {}");
 

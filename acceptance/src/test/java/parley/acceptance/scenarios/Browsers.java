@@ -647,7 +647,7 @@ interface Browsers extends Scenario {
   /** The examples say what belongs to a link for apps, too. */
   @Test
   default void aLinkIsTheSameOnThePageAndInApps() throws Exception {
-    Path examples = RealHosts.home().resolve("proto/src/test/resources/parley/log/links.txt");
+    Path examples = RealHosts.home().resolve("proto/log/src/test/resources/parley/log/links.txt");
     List<String> lines =
         Files.readAllLines(examples).stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
