@@ -187,10 +187,11 @@ crash: build ## End a process that writes the log KILLS=400 times, in every way,
 classes: build
 
 # An earlier build may have left other versions of libraries.
-dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients
+dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients, and the Maven repository target/maven with the library
 	rm -rf $(HOME_BUILT)/lib
 	$(call package,$(PRODUCT) license:aggregate-add-third-party)
 	@$(MAKE) --no-print-directory packages
+	@scripts/distribution/maven_repository.sh $(VERSION) target/maven
 
 # Everybody may read what is unpacked, whatever the umask of the build was.
 packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)

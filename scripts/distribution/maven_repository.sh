@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Adds the built library to a Maven repository under a release's number, with sources and Javadoc. `make dist` calls this.
+#
+#   maven_repository.sh VERSION FOLDER
+set -euo pipefail
+
+usage="usage: maven_repository.sh VERSION FOLDER"
+version=${1:?$usage}
+repository=$(readlink -m "${2:?$usage}")
+cd "$(dirname "$0")/../.."
+
+jdk=${JAVA_HOME:+$JAVA_HOME/bin/}
+built=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+# add_pom ARTIFACT MODULE: begins the artifact's folder anew, and sets stem to the start of its files' paths.
+add_pom() {
+  local folder=$repository/parley/$1/$version
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  stem=$folder/$1-$version
+  sed "s|<version>$built</version>|<version>$version</version>|" "$2/pom.xml" >"$stem.pom"
+}
+
+# add_module ARTIFACT MODULE SOURCE_FOLDER...
+add_module() {
+  local sources=$work/$1/sources pages=$work/$1/javadoc folder
+  add_pom "$1" "$2"
+  cp "$2/target/$1-$built.jar" "$stem.jar"
+
+  mkdir -p "$sources"
+  for folder in "${@:3}"; do
+    cp -r "$2/$folder/." "$sources"
+  done
+  "${jdk}jar" -cf "$stem-sources.jar" -C "$sources" .
+
+  # Only of handwritten code. The schemas among the sources document the generated classes.
+  "${jdk}javadoc" -J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp -encoding UTF-8 -windowtitle "$1 $version" \
+    -cp "$(printf '%s:' target/parley/lib/*.jar)" -sourcepath "$2/src/main/java" -subpackages parley -d "$pages"
+  "${jdk}jar" -cf "$stem-javadoc.jar" -C "$pages" .
+}
+
+add_pom parley .
+add_module parley-api proto/api src/main/java src/main/proto target/generated-sources/protobuf
+add_module parley-library client/library src/main/java
+
+for file in "$repository"/parley/*/"$version"/*.{pom,jar}; do
+  sha1sum <"$file" | cut -d ' ' -f 1 >"$file.sha1"
+done
+echo "$2"
