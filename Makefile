@@ -22,7 +22,7 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page exhaustive lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -80,10 +80,12 @@ define suite
 endef
 TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ | $(BY_CLASS)
 
-lint: build ## Check formatting, compile with Error Prone and fatal warnings, and lint and type-check the web UI
+style: ## Check formatting, and lint and type-check the web UI, without a build
 	@scripts/install_tools.sh test
 	$(MVN) -q spotless:check
 	frontend/check_page.sh --lint
+
+lint: style build ## Run make style, and compile with Error Prone and fatal warnings
 	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | $(PROGRESS)
 
 test: ## Run the unit tests, a sample of each matrix, and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
