@@ -22,7 +22,7 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page exhaustive lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -33,9 +33,10 @@ PRODUCT := -Dmaven.test.skip -pl '!acceptance'
 
 # Hashes the names, sizes and times of the files in some folders, which may be missing.
 digest = $$({ echo "$$JAVA_HOME"; find $(1) -type f -printf '%p %s %T@\n' 2>/dev/null | sort; } | md5sum)
-POMS := pom.xml */pom.xml scripts/distribution/pom.xml
-INPUT = $(call digest,$(POMS) .mvn */src)
-OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance */target/*classes */target/*.jar)
+MODULES := $(shell sed -n 's|^ *<module>\(.*\)</module>|\1|p' pom.xml)
+POMS := pom.xml $(MODULES:=/pom.xml)
+INPUT = $(call digest,$(POMS) .mvn $(wildcard $(MODULES:=/src)))
+OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance $(MODULES:=/target/*classes) $(MODULES:=/target/*.jar))
 
 # Fills target/parley. The argument has further options for Maven, which runs only if a file has changed since this target or a whole build ran.
 define package
@@ -74,15 +75,17 @@ BY_MODULE = acceptance/show_progress.sh module
 
 # Runs a command that tests, and summarizes the reports of the suite with this target's name.
 define suite
-	@rm -rf */target/reports/$@
+	@rm -rf $(MODULES:=/target/reports/$@)
 	@set -o pipefail; $(1); status=$$?; acceptance/summarize_tests.sh $@ && exit $$status
 endef
 TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ | $(BY_CLASS)
 
-lint: build ## Check formatting, compile with Error Prone and fatal warnings, and lint and type-check the web UI
+style: ## Check formatting, and lint and type-check the web UI, without a build
 	@scripts/install_tools.sh test
 	$(MVN) -q spotless:check
 	frontend/check_page.sh --lint
+
+lint: style build ## Run make style, and compile with Error Prone and fatal warnings
 	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | $(PROGRESS)
 
 test: ## Run the unit tests, a sample of each matrix, and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
@@ -186,10 +189,11 @@ crash: build ## End a process that writes the log KILLS=400 times, in every way,
 classes: build
 
 # An earlier build may have left other versions of libraries.
-dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients
+dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients, and the Maven repository target/maven with the library
 	rm -rf $(HOME_BUILT)/lib
 	$(call package,$(PRODUCT) license:aggregate-add-third-party)
 	@$(MAKE) --no-print-directory packages
+	@scripts/distribution/maven_repository.sh $(VERSION) target/maven
 
 # Everybody may read what is unpacked, whatever the umask of the build was.
 packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)
