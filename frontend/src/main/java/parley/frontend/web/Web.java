@@ -169,6 +169,7 @@ public final class Web implements AutoCloseable {
     router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
+    CalendarRoutes.addTo(router);
     new Webhook(settings.textBytesMax()).addTo(router);
     PictureRoutes.addTo(router, pictures, platform);
     router.add(ArchiveRoute.ROUTE, new ArchiveRoute(platform, pictures, clusterMs));

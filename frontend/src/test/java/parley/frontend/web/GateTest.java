@@ -192,6 +192,7 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts:batchGet
       200 401 403 200 200 GET /v1/posts/{index}/thread
       404 401 403 404 404 GET /v1/posts/{index}/poll
+      404 401 403 404 404 GET /v1/posts/{index}/event.ics
       401 401 403 404 404 POST /v1/posts/{index}/poll/votes {"user":"NAME","choices":[0]}
       401 401 403 404 404 PUT /v1/posts/{index}/sheet/answers/{user} {"choices":[0]}
       401 401 403 404 404 GET /v1/posts/{index}/sheet/answers ?user=NAME

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
@@ -105,22 +106,27 @@ public record UpcomingMethod() {
       return Optional.empty();
     }
     Entry.Builder entry =
-        Entry.newBuilder()
-            .setIndex(found.index())
-            .setAuthor(post.getAuthor())
-            .setGroup(post.getGroup())
-            .setTitle(SheetText.title(found.post().text(), post.getWarning()))
-            .setUpdateTime(post.hasEditTime() ? post.getEditTime() : post.getCreateTime())
-            .setEvent(sheet.getEvent())
-            .setEndTime(poll.getEndTime())
-            .setEnded(poll.getEnded())
-            .setCancelled(sheet.getCancelled())
-            .setRevision(sheet.getRevision())
-            .setOwnAnswerOutdated(sheet.getOwnAnswerOutdated());
+        describe(post).setEnded(poll.getEnded()).setOwnAnswerOutdated(sheet.getOwnAnswerOutdated());
     // The answer may be newer than the post, and have an option that was just added.
     poll.getOwnChoicesList().stream()
         .filter(choice -> choice < poll.getOptionsCount())
         .forEach(choice -> entry.addOwnChoices(poll.getOptions(choice).getText()));
     return Optional.of(entry.build());
+  }
+
+  /** Returns the part of a sheet's entry that is the same for all readers, at any time. */
+  public static Entry.Builder describe(Post post) {
+    Sheet sheet = post.getPoll().getSheet();
+    return Entry.newBuilder()
+        .setIndex(post.getIndex())
+        .setAuthor(post.getAuthor())
+        .setGroup(post.getGroup())
+        .setTitle(SheetText.title(SheetNotice.written(post), post.getWarning()))
+        .setCreateTime(post.getCreateTime())
+        .setUpdateTime(post.hasEditTime() ? post.getEditTime() : post.getCreateTime())
+        .setEvent(sheet.getEvent())
+        .setEndTime(post.getPoll().getEndTime())
+        .setCancelled(sheet.getCancelled())
+        .setRevision(sheet.getRevision());
   }
 }
