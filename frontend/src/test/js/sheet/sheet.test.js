@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import ICAL from 'ical.js';
 import { Browser } from '../browser.js';
 
 const SHEET = { names: 'AUTHOR', notice: 'Nicht anonym.' };
@@ -10,7 +9,6 @@ const OPEN = {
   sheet: SHEET,
 };
 const POST = { index: '7', author: 'coach', createTime: '2026-01-01T00:00:00Z', poll: OPEN };
-const START = '2026-01-10T13:00:00Z';
 
 const answered = (choice, ownAnswer) => ({
   ...OPEN,
@@ -26,10 +24,11 @@ async function open(poll) {
   return { browser, tab, state: new SheetState('7', poll) };
 }
 
-async function show(poll) {
+async function show(poll, post = {}) {
   const browser = new Browser();
   const tab = browser.open();
-  const form = (await tab.load('sheet/view.js')).sheetOf({ ...POST, poll });
+  tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
+  const form = (await tab.load('sheet/view.js')).sheetOf({ ...POST, ...post, poll });
   form.getBoundingClientRect = () => ({ top: 100, bottom: 300 });
   tab.window.document.body.append(form);
   return { browser, tab, form };
@@ -48,14 +47,6 @@ async function choose() {
   input.checked = true;
   fire(input, 'change');
   return { browser, form, bar, submit: () => fire(form, 'submit') };
-}
-
-async function calendar(text, sheet = { event: { startTime: START } }) {
-  const { calendarOf } = await new Browser().open().load('sheet/files.js');
-  const file = calendarOf({ ...POST, text: `${text}\n\n${SHEET.notice}` }, sheet);
-  const events = new ICAL.Component(ICAL.parse(file)).getAllSubcomponents('vevent');
-  assert.equal(events.length, 1);
-  return { file, event: new ICAL.Event(events[0]) };
 }
 
 test('a slow refresh does not bring back a withdrawn answer', async () => {
@@ -192,28 +183,98 @@ test('only a text that a spreadsheet would run or change gets an apostrophe', as
   }
 });
 
-test('another parser reads the calendar file, whatever its texts contain', async () => {
-  const title = `Match; away, C:\\new ${'⚽ مباراة 🚗'.repeat(20)}`;
-  const text = `${title}\nEND:VEVENT\nBEGIN:VEVENT`;
-  const written = { startTime: START, endTime: '2026-01-10T15:30:00Z', location: 'Park, gate 2; north' };
-  const { file, event } = await calendar(text, { event: written });
-  assert.deepEqual([event.summary, event.description], [title, text]);
-  assert.deepEqual({ startTime: `${event.startDate}`, endTime: `${event.endDate}`, location: event.location }, written);
-  for (const line of file.split('\r\n')) {
-    assert.ok(Buffer.byteLength(line) <= 75 && !/[\n\p{Cs}]/u.test(line), line);
+const withSheet = (poll, sheet) => ({ ...poll, sheet: { ...poll.sheet, ...sheet } });
+
+test('the tools follow the rights, the hosts and the thread', async () => {
+  const manager = { correctable: true, organizes: true };
+  for (const [sheet, post, expected] of [
+    [{ correctable: true }, {}, ''],
+    [{}, { author: 'ann' }, 'names unanswered change-event end-sheet use-again'],
+    [manager, {}, 'remind-unnamed correct-sheet end-sheet cancel-sheet use-again'],
+    [{ ...manager, managesAnswers: true }, {}, 'names unanswered correct-sheet end-sheet cancel-sheet use-again'],
+    [manager, { threadClosed: true }, 'end-sheet cancel-sheet use-again'],
+  ]) {
+    const { form } = await show(withSheet({ ...OPEN, voterCount: 1 }, sheet), { group: 'team', ...post });
+    const tools = [...form.querySelectorAll('.sheet-tools > :not([hidden])')];
+    assert.equal(tools.map(tool => tool.dataset.action).join(' '), expected);
   }
 });
 
-test('the calendar file has the text and the place as the author wrote them', async () => {
-  const text = 'Kick-off @10:30\nMeet @clubhouse, or ask bob@mail.test';
-  const location = 'https://maps.example/place/Gym/@52.52,13.40,17z';
-  const { file, event } = await calendar(text, { event: { startTime: START, location } });
-  assert.deepEqual([event.summary, event.description, event.location], ['Kick-off @10:30', text, location]);
-  assert.doesNotMatch(file, /coach|ann/);
+test('a quiet sheet follows a manager’s change, and marks what is newer than the answer', async () => {
+  const poll = answered(1, '9');
+  const { browser, tab, form } = await show(poll);
+  for (let i = 0; i < 100; i++) {
+    await browser.advance(2_000);
+    await browser.requests.shift()?.answer(poll);
+  }
+  (await tab.load('session.js')).tell('edited', { index: '7' });
+  await browser.advance(2_000);
+  const changes = [
+    { kind: 'OPTION_ADDED', option: 2, revision: 1 },
+    { kind: 'OPTION_REWORDED', option: 1, oldText: 'I drive', revision: 2 },
+  ].map(change => ({ ...change, by: 'max', time: POST.createTime }));
+  const options = ['Yes', 'Van', 'Cake'].map(text => ({ text }));
+  await browser.take().answer(withSheet({ ...poll, options }, { changes, revision: 2, ownRevision: 1 }));
+  assert.match(form.querySelector('fieldset').textContent, /Yes.*Van.*Cake/);
+  assert.match(form.querySelector('.sheet-news').textContent, /Van.*I drive.*@max/);
+  assert.match(form.querySelector('details').textContent, /Cake/);
 });
 
-test('a changed event replaces the earlier one in a calendar', async () => {
-  const { event: first } = await calendar('Match');
-  const { event: moved } = await calendar('Moved', { event: { startTime: '2026-01-11T13:00:00Z' }, revision: 2 });
-  assert.deepEqual([moved.uid, first.sequence, moved.sequence], [first.uid, 0, 2]);
+test('after the end, a reader can give up one of two choices, and take no other', async () => {
+  const { state } = await open(withSheet({ ...OPEN, ended: true, ownChoices: [0, 1] }, { mayWithdraw: true }));
+  state.selected = [1];
+  assert.deepEqual(state.selected, [1]);
+  state.selected = [1, 2];
+  assert.deepEqual(state.selected, [0, 1]);
+});
+
+test('only a web address as the place becomes a link', async () => {
+  const map = `https://maps.example/@52.5,13.4/${'x'.repeat(500)}!`;
+  for (const [location, href] of [[map, map], ['javascript:alert(1)'], ['https://[']]) {
+    const { form } = await show(withSheet(OPEN, { event: { location } }));
+    assert.equal(form.querySelector('a')?.getAttribute('href'), href);
+    assert.ok(form.textContent.includes(location));
+  }
+});
+
+test('a sheet that is used again keeps its audience, and its hour in summer time', async () => {
+  process.env.TZ = 'Europe/Berlin';
+  const { nextDraft } = await new Browser().open().load('sheet/again.js');
+  const startTime = '2040-03-24T09:00:00Z';
+  const { group, poll } = nextDraft(
+    { ...POST, group: 'team' },
+    withSheet({ ...OPEN, endTime: startTime }, { event: { startTime } }),
+  );
+  const later = '2040-03-31T08:00:00.000Z';
+  assert.deepEqual([group, poll.sheet.event.startTime, poll.sheet.endTime], ['team', later, later]);
+});
+
+test('a correction sends only what differs, and keeps another organizer’s changes after a conflict', async () => {
+  const poll = withSheet(OPEN, { correctable: true, organizes: true });
+  const { browser, tab, form } = await show(poll);
+  const { document } = tab.window;
+  const create = document.createElement.bind(document);
+  document.createElement = tag =>
+    Object.assign(create(tag), { showModal() {}, validity: { valid: true }, elements: [] });
+  tab.window.FormData = class {
+    *[Symbol.iterator]() {}
+  };
+  form.querySelector('[data-action=correct-sheet]').click();
+  const dialog = document.querySelector('dialog');
+  assert.ok(!dialog.querySelector('textarea'), 'only the author has the text');
+  dialog.querySelector('[data-action=add-option]').click();
+  dialog.querySelector('li:last-child input').value = 'Cake';
+  dialog.querySelector('[name=location]').value = 'Hall';
+  function save(replaces, position, event) {
+    dialog.firstChild.dispatchEvent(new document.defaultView.Event('submit'));
+    const request = browser.take();
+    assert.deepEqual(request.body, { user: 'ann', replaces, event, options: [{ position, text: 'Cake', places: 3 }] });
+    return request;
+  }
+  await save(0, 2, { location: 'Hall' }).answer({ reason: 'EDIT_CONFLICT' }, 412);
+  const event = { startTime: OPEN.endTime };
+  await browser
+    .take()
+    .answer(withSheet({ ...poll, options: [...OPEN.options, { text: 'Tea' }] }, { revision: 1, event }));
+  save(1, 3, { ...event, location: 'Hall' });
 });

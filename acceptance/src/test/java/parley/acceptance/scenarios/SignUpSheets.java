@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A team uses a sign-up sheet on its phones, in three languages. */
 interface SignUpSheets extends Operated {
   String MATCH = "Away match on Saturday. Who is coming?";
+  String MOVED = "Home match on Saturday. Who is coming?";
   String COMES = ".poll-option:nth-of-type(1) ";
   String DRIVES = ".poll-option:nth-of-type(4) ";
 
@@ -27,6 +28,13 @@ interface SignUpSheets extends Operated {
       day.setUTCDate(day.getUTCDate() + 13 - day.getUTCDay());
       input.value = day.toISOString().slice(0, 11) + arguments[1];
       input.dispatchEvent(new Event('input', { bubbles: true }));
+      """;
+
+  String PASTE_SHIFTS =
+      """
+      const event = new Event('paste', { bubbles: true, cancelable: true });
+      event.clipboardData = { files: [], getData: () => '10:00\\r\\n\\r\\n11:00\\r\\n' };
+      document.querySelector('dialog [name=option]').dispatchEvent(event);
       """;
 
   @Test
@@ -84,19 +92,27 @@ interface SignUpSheets extends Operated {
           .has("dialog [data-user=jana]")
           .checkDialog("sheet-names");
 
-      moveMatch(coach, samir);
+      moveMatch(coach, samir, match);
       coach.reader().saveDownloadsIn(downloads);
       coach.act("calendar").act("names").act("save-csv");
       assertThat(downloaded(downloads.resolve("event.ics"), UTF_8))
-          .contains("SUMMARY:" + MATCH, "LOCATION:Town hall", "SEQUENCE:1");
+          .contains(MOVED, "LOCATION:Town hall", "SEQUENCE:1");
       assertThat(downloaded(downloads.resolve("answers.csv"), UTF_16))
-          .contains("\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"");
+          .contains(
+              "\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"", "Answered an earlier wording");
+      coach.has("dialog [data-user=jana] .outdated").checkDocument("sheet-outdated-names");
+      coach
+          .tap("[data-user=jana] [data-action=remove-answer]")
+          .act("confirm")
+          .has("dialog [data-user]", 2);
       coach.tap("dialog [data-action=close]").act("end-sheet").confirm();
       tom.says(".poll-summary", "The sign-up has ended.").lacks(".poll input");
+      coach.act("withdraw-answer").confirm().shows(DRIVES, "1 of 3");
+      cancelMatch(coach, samir);
 
       coach
           .act("edit")
-          .until("document.querySelector('[data-edit] textarea').value === arguments[0]", MATCH);
+          .until("document.querySelector('[data-edit] textarea').value === arguments[0]", MOVED);
       readNotifications(samir);
       coach.call("DELETE", match.replace("/@marta", "/v1/users/marta/posts"), "null");
       samir
@@ -116,10 +132,7 @@ interface SignUpSheets extends Operated {
   /** Returns the address of the post. Its draft has a blank option, and survives a reload. */
   private static String postMatch(Phone coach) throws IOException {
     coach.load("/groups/under12").has("main [data-writes-to]").write(MATCH);
-    coach
-        .tap("dialog [data-action=poll]")
-        .tap("dialog [name=sheet]")
-        .has("dialog [name=places]", 3);
+    coach.tap("dialog [data-action=sheet]").has("dialog [name=places]", 3);
     coach.act("add-option").act("add-option");
     coach
         .fill("dialog li:last-child [name=option]", "Yes, and I can drive")
@@ -146,26 +159,59 @@ interface SignUpSheets extends Operated {
     member.tap(option + "input").act("answer-sheet").has(option + "[role=img]");
   }
 
-  private static void moveMatch(Phone coach, Phone driver) throws IOException {
+  private static void moveMatch(Phone coach, Phone driver, String match) throws IOException {
     readNotifications(driver);
     coach
         .checkBothWidths("sheet-author")
-        .act("change-event")
+        .act("correct-sheet")
+        .fill("dialog [name=text]", MOVED)
         .fill("dialog [name=location]", "Town hall");
-    coach.checkDocument("sheet-event").confirm().shows(".sheet-event", "Town hall");
-    driver.tap("main [data-new-posts]").shows(".post:has(.why [href='#icon-poll'])", "Town hall");
+    coach.reader().run(SET_MATCH_TIME, "startTime", "11:00");
+    coach.until("document.querySelector('dialog [name=openUntil]').value.endsWith('T11:00')");
+    String seats = "dialog li:nth-child(4) [name=places]";
+    coach
+        .fill(seats, "2")
+        .act("confirm")
+        .shows("dialog .problem", "Places already taken")
+        .fill(seats, "3");
+    coach
+        .tap("dialog [data-action=add-option]")
+        .fill("dialog li:last-child [name=option]", "I bring a cake");
+    coach.checkDocument("sheet-correction").confirm().shows(".sheet-event", "Town hall");
+    coach.shows("main .text", MOVED).has(".poll-option", 5).checkDocument("sheet-moved");
+    driver.tap("main [data-new-posts]").shows(".post:has(.why)", "Town hall");
+    driver
+        .open(match)
+        .has("main .large")
+        .shows(".sheet-news", "Riverside Park")
+        .checkDocument("sheet-moved");
+    driver.act("confirm-answer").lacks(".sheet-news, .sheet-outdated");
+  }
+
+  private static void cancelMatch(Phone coach, Phone driver) throws IOException {
+    coach.act("cancel-sheet").checkDocument("sheet-cancel").confirm();
+    driver
+        .has(".sheet-cancelled")
+        .lacks("[data-action=withdraw-answer]")
+        .checkDocument("sheet-cancelled");
+    coach.act("use-again").has("dialog [name=places]", 5).checkDocument("sheet-again");
+    coach.until("!/poll|vote/i.test(document.querySelector('dialog').innerText)");
+    coach.tap("dialog [data-action=close]").lacks("dialog");
   }
 
   private static void scheduleSheet(Phone author) throws IOException {
-    author
-        .write(MATCH)
-        .postTo("under12")
-        .tap("dialog [data-action=poll]")
-        .tap("dialog [name=sheet]");
+    author.write(MATCH).postTo("under12").tap("dialog [data-action=sheet]");
     author
         .fill("dialog [name=places]", "4")
         .tap("dialog [value=AUTHOR]")
         .checkDocument("sheet-editor");
+    author.reader().run(PASTE_SHIFTS);
+    assertThat(
+            author.strings(
+                "[...document.querySelectorAll('dialog .poll-editor li input')].map(it =>"
+                    + " it.value)"))
+        .containsExactly("10:00", "4", "11:00", "4");
+    author.act("remove-option").has("dialog [name=option]", 1);
     author.tap("dialog [data-action=schedule]").confirm().open("/scheduled");
     author.says(
         ".scheduled .poll",

@@ -352,11 +352,14 @@ class WritingIT extends SingleHost {
     ann.tap(form + "[name=multiple]")
         .tap(form + "[name=hideTotals]")
         .has(form + ".poll-editor input:checked", 2);
-    ann.tap(form + "[name=sheet]").fill(form + "[name=places]", "3").tap(form + "[value=AUTHOR]");
+    ann.tap(form + "[data-action=sheet]")
+        .fill(form + "[name=places]", "3")
+        .tap(form + "[value=AUTHOR]");
     ann.tap(form + "summary").fill(form + "[name=location]", "Hall");
     ann.until("phone.select(...arguments)", form + "[name=startTime]", "2040-05-05T10:00");
     ann.until("phone.select(...arguments)", form + "[name=endTime]", "2040-05-05T12:00");
-    ann.tap(form + "[data-action=poll]").lacks(option);
+    ann.until("phone.select(...arguments)", form + "[name=openUntil]", "2040-05-04T10:00");
+    ann.tap(form + "[data-action=sheet]").lacks(option);
     ann.tap(form + "[data-action=schedule]").has("dialog [name=publishTime]");
     ann.tap("dialog:has([name=publishTime]) [type=button]").lacks("[name=publishTime]");
   }

@@ -115,7 +115,8 @@ public final class ErrorTexts {
           Text.of(
               "Old posts are deleted here, so a sign-up can last at most {limit} days.",
               value.apply("limit"));
-      case SHEET_AUTHOR_ONLY -> Text.of("Only the author of the sign-up can do this.");
+      case SHEET_AUTHOR_ONLY ->
+          Text.of("Only the author of the sign-up, or a manager with that right, can do this.");
       default -> null;
     };
   }
@@ -191,8 +192,8 @@ public final class ErrorTexts {
       case DELETION_UNDONE -> Text.of("The deletion was undone.");
       case POLL_HAS_VOTES ->
           Text.of(
-              "People have already voted, so the wording must stay. Add text before or after it, or"
-                  + " start a new poll.");
+              "People have already answered, so the wording must stay. Add text before or after it,"
+                  + " or write a new post.");
       case MEMBER_NOT_FOLLOWED ->
           value.apply("group").isEmpty()
               ? Text.of("Follow this person first.")
@@ -271,7 +272,7 @@ public final class ErrorTexts {
           Text.of("You have reached the limit of {limit}. Remove one first.", value.apply("limit"));
       case TOO_MANY_FOLLOW_REQUESTS ->
           Text.of("Too many follow requests are waiting. Try again later.");
-      case POLL_ENDED -> Text.of("This poll has ended.");
+      case POLL_ENDED -> Text.of("The time for answers has ended.");
       case ALREADY_VOTED -> Text.of("You have already voted, and a vote can’t be changed.");
       case HOSTS_UNAVAILABLE -> Text.of("Can’t reach Parley right now. Please try again.");
       case SCOPE_MISSING ->

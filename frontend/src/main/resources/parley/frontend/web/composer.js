@@ -286,7 +286,7 @@ export function postForm(options) {
     text,
     poll?.element,
     notes,
-    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
+    h('div', { class: 'buttons' }, attach, attachDocument, poll?.sheetButton, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
     footer,
     suggestions,
   );
@@ -310,8 +310,11 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const attachments = attachmentsOf(stored);
   const audience = new Audience(group, Boolean(answered), answered?.followersOf);
   const policy = new PolicyChoice(() => ({ ...audience.chosen, replyTo: answered?.index }), keep);
-  audience.ondraw = () => policy.draw();
   const poll = new PollEditor();
+  audience.ondraw = () => {
+    policy.draw();
+    poll.element.classList.toggle('in-group', Boolean(audience.group));
+  };
   const quoted = h('div', { class: 'draft-quote' });
   let quoteOf;
   /** A chosen audience stays chosen, so that the next post is not public by surprise. */
@@ -424,6 +427,19 @@ export async function rewrite(post) {
     keepDraft(stored, { ...post, ...filesIn(attachments) });
     formInView(answered, post.group)?.refresh();
     openForm(answered, post.group);
+  }
+}
+
+/** Opens the form for a new post with a prepared draft. @param {Record<string, any>} draft */
+export async function startDraft(draft) {
+  const stored = draftKeys(undefined, draft.group);
+  const attachments = attachmentsOf(stored);
+  const { text, poll } = draftOf(stored);
+  if (!(text || poll || attachments.count) || (await mayReplaceDraft())) {
+    Object.assign(attachments, filesIn({}));
+    keepDraft(stored, draft);
+    formInView(undefined, draft.group)?.refresh();
+    openForm(undefined, draft.group);
   }
 }
 

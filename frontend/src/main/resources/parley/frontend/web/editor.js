@@ -89,7 +89,7 @@ function editor(post, close) {
   const hasDocuments = post.documents?.length > 0;
   const notifiesAnswerers = post.poll?.sheet && !post.poll.sheet.isFinal;
   const unchanged = [
-    post.poll && h('p', { class: 'reminder' }, t('An edit keeps the poll and its votes.')),
+    post.poll && !post.poll.sheet && h('p', { class: 'reminder' }, t('An edit keeps the poll and its votes.')),
     notifiesAnswerers && h('p', { class: 'reminder' }, t('A change notifies everyone who has answered.')),
     hasDocuments && h('p', { class: 'reminder' }, t('An edit keeps the documents. To remove them, delete the post.')),
   ];

@@ -145,7 +145,7 @@ export function explain(reason, metadata) {
     case 'GROUP_POST_NOT_BOOSTABLE':
       return t('Posts in groups can’t be boosted.');
     case 'INVALID_POLL':
-      return t('Check the poll: it needs at least two options, which must be short and all different.');
+      return t('Check the options and the times. Options must be short and all different.');
     case 'DOCUMENT_TYPE':
       return t('This file can’t be attached. Save it in a common format, such as PDF, without a password.');
     case 'INVALID_FILE_NAME':
@@ -268,7 +268,7 @@ export function explain(reason, metadata) {
       return t('The deletion was undone.');
     case 'POLL_HAS_VOTES':
       return t(
-        'People have already voted, so the wording must stay. Add text before or after it, or start a new poll.',
+        'People have already answered, so the wording must stay. Add text before or after it, or write a new post.',
       );
     case 'EDIT_CONFLICT':
       return t('This post was edited in the meantime. Reload the page, and try again.');
@@ -312,17 +312,21 @@ export function explain(reason, metadata) {
     case 'LIMIT_REACHED':
       return t('You have reached the limit of {limit}. Remove one first.', { limit });
     case 'POLL_ENDED':
-      return t('This poll has ended.');
+      return t('The time for answers has ended.');
     case 'OPTION_FULL':
       return t('No place is free there any more. Choose another option.');
     case 'ANSWER_CONFLICT':
       return t('Your answer was changed elsewhere. Check it, and try again.');
     case 'REMINDED_RECENTLY':
       return t('You can send one reminder a day.');
+    case 'PLACES_TAKEN':
+      return t('Places already taken: {count}. Keep at least that many, or remove answers first.', {
+        count: Number(metadata.count),
+      });
     case 'SHEET_TOO_LONG':
       return t('Old posts are deleted here, so a sign-up can last at most {limit} days.', { limit });
     case 'SHEET_AUTHOR_ONLY':
-      return t('Only the author of the sign-up can do this.');
+      return t('Only the author of the sign-up, or a manager with that right, can do this.');
     case 'ALREADY_VOTED':
       return t('You have already voted, and a vote can’t be changed.');
     case 'INVITATION_WITHDRAWN':

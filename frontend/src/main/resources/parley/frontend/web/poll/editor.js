@@ -9,26 +9,33 @@ import { formatNumber, isBlank } from '../text.js';
 
 const OPTIONS_MIN = 2;
 const OPTIONS_MAX = 10;
-const SHEET_OPTIONS_MAX = 30;
+export const SHEET_OPTIONS_MAX = 30;
 const OPTION_CHARACTERS_MAX = 100;
 const DURATIONS = [
   { unit: 'minute', seconds: 60, amounts: [5, 30] },
   { unit: 'hour', seconds: 3_600, amounts: [1, 6, 12] },
   { unit: 'day', seconds: 86_400, amounts: [1, 3, 7, 14, 31] },
 ];
-const SHEET_DURATIONS = [...DURATIONS, { unit: 'month', seconds: 30.5 * 86_400, amounts: [2, 3, 6, 12] }];
-const WEEK_SECONDS = 7 * 86_400;
+const SUGGESTED = [t('Yes'), t('No'), t('Maybe')];
+const ROWS_MAX = 100;
 
 /** @type {NewPoll} */
 const EMPTY = { options: ['', ''], durationSeconds: 86_400 };
 
-/** @param {typeof DURATIONS} durations */
-const durationOptions = durations =>
-  durations.flatMap(({ unit, seconds, amounts }) =>
+const durationOptions = () =>
+  DURATIONS.flatMap(({ unit, seconds, amounts }) =>
     amounts.map(amount =>
       h('option', { value: amount * seconds }, formatNumber(amount, { style: 'unit', unit, unitDisplay: 'long' })),
     ),
   );
+
+/** Returns what is wrong with the wording of options, or an empty string. @param {string[]} options */
+export function optionsProblem(options) {
+  if (options.some(option => [...option].length > OPTION_CHARACTERS_MAX)) {
+    return t('An option can have up to {limit} characters.', { limit: OPTION_CHARACTERS_MAX });
+  }
+  return new Set(options).size < options.length ? t('Two options are the same. Change one of them.') : '';
+}
 
 /**
  * Returns why a poll cannot be posted yet, or an empty string.
@@ -40,14 +47,11 @@ function problemOf({ options, sheet }, hasQuestion) {
   if (options.length > OPTIONS_MAX && !sheet) {
     return t('Only a sign-up can have more than {limit} options.', { limit: OPTIONS_MAX });
   }
-  if (options.some(option => [...option].length > OPTION_CHARACTERS_MAX)) {
-    return t('An option can have up to {limit} characters.', { limit: OPTION_CHARACTERS_MAX });
+  if (options.length > SHEET_OPTIONS_MAX) {
+    return t('A sign-up can have up to {limit} options.', { limit: SHEET_OPTIONS_MAX });
   }
-  if (new Set(options).size < options.length) {
-    return t('Two options are the same. Change one of them.');
-  }
-  if (options.length < OPTIONS_MIN) {
-    return t('Enter at least two options.');
+  if (options.length < (sheet ? 1 : OPTIONS_MIN)) {
+    return sheet ? t('Enter at least one option.') : t('Enter at least two options.');
   }
   return hasQuestion ? '' : t('Write your question above the options.');
 }
@@ -58,9 +62,10 @@ export class PollEditor {
   #sheet;
   /** @type {import('../sheet/fields.js').SheetFields | undefined} */
   #sheetFields;
-  #isSheet = choice(
-    { type: 'checkbox', name: 'sheet', onchange: () => this.#toggleSheet() },
-    t('sheet|Sign-up'),
+  #sheetTitle = h(
+    'p',
+    {},
+    h('b', {}, t('sheet|Sign-up')),
     h('small', {}, t('Answers have names, and can be changed.')),
   );
   #list = h('ol');
@@ -69,15 +74,15 @@ export class PollEditor {
     { type: 'button', class: 'link', 'data-action': 'add-option', onclick: () => this.#addOption() },
     t('Add option'),
   );
-  #duration = h('select', { name: 'duration' });
+  #duration = h('select', { name: 'duration' }, durationOptions());
   #multiple = choice({ type: 'checkbox', name: 'multiple' }, t('Allow several choices'));
   #hideTotals = choice({ type: 'checkbox', name: 'hideTotals' }, t('Hide the results until the poll ends'));
   #problem = h('p', { class: 'reminder', role: 'status' });
 
   element = h(
     'fieldset',
-    { class: 'poll-editor', 'aria-label': t('Poll'), onkeydown: this.#onKey.bind(this) },
-    this.#isSheet,
+    { class: 'poll-editor', onkeydown: this.#onKey.bind(this) },
+    this.#sheetTitle,
     this.#list,
     h('div', {}, this.#add, h('label', {}, t('Duration'), this.#duration)),
     this.#multiple,
@@ -88,8 +93,27 @@ export class PollEditor {
   /** Adds the poll to the post, or removes it. */
   button = h(
     'button',
-    { type: 'button', class: 'quiet', 'data-action': 'poll', 'aria-label': t('Poll'), onclick: () => this.#toggle() },
+    {
+      type: 'button',
+      class: 'quiet',
+      'data-action': 'poll',
+      'aria-label': t('Poll'),
+      onclick: () => this.#toggle(false),
+    },
     icon('poll'),
+  );
+
+  /** Adds the sign-up sheet to the post, or removes it. */
+  sheetButton = h(
+    'button',
+    {
+      type: 'button',
+      class: 'quiet',
+      'data-action': 'sheet',
+      'aria-label': t('sheet|Sign-up'),
+      onclick: () => this.#toggle(true),
+    },
+    icon('list'),
   );
 
   /** @returns {NewPoll | undefined} the fields as they were typed */
@@ -110,8 +134,7 @@ export class PollEditor {
     const { options, durationSeconds, multiple = false, hideTotals = false, sheet } = draft ?? EMPTY;
     this.element.hidden = !draft;
     this.#list.replaceChildren(...options.map(text => this.#row(text)));
-    this.#duration.replaceChildren(...durationOptions(sheet ? SHEET_DURATIONS : DURATIONS));
-    this.#duration.value = durationSeconds;
+    this.#duration.value = sheet ? EMPTY.durationSeconds : durationSeconds;
     this.#multiple.firstChild.checked = multiple;
     this.#hideTotals.firstChild.checked = hideTotals;
     this.#showSheet(sheet);
@@ -122,7 +145,13 @@ export class PollEditor {
   get written() {
     const { draft } = this;
     if (draft?.sheet) {
-      draft.sheet = { ...draft.sheet, places: draft.sheet.places.filter((_, i) => !isBlank(draft.options[i])) };
+      const { endTime, durationSeconds = draft.durationSeconds } = this.#sheetFields?.end ?? {};
+      draft.durationSeconds = durationSeconds;
+      draft.sheet = {
+        ...draft.sheet,
+        endTime,
+        places: draft.sheet.places.filter((_, i) => !isBlank(draft.options[i])),
+      };
     }
     return draft && { ...draft, options: draft.options.filter(text => !isBlank(text)).map(text => text.trim()) };
   }
@@ -135,7 +164,7 @@ export class PollEditor {
   validate(hasQuestion) {
     const { written } = this;
     const sheetProblem = this.#sheetFields?.problem ?? (this.#sheet ? t('Loading…') : '');
-    const problem = written ? sheetProblem || problemOf(written, hasQuestion) : '';
+    const problem = written ? sheetProblem || optionsProblem(written.options) || problemOf(written, hasQuestion) : '';
     setText(this.#problem, problem);
     return !problem;
   }
@@ -145,13 +174,15 @@ export class PollEditor {
     this.#sheetFields?.element.remove();
     this.#sheetFields = undefined;
     this.#sheet = sheet;
+    this.#sheetTitle.hidden = !sheet;
+    this.element.ariaLabel = sheet ? t('sheet|Sign-up') : t('Poll');
     // Until the fields have loaded, removing an option would shift the places of the others.
-    this.#isSheet.firstChild.checked = this.#hideTotals.hidden = this.#list.inert = Boolean(sheet);
+    this.#duration.parentNode.hidden = this.#hideTotals.hidden = this.#list.inert = Boolean(sheet);
     if (sheet) {
       load('sheet').then(
         ({ SheetFields }) => {
           if (this.#sheet === sheet && !this.#sheetFields) {
-            this.#sheetFields = new SheetFields(this.#list, this.#duration, sheet);
+            this.#sheetFields = new SheetFields(this.#list, sheet);
             this.#problem.before(this.#sheetFields.element);
             this.#list.inert = false;
             this.#changed();
@@ -165,12 +196,11 @@ export class PollEditor {
   #toggleSheet() {
     const { options, multiple, sheet } = this.draft ?? EMPTY;
     this.draft = {
-      options: !sheet && options.every(isBlank) ? [t('Yes'), t('No'), t('Maybe')] : options,
+      options: !sheet && options.every(isBlank) ? SUGGESTED : [options[0], options[1] ?? '', ...options.slice(2)],
       multiple,
-      durationSeconds: sheet ? EMPTY.durationSeconds : WEEK_SECONDS,
+      durationSeconds: EMPTY.durationSeconds,
       sheet: sheet ? undefined : { names: 'READERS', places: [] },
     };
-    this.#changed();
   }
 
   /** @returns {HTMLInputElement[]} */
@@ -188,7 +218,14 @@ export class PollEditor {
     const row = h(
       'li',
       {},
-      h('input', { name: 'option', value, dir: 'auto', autocomplete: 'off', enterkeyhint: 'next' }),
+      h('input', {
+        name: 'option',
+        value,
+        dir: 'auto',
+        autocomplete: 'off',
+        enterkeyhint: 'next',
+        onpaste: this.#onPaste.bind(this),
+      }),
       h('button', { type: 'button', class: 'quiet', 'data-action': 'remove-option', onclick }, icon('close')),
     );
     return row;
@@ -200,8 +237,45 @@ export class PollEditor {
     this.#inputs().at(-1)?.focus();
   }
 
-  #toggle() {
-    this.element.hidden = !this.element.hidden;
+  /**
+   * Makes an option of each pasted line. They replace the suggested options, unless the author has changed these.
+   *
+   * @param {ClipboardEvent & {target: HTMLInputElement}} event
+   */
+  #onPaste(event) {
+    const { target, clipboardData } = event;
+    const lines = (clipboardData?.getData('text/plain') ?? '').split(/[\r\n]/).filter(line => !isBlank(line));
+    if (lines.length < 2) {
+      return;
+    }
+    event.preventDefault();
+    const row = /** @type {HTMLElement} */ (target.parentNode);
+    const inputs = this.#inputs();
+    const isSuggested =
+      this.#sheet &&
+      inputs.every(
+        ({ value }, i) => value === SUGGESTED[i] || (inputs[i] === target && i < SUGGESTED.length && !value),
+      );
+    const isReplaced = isBlank(
+      target.value.slice(0, target.selectionStart ?? 0) + target.value.slice(target.selectionEnd ?? 0),
+    );
+    const rows = lines.slice(0, ROWS_MAX).map(line => this.#row(line.trim().replace(/\t+/g, ' ')));
+    row.after(...rows);
+    this.#draw(); // the new rows inherit their places before the old one goes
+    for (const input of isSuggested ? inputs : isReplaced ? [target] : []) {
+      input.parentElement?.remove();
+    }
+    rows.at(-1).firstChild.focus();
+    this.#changed();
+  }
+
+  /** @param {boolean} wantsSheet */
+  #toggle(wantsSheet) {
+    const isOtherKind = wantsSheet !== Boolean(this.#sheet);
+    this.element.hidden = !(isOtherKind || this.element.hidden);
+    if (isOtherKind) {
+      this.#toggleSheet();
+    }
     this.#changed();
     if (!this.element.hidden) {
       this.#inputs()[0].focus();
@@ -237,11 +311,15 @@ export class PollEditor {
     rows.forEach(({ firstChild: input, lastChild: remove }, i) => {
       input.placeholder = input.ariaLabel = t('Option {number}', { number: i + 1 });
       remove.title = remove.ariaLabel = t('Remove option {number}', { number: i + 1 });
-      remove.hidden = rows.length <= OPTIONS_MIN;
+      remove.hidden = rows.length <= (this.#sheet ? 1 : OPTIONS_MIN);
     });
     this.#add.disabled = rows.length >= (this.#sheet ? SHEET_OPTIONS_MAX : OPTIONS_MAX);
     this.#sheetFields?.drawPlaces();
     this.element.disabled = this.element.hidden; // an invalid field would block the form, even if hidden
+    const hasSheet = Boolean(this.#sheet) && !this.element.hidden;
+    this.sheetButton.title = hasSheet ? t('Remove the sign-up') : t('Add a sign-up');
+    this.sheetButton.setAttribute('aria-expanded', hasSheet);
+    this.button.hidden = hasSheet;
     this.button.title = this.element.hidden ? t('Add a poll') : t('Remove the poll');
     this.button.setAttribute('aria-expanded', !this.element.hidden);
   }

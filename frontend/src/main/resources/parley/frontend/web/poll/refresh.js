@@ -1,5 +1,6 @@
 /** Reloads the polls and sign-up sheets on the screen. A quiet one needs no request while its list reloads. */
 import { Backoff } from '../refresh/schedule.js';
+import { bus } from '../session.js';
 
 /** @typedef {import('./ballot.js').Poll} Poll */
 /** @typedef {{index: string, poll: Poll, refresh: () => Promise<void>}} State */
@@ -57,6 +58,15 @@ async function refresh(form, delayMs) {
     entry.draw(); // the remaining time changes, too
   }
 }
+
+bus.addEventListener('edited', event => {
+  for (const form of forms()) {
+    const entry = entries.get(form);
+    if (entry?.state.poll.sheet && entry.state.index === /** @type {CustomEvent} */ (event).detail.index) {
+      entry.seen = undefined; // the next round reloads it, however quiet it was
+    }
+  }
+});
 
 setInterval(() => {
   for (const form of document.hidden ? [] : forms()) {

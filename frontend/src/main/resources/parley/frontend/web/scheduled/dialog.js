@@ -9,6 +9,7 @@ import { me, tell } from '../session.js';
 import { inputTime, until } from '../text.js';
 
 const HOUR_MS = 3_600_000;
+const SHEET_SECONDS_MIN = 300;
 
 /** Creates the field for the time. @param {string | number} [time] without it, the field is empty */
 function timeInput(time) {
@@ -22,6 +23,29 @@ function chosenTime(input) {
     throw wrong(input.name, explain('INVALID_PUBLISH_TIME', {}));
   }
   return time.toISOString();
+}
+
+/**
+ * Turns the end of a sign-up sheet into a duration, because a scheduled post keeps only that.
+ *
+ * @param {import('../poll/editor.js').NewPoll | undefined} poll
+ * @param {string} publishTime
+ */
+function pollAt(poll, publishTime) {
+  if (!poll?.sheet?.endTime) {
+    return poll;
+  }
+  const { endTime, ...sheet } = poll.sheet;
+  const durationSeconds = Math.round((Date.parse(endTime) - Date.parse(publishTime)) / 1_000);
+  if (durationSeconds < SHEET_SECONDS_MIN) {
+    throw wrong(
+      'publishTime',
+      t('The sign-up ends too soon for that ({time}). Choose an earlier time, or a later end.', {
+        time: until(endTime),
+      }),
+    );
+  }
+  return { ...poll, sheet, durationSeconds };
 }
 
 /** @param {string} message */
@@ -48,8 +72,11 @@ export function schedule(post) {
     followersOnly: Boolean(post.followersOf),
   };
   const time = timeInput(Date.now() + HOUR_MS);
-  const save = async () =>
-    showTime(await call('POST', '/v1/scheduled', { body: { ...body, publishTime: chosenTime(time) }, limited: true }));
+  async function save() {
+    const publishTime = chosenTime(time);
+    Object.assign(body.post, { poll: pollAt(post.poll, publishTime) });
+    showTime(await call('POST', '/v1/scheduled', { body: { ...body, publishTime }, limited: true }));
+  }
   return ask(t('Schedule post'), [field(t('Date and time'), time)], t('verb|Schedule'), save, 'primary');
 }
 

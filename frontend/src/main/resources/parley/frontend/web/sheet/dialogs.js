@@ -1,10 +1,9 @@
-/** The dialogs of a sign-up sheet: its names, and what its author can do. */
+/** The dialogs of a sign-up sheet: its names, and what its organizers can do. */
 import { save } from '../document/download.js';
-import { ask, form, h, openDialog, say } from '../dom.js';
+import { ask, form, h, icon, openDialog, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
-import { avatar, introduce, nameLink } from '../people.js';
+import { avatar, displayName, introduce, nameLink } from '../people.js';
 import { formatNumber, until } from '../text.js';
-import { eventFields } from './event.js';
 import { csvOf } from './files.js';
 
 /** @typedef {import('./state.js').SheetState} SheetState */
@@ -13,9 +12,28 @@ import { csvOf } from './files.js';
 const PAGE_SIZE = 50;
 const CSV_PAGE_SIZE = 1_000;
 
-/** @param {Answer[]} answers */
-const people = answers =>
-  h('ul', {}, ...answers.map(({ user }) => h('li', { 'data-user': user }, avatar(user), nameLink(user))));
+/** @param {Answer[]} answers @param {(answer: Answer) => unknown} [tool] */
+function people(answers, tool) {
+  const rows = answers.map(answer => {
+    const { user, outdated } = answer;
+    const mark = outdated && h('small', { class: 'outdated' }, t('Answered an earlier wording'));
+    return h('li', { 'data-user': user }, avatar(user), h('div', {}, nameLink(user), mark), tool?.(answer));
+  });
+  return h('ul', {}, rows);
+}
+
+/** @param {SheetState} state @param {Answer} answer @param {() => void} onremoved */
+function removeButton(state, answer, onremoved) {
+  const title = t('Remove the answer of {name}', { name: displayName(answer.user) });
+  const effect = h('p', {}, t('This removes all of this person’s choices, and notifies them.'));
+  const onclick = async () =>
+    (await ask(title, [effect], t('Remove'), () => state.removeAnswer(answer))) && onremoved();
+  return h(
+    'button',
+    { class: 'quiet', 'data-action': 'remove-answer', title, 'aria-label': title, onclick },
+    icon('remove'),
+  );
+}
 
 /**
  * Creates a button that shows its error in the dialog, which covers the page's messages.
@@ -83,23 +101,29 @@ export async function loadCsv(state) {
   return csvOf(state.poll.options, [...byUser.values()]);
 }
 
-/** Shows who has chosen each option. @param {SheetState} state @param {boolean} isAuthor */
-export async function showAnswers(state, isAuthor) {
+/** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean}} rights */
+export async function showAnswers(state, rights) {
+  // A removal spares an answer that was replaced meanwhile, so only the host knows who remains.
+  function reload() {
+    dialog.close();
+    showAnswers(state, rights).catch(error => say(error.message));
+  }
+  const tool = (/** @type {Answer} */ answer) => rights.mayRemove && removeButton(state, answer, reload);
   const names = await pagedNames(state, false, answers =>
     state.poll.options.flatMap(({ text, voteCount = 0 }, position) => {
       const holders = answers.filter(answer => answer.choices?.includes(position));
       // Names load in the order of answering, so the count shows that some are still missing.
       const count = Math.max(voteCount, holders.length);
-      return count ? [h('h3', {}, h('bdi', {}, text), ` · ${formatNumber(count)}`), people(holders)] : [];
+      return count ? [h('h3', {}, h('bdi', {}, text), ` · ${formatNumber(count)}`), people(holders, tool)] : [];
     }),
   );
   const download = async () => save(new File([await loadCsv(state)], 'answers.csv', { type: 'text/csv' }));
-  const csv = isAuthor && names && dialogButton('save-csv', t('Save as CSV'), download);
-  openNames(t('sheet|Answers'), names ?? h('p', {}, t('There are no names to show.')), csv);
+  const csv = rights.maySave && names && dialogButton('save-csv', t('Save as CSV'), download);
+  const dialog = openNames(t('sheet|Answers'), names ?? h('p', {}, t('There are no names to show.')), csv);
 }
 
-/** Shows the author which members of the group have not answered. @param {SheetState} state */
-export async function showUnanswered(state) {
+/** Shows which members of the group have not answered. @param {SheetState} state @param {boolean} mayRemind */
+export async function showUnanswered(state, mayRemind) {
   const names = await pagedNames(state, true, answers => [people(answers)]);
   async function remind() {
     await state.remind();
@@ -111,31 +135,24 @@ export async function showUnanswered(state) {
     ? h('small', {}, t('Next possible reminder: {time}', { time: until(nextReminderTime) }))
     : dialogButton('remind', t('Send a reminder'), remind);
   const content = names ?? h('p', {}, t('Everyone has answered.'));
-  const dialog = openNames(t('Who hasn’t answered?'), content, names && state.isOpen && action);
+  const dialog = openNames(t('Who hasn’t answered?'), content, names && mayRemind && action);
 }
 
-/** @param {SheetState} state */
-export function changeEvent(state) {
-  const fields = eventFields(state.poll.sheet.event);
-  let replaces = state.poll.sheet.revision ?? 0;
-  async function send() {
-    if (fields.problem()) {
-      throw new Error(fields.problem());
-    }
-    await state.update({ event: fields.read(), replaces }).catch(error => {
-      if (error.reason !== 'EDIT_CONFLICT') {
-        throw error;
-      }
-      replaces = state.poll.sheet.revision ?? 0;
-      throw new Error(t('This post was edited in the meantime. Save again to replace that version with yours.'));
-    });
-  }
-  const effect = h('p', { class: 'muted' }, t('A change notifies everyone who has answered.'));
-  return ask(t('Time and place'), [fields.element, effect], t('Save'), send, 'primary');
+/** For an organizer who does not see the names. @param {SheetState} state */
+export function remindUnnamed(state) {
+  const effect = h('p', {}, t('You can send one reminder a day.'));
+  const send = () => state.remind().then(() => say(t('Reminder sent')));
+  return ask(t('Send a reminder'), [effect], t('Send a reminder'), send, 'primary');
 }
 
 /** @param {SheetState} state */
 export function endEarly(state) {
-  const effect = h('p', {}, t('Nobody can give or change an answer after that. It can’t be undone.'));
+  const effect = h('p', {}, t('Nobody can sign up after that. It can’t be undone.'));
   return ask(t('End this sign-up?'), [effect], t('End now'), () => state.update({ end: true }));
+}
+
+/** @param {SheetState} state */
+export function cancel(state) {
+  const effect = t('The post stays, marked as cancelled. Everyone who has answered is notified. It can’t be undone.');
+  return ask(t('Cancel event'), [h('p', {}, effect)], t('Mark as cancelled'), () => state.update({ cancel: true }));
 }

@@ -1,15 +1,21 @@
 /** Shows and edits the time and place of a sign-up sheet, in the browser's time zone. */
 import { field, h, icon } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
+import { webLink } from '../shell/url.js';
 import { inputTime } from '../text.js';
 
 /** @typedef {{startTime?: string, endTime?: string, location?: string, timeZone?: string}} SheetEvent */
 
 const LOCATION_CHARACTERS_MAX = 200;
+const ADDRESS_CHARACTERS_MAX = 2_000;
+const WEB_ADDRESS = /^https?:\/\/\S+$/i;
+const OPEN_DAYS_MAX = 366;
 const TIME_RANGE = { min: '1970-01-02T00:00', max: '9998-12-31T23:59' };
 
+export const ownZone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
 /** @param {string} startTime */
-function timeText(startTime, endTime = startTime) {
+export function timeText(startTime, endTime = startTime) {
   const start = new Date(startTime);
   const year = start.getFullYear() === new Date().getFullYear() ? undefined : 'numeric';
   /** @type {Intl.DateTimeFormatOptions} */
@@ -21,7 +27,7 @@ function timeText(startTime, endTime = startTime) {
 export const eventLines = ({ startTime, endTime, location } = {}) =>
   [
     startTime && h('p', {}, icon('clock'), h('time', { datetime: startTime }, timeText(startTime, endTime))),
-    location && h('p', {}, icon('pin'), h('bdi', {}, location)),
+    location && h('p', {}, icon('pin'), h('bdi', {}, (WEB_ADDRESS.test(location) && webLink(location)) || location)),
   ].filter(Boolean);
 
 /** @param {string} name @param {string} [time] */
@@ -44,25 +50,24 @@ function timeField(name, time) {
 export function eventFields(event = {}) {
   const start = timeField('startTime', event.startTime);
   const end = timeField('endTime', event.endTime);
-  const place = h('input', {
-    name: 'location',
-    value: event.location,
-    maxlength: LOCATION_CHARACTERS_MAX,
-    dir: 'auto',
-  });
+  // A maxlength would cut a pasted address without a word.
+  const place = h('input', { name: 'location', value: event.location, dir: 'auto' });
 
   /** @returns {SheetEvent} */
   function read() {
     const startTime = start.read();
     // Another zone alone would count as a change, and notify everybody.
-    const timeZone =
-      startTime === event.startTime ? event.timeZone : new Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const timeZone = startTime === event.startTime ? event.timeZone : ownZone();
     return { startTime, endTime: end.read(), location: place.value, timeZone };
   }
 
   function problem() {
     if (!(start.isValid() && end.isValid())) {
       return t('Enter a full date and time, or leave the field empty.');
+    }
+    const limit = WEB_ADDRESS.test(place.value.trim()) ? ADDRESS_CHARACTERS_MAX : LOCATION_CHARACTERS_MAX;
+    if ([...place.value].length > limit) {
+      return t('The place can have up to {limit} characters.', { limit });
     }
     const { startTime = '', endTime } = read();
     return !endTime || Date.parse(startTime) < Date.parse(endTime) ? '' : t('Enter a start that is before the end.');
@@ -75,7 +80,29 @@ export function eventFields(event = {}) {
   ];
   return {
     element: h('fieldset', { class: 'event-fields', 'aria-label': t('Time and place') }, fields),
+    start: start.input,
     read,
     problem,
   };
+}
+
+/**
+ * Creates the field for the end of a sheet. An end at the event's start moves with it, and so does a suggested one.
+ *
+ * @param {HTMLInputElement} start
+ * @param {string} time
+ */
+export function endField(start, time, isSuggested = false) {
+  const { input, read } = timeField('openUntil', time);
+  let follows = isSuggested || input.value === start.value;
+  input.addEventListener('input', () => (follows = input.value === start.value));
+  start.addEventListener('input', () => {
+    if (follows && Date.parse(start.value) > Date.now()) {
+      input.value = start.value;
+    }
+  });
+  const daysLeft = () => Math.ceil((Date.parse(read() ?? '') - Date.now()) / 86_400_000);
+  const problem = () =>
+    daysLeft() > 0 && daysLeft() <= OPEN_DAYS_MAX ? '' : t('The sign-up must end in the future, within a year.');
+  return { element: field(t('Open for answers until'), input), read, daysLeft, problem, isChosen: () => !follows };
 }

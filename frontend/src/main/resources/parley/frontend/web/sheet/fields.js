@@ -1,27 +1,36 @@
 /** The fields that a sign-up sheet adds to the form of a poll. */
 import { choice, h } from '../dom.js';
 import { t } from '../i18n/translate.js';
-import { eventFields } from './event.js';
+import { endField, eventFields } from './event.js';
 
-/** @typedef {{names: string, places: number[], event?: import('./event.js').SheetEvent}} NewSheet */
+/** @typedef {{names: string, places: number[], endTime?: string, event?: import('./event.js').SheetEvent}} NewSheet */
 
 const PLACES_MAX = 10_000;
+const DAY_SECONDS = 86_400;
+
+/** @param {HTMLElement} list */
+const placesIn = list => [...list.querySelectorAll('input')].filter(input => input.name === 'places');
+
+/** @param {HTMLElement} list the rows of the options */
+export const placesProblem = list =>
+  placesIn(list).every(input => input.validity.valid)
+    ? ''
+    : t('Enter 1 to {limit} places, or nothing for no limit.', { limit: PLACES_MAX });
 
 /**
- * Lets the duration reach the start of the event, until the author chooses one. A posted sheet cannot be extended.
+ * Gives each new row its field, and numbers all. A row without given places inherits those of the row above it.
  *
- * @param {HTMLInputElement} start
- * @param {HTMLSelectElement} duration
+ * @param {HTMLElement} list
+ * @param {number[]} [places]
  */
-function lastUntil(start, duration) {
-  let suggested = duration.value;
-  const leastSeconds = Number(suggested);
-  start.addEventListener('input', () => {
-    if (duration.value === suggested) {
-      const seconds = Math.max(leastSeconds, (Date.parse(start.value) - Date.now()) / 1_000);
-      suggested = [...duration.options].find(option => Number(option.value) >= seconds)?.value ?? suggested;
-      duration.value = suggested;
+export function drawPlaces(list, places = []) {
+  const look = { type: 'number', name: 'places', min: 1, max: PLACES_MAX, placeholder: t('seats|Places') };
+  [...list.children].forEach((row, i) => {
+    if (!row.querySelector('[name=places]')) {
+      const value = (places[i] ?? placesIn(list)[i - 1]?.value) || '';
+      row.children[0].after(h('input', { ...look, inputmode: 'numeric', value }));
     }
+    row.children[1].ariaLabel = t('Places for option {number}', { number: i + 1 });
   });
 }
 
@@ -29,12 +38,14 @@ function lastUntil(start, duration) {
 export class SheetFields {
   #list;
   #event;
+  #end;
 
-  /** @param {HTMLElement} list the rows of the options @param {HTMLSelectElement} duration @param {NewSheet} draft */
-  constructor(list, duration, { names, places, event }) {
+  /** @param {HTMLElement} list the rows of the options @param {NewSheet} draft */
+  constructor(list, { names, places, event, endTime }) {
     this.#list = list;
     this.#event = eventFields(event);
-    lastUntil(this.#event.element.querySelector('[name=startTime]'), duration);
+    const suggested = event?.startTime ?? new Date(Date.now() + 7 * DAY_SECONDS * 1_000).toISOString();
+    this.#end = endField(this.#event.start, endTime ?? suggested, !endTime);
     /** @param {string} value @param {string} label */
     const audience = (value, label) => choice({ type: 'radio', name: 'names', value, checked: value === names }, label);
     this.element = h(
@@ -45,6 +56,7 @@ export class SheetFields {
         {},
         h('legend', {}, t('Who sees the names?')),
         audience('READERS', t('Signed-in readers')),
+        audience('ORGANIZERS', t('The group’s managers and I')),
         audience('AUTHOR', t('Only me')),
       ),
       h(
@@ -53,38 +65,32 @@ export class SheetFields {
         h('summary', {}, t('Time and place')),
         this.#event.element,
       ),
+      this.#end.element,
     );
-    this.drawPlaces(places);
+    drawPlaces(list, places);
   }
 
   /** @returns {NewSheet} */
   get draft() {
     return {
       names: this.element.querySelector('[name=names]:checked').value,
-      places: this.#places().map(input => Number(input.value)),
+      places: placesIn(this.#list).map(input => Number(input.value)),
       event: this.#event.read(),
+      endTime: this.#end.isChosen() ? this.#end.read() : undefined,
     };
+  }
+
+  /** The duration only limits the end. It is rounded up, because the device's clock may be fast. */
+  get end() {
+    return { endTime: this.#end.read(), durationSeconds: this.#end.daysLeft() * DAY_SECONDS };
   }
 
   /** What the author must still change, or an empty string. */
   get problem() {
-    return this.#places().every(input => input.validity.valid)
-      ? this.#event.problem()
-      : t('Enter 1 to {limit} places, or nothing for no limit.', { limit: PLACES_MAX });
+    return placesProblem(this.#list) || this.#event.problem() || this.#end.problem();
   }
 
-  /** Gives each new row its field, and numbers all. @param {number[]} [places] */
-  drawPlaces(places = []) {
-    const look = { type: 'number', name: 'places', min: 1, max: PLACES_MAX, placeholder: t('seats|Places') };
-    [...this.#list.children].forEach((row, i) => {
-      if (!row.querySelector('[name=places]')) {
-        row.children[0].after(h('input', { ...look, inputmode: 'numeric', value: places[i] || '' }));
-      }
-      row.children[1].ariaLabel = t('Places for option {number}', { number: i + 1 });
-    });
-  }
-
-  #places() {
-    return [...this.#list.querySelectorAll('input')].filter(input => input.name === 'places');
+  drawPlaces() {
+    drawPlaces(this.#list);
   }
 }

@@ -1,6 +1,7 @@
 /** Loads a sign-up sheet, and sends the reader's changes. They bypass the outbox, because a place cannot wait. */
+import { t } from '../i18n/translate.js';
 import { call, path, query, Refused } from '../net.js';
-import { me } from '../session.js';
+import { me, tell } from '../session.js';
 
 /** @typedef {import('./event.js').SheetEvent} SheetEvent */
 
@@ -12,10 +13,23 @@ import { me } from '../session.js';
  * @property {string} [ownAnswer]
  * @property {string} [nextReminderTime]
  * @property {boolean} [isFinal]
+ * @property {boolean} [cancelled]
+ * @property {boolean} [endedEarly]
+ * @property {boolean} [correctable]
+ * @property {boolean} [ownAnswerOutdated]
+ * @property {boolean} [mayWithdraw]
+ * @property {boolean} [organizes]
+ * @property {boolean} [managesAnswers]
+ * @property {number} [ownRevision]
+ * @property {import('./changes.js').Change[]} [changes]
  */
 
 /** @typedef {import('../poll/ballot.js').Poll & {sheet: Sheet}} Poll */
-/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string}} Answer */
+/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean}} Answer */
+
+/** @param {Poll} poll */
+const textRevision = ({ sheet }) =>
+  sheet.changes?.findLast(({ kind }) => kind === 'TEXT_REWORDED' || kind === 'POST_EDITED')?.revision;
 
 /** One reader's state of one sheet. */
 export class SheetState {
@@ -47,6 +61,15 @@ export class SheetState {
     return !(this.poll.ended || this.isGone);
   }
 
+  get mayWithdraw() {
+    return this.held.length > 0 && (this.isOpen || Boolean(this.poll.sheet.mayWithdraw && !this.isGone));
+  }
+
+  /** After the end, the reader can only give up some of several choices. @param {number} position */
+  mayToggle(position) {
+    return this.isOpen || (this.mayWithdraw && this.held.length > 1 && this.held.includes(position));
+  }
+
   get held() {
     return this.poll.ownChoices ?? [];
   }
@@ -62,7 +85,8 @@ export class SheetState {
 
   /** The positions of the checked options, in ascending order. */
   get selected() {
-    return this.isOpen && this.#draft ? this.#draft.choices : this.held;
+    const choices = this.#draft?.choices;
+    return choices && [...choices, ...this.held].every(position => this.mayToggle(position)) ? choices : this.held;
   }
 
   set selected(choices) {
@@ -89,9 +113,14 @@ export class SheetState {
     });
   }
 
-  /** @param {{end: true} | {event: SheetEvent, replaces: number}} change */
+  /** @param {object} change fields of an UpdateSheetRequest */
   update(change) {
     return this.#write('PATCH', '/sheet', { user: this.#reader, ...change });
+  }
+
+  /** @param {Answer} answer */
+  removeAnswer({ index }) {
+    return this.#write('POST', '/sheet/removals', { user: this.#reader, answer: index });
   }
 
   remind() {
@@ -129,6 +158,9 @@ export class SheetState {
       if (error instanceof Refused) {
         await this.#load();
         this.#draft = undefined;
+        if (error.reason === 'POLL_ENDED') {
+          error.message = t('The sign-up has ended.');
+        }
       }
       throw error;
     } finally {
@@ -148,8 +180,13 @@ export class SheetState {
     const number = ++this.#lastSent;
     this.#running++;
     const poll = await this.#call(method, suffix, body).finally(() => this.#running--);
-    if (number > this.#lastAccepted) {
+    // A read that overtakes a correction has the higher number, but the older sheet.
+    const newerBy = (poll.sheet.revision ?? 0) - (this.poll.sheet.revision ?? 0);
+    if ((newerBy || number - this.#lastAccepted) > 0) {
       this.#lastAccepted = number;
+      if (textRevision(poll) !== textRevision(this.poll)) {
+        tell('edited', { index: this.index }); // nobody should confirm an answer below the old text
+      }
       this.poll = poll;
       this.#dropUnchangedDraft();
       if (this.#failed?.choices.join() === this.held.join()) {

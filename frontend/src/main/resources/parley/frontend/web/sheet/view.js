@@ -1,13 +1,17 @@
 /** Shows the sign-up sheet of a post. Counts change in place, so a refresh keeps the focus and the selection. */
+import { startDraft } from '../composer.js';
 import { save } from '../document/download.js';
-import { h, icon, say, setText } from '../dom.js';
+import { h, icon, say, setText, sure } from '../dom.js';
 import { list, t } from '../i18n/translate.js';
+import { call, path } from '../net.js';
 import { followPoll } from '../poll/refresh.js';
 import { me, tell, token } from '../session.js';
 import { formatNumber, until } from '../text.js';
-import { changeEvent, endEarly, showAnswers, showUnanswered } from './dialogs.js';
+import { nextDraft } from './again.js';
+import { changeList } from './changes.js';
+import { correct } from './correction.js';
+import { cancel, endEarly, remindUnnamed, showAnswers, showUnanswered } from './dialogs.js';
 import { eventLines } from './event.js';
-import { calendarOf } from './files.js';
 import { SheetState } from './state.js';
 
 export { SheetFields } from './fields.js';
@@ -30,14 +34,13 @@ function warnOfUnsaved(event) {
   }
 }
 
-/** @param {Error & {reason?: string}} error */
-const failureText = error => (error.reason === 'POLL_ENDED' ? t('The sign-up has ended.') : error.message);
-
 /** The host's own sentence is in the language of the post. @param {{names: string}} sheet */
 const noticeText = ({ names }) =>
   names === 'AUTHOR'
     ? t('Not anonymous: the author of this post sees your name and your answer.')
-    : t('Not anonymous: signed-in readers of this post see your name and your answer.');
+    : names === 'ORGANIZERS'
+      ? t('Not anonymous: the author and the group’s managers see your name and your answer.')
+      : t('Not anonymous: signed-in readers of this post see your name and your answer.');
 
 /** @param {number} count @param {number} [places] */
 const countText = (count, places) => (places ? t('seats|{count} of {places}', { count, places }) : formatNumber(count));
@@ -79,22 +82,29 @@ function link(action, label, act) {
   return h('button', { type: 'button', class: 'link', 'data-action': action, onclick }, label);
 }
 
-/** @param {SheetState} state @param {Post} post */
-function eventCard(state, post) {
+/** @param {string} index */
+async function saveEvent(index) {
+  const read = (/** @type {Response} */ response) => response.blob();
+  const content = await call('GET', path`/v1/posts/${index}/event.ics`, { read });
+  save(new File([content], 'event.ics', { type: 'text/calendar' }));
+}
+
+/** @param {SheetState} state */
+function eventCard(state) {
   const lines = h('div');
-  const calendar = link('calendar', t('Add to calendar'), async () =>
-    save(new File([calendarOf(post, state.poll.sheet)], 'event.ics', { type: 'text/calendar' })),
-  );
-  const element = h('div', { class: 'sheet-event' }, lines, calendar);
+  const mark = h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled'));
+  const calendar = link('calendar', t('Add to calendar'), () => saveEvent(state.index));
+  const element = h('div', { class: 'sheet-event' }, mark, lines, calendar);
   let drawnRevision = -1;
   function draw() {
-    const { event, revision = 0 } = state.poll.sheet;
+    const { event, cancelled, revision = 0 } = state.poll.sheet;
     if (revision !== drawnRevision) {
       drawnRevision = revision;
       lines.replaceChildren(...eventLines(event));
     }
-    element.hidden = !event;
-    calendar.hidden = !event?.startTime || state.isGone;
+    mark.hidden = !cancelled;
+    element.hidden = !(event || cancelled);
+    calendar.hidden = !event?.startTime || cancelled || state.isGone;
   }
   return { element, draw };
 }
@@ -105,15 +115,16 @@ function optionRow(state, position, lang) {
   const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
   const full = h('small', {}, t('seats|Full'));
   const count = h('b');
-  const text = h('bdi', { lang, translate: 'yes' }, state.poll.options[position].text);
+  const text = h('bdi', { lang, translate: 'yes' });
   const result = h('span', { class: 'poll-result' }, full, ' ', count);
   const element = h('label', { class: 'poll-option' }, input, text, own, result);
   function draw() {
     const { voteCount = 0, places } = state.poll.options[position];
+    setText(text, state.poll.options[position].text);
     const isFull = voteCount >= (places || Infinity);
     const isHeld = state.held.includes(position);
     input.checked = state.selected.includes(position);
-    input.hidden = !(state.isOpen && token());
+    input.hidden = !(state.mayToggle(position) && token());
     input.disabled = input.hidden || (isFull && !isHeld && !input.checked);
     element.classList.toggle('unsaved', input.checked !== isHeld);
     own.hidden = !isHeld;
@@ -127,32 +138,59 @@ function optionRow(state, position, lang) {
 /** @param {SheetState} state @param {Post} post @param {() => Promise<void>} withdraw */
 function toolRow(state, post, withdraw) {
   const isAuthor = post.author === me();
-  const seesNames = isAuthor || state.poll.sheet.names === 'READERS';
-  const manages = () => isAuthor && !state.poll.sheet.isFinal;
+  const sheet = () => state.poll.sheet;
+  // A live post and an older host do not name the reader's rights.
+  const organizes = () => isAuthor || Boolean(sheet().organizes);
+  const managesAnswers = () => isAuthor || Boolean(sheet().managesAnswers);
+  const mayChange = () => organizes() && !(sheet().isFinal || sheet().cancelled);
+  const mayWrite = () => mayChange() && !(post.threadClosed || (isAuthor && element.closest('[data-no-replies]')));
+  const mayRemind = () => mayWrite() && state.isOpen;
+  const mayRemove = () => mayWrite() && managesAnswers() && Boolean(sheet().correctable);
+  const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayRemove() });
+  const edit = () => correct(state, post);
   /** @type {[HTMLElement, () => unknown][]} */
   const tools = [
-    [link('names', t('Show names'), () => showAnswers(state, isAuthor)), () => seesNames && state.poll.voterCount],
-    [link('withdraw-answer', t('Withdraw answer'), withdraw), () => state.isOpen && state.held.length],
-    [link('unanswered', t('Who hasn’t answered?'), () => showUnanswered(state)), () => isAuthor && post.group],
-    [link('change-event', t('Change time and place'), () => changeEvent(state)), manages],
-    [link('end-sheet', t('End now'), () => endEarly(state)), () => isAuthor && state.isOpen],
+    [
+      link('names', t('Show names'), showNames),
+      () => (managesAnswers() || sheet().names === 'READERS') && state.poll.voterCount,
+    ],
+    [link('withdraw-answer', t('Withdraw answer'), withdraw), () => state.mayWithdraw],
+    [
+      link('unanswered', t('Who hasn’t answered?'), () => showUnanswered(state, mayRemind())),
+      () => managesAnswers() && post.group && !sheet().cancelled,
+    ],
+    [link('remind-unnamed', t('Send a reminder'), () => remindUnnamed(state)), () => mayRemind() && !managesAnswers()],
+    [link('correct-sheet', t('Edit sign-up'), edit), () => mayWrite() && sheet().correctable],
+    [link('change-event', t('Change time and place'), edit), () => mayWrite() && !sheet().correctable],
+    [link('end-sheet', t('End now'), () => endEarly(state)), () => organizes() && state.isOpen],
+    [link('cancel-sheet', t('Cancel event'), () => cancel(state)), () => mayChange() && sheet().correctable],
+    [link('use-again', t('Use again'), () => startDraft(nextDraft(post, state.poll))), organizes],
   ];
+  const element = h('div', { class: 'sheet-tools' }, ...tools.map(([button]) => button));
   function draw() {
     for (const [button, isOffered] of tools) {
       button.hidden = state.isGone || !(token() && isOffered());
     }
   }
-  return { element: h('div', { class: 'sheet-tools' }, ...tools.map(([button]) => button)), draw };
+  return { element, draw };
 }
 
 /** @param {SheetState} state @param {Post} post */
 function answerForm(state, post) {
-  const card = eventCard(state, post);
-  const rows = state.poll.options.map((_, position) => optionRow(state, position, post.language));
-  const tools = toolRow(state, post, () => {
+  const card = eventCard(state);
+  const changes = changeList(state);
+  /** @type {ReturnType<typeof optionRow>[]} */
+  const rows = [];
+  const options = h('fieldset', {}, h('legend', {}, noticeText(state.poll.sheet)));
+  /** @param {number[]} choices */
+  function sendFromTool(choices) {
     footer.before(saveBar);
-    return send([]);
-  });
+    return send(choices);
+  }
+  const tools = toolRow(state, post, () => sendFromTool([]));
+  const confirm = link('confirm-answer', t('Confirm answer'), () => sendFromTool(state.held));
+  confirm.className = 'primary';
+  const outdated = h('div', { class: 'sheet-outdated' }, h('b', {}, t('You answered an earlier wording.')), confirm);
   const button = h('button', { 'data-action': 'answer-sheet' });
   const hint = h('span');
   const status = h('small');
@@ -166,7 +204,7 @@ function answerForm(state, post) {
     const { failure, isChanged } = state;
     saveBar.hidden = !(failure || isChanged);
     unsaved.classList.toggle('problem', Boolean(failure));
-    setText(unsaved, failure ? t('Not saved: {message}', { message: failureText(failure) }) : t('Not saved yet'));
+    setText(unsaved, failure ? t('Not saved: {message}', { message: failure.message }) : t('Not saved yet'));
     const parent = isChanged ? saveBar : footer;
     if (button.parentNode !== parent) {
       parent.append(button);
@@ -175,12 +213,19 @@ function answerForm(state, post) {
 
   function draw() {
     const focused = document.activeElement;
-    for (const part of [card, ...rows, tools]) {
+    while (rows.length < state.poll.options.length) {
+      const row = optionRow(state, rows.length, post.language);
+      rows.push(row);
+      options.append(row.element);
+    }
+    outdated.hidden = !state.poll.sheet.ownAnswerOutdated || state.poll.sheet.cancelled || state.isChanged;
+    confirm.hidden = outdated.hidden || !state.mayWithdraw;
+    for (const part of [card, changes, ...rows, tools]) {
       part.draw();
     }
     drawSaveBar();
     const hasAnswered = state.held.length > 0;
-    button.hidden = !state.isOpen || Boolean(me() && !token()) || (hasAnswered && !state.isChanged);
+    button.hidden = Boolean(me() && !token()) || (!state.isChanged && (hasAnswered || !state.isOpen));
     button.classList.toggle('primary', state.isChanged);
     button.setAttribute('aria-disabled', state.isSending); // a disabled button would lose the focus
     setText(button, state.isSending ? t('Saving…') : me() ? t('Save answer') : t('Sign in to answer'));
@@ -193,10 +238,12 @@ function answerForm(state, post) {
 
   /** @param {number[]} choices */
   async function send(choices) {
-    if (!state.isSending) {
+    const isForGood = !state.isOpen && choices.length < state.held.length;
+    const effect = t('The sign-up has ended, so you can’t take it again.');
+    if (!state.isSending && (!isForGood || (await sure(t('Give up your place?'), effect, t('Give up place'))))) {
       const warn = (/** @type {Event} */ event) => event.preventDefault();
       addEventListener('beforeunload', warn);
-      await state.answer(choices).catch(error => say(failureText(error)));
+      await state.answer(choices).catch(error => say(error.message));
       removeEventListener('beforeunload', warn);
     }
   }
@@ -228,14 +275,16 @@ function answerForm(state, post) {
     'form',
     { class: 'poll sign-up-sheet', onsubmit, onchange },
     card.element,
-    h('fieldset', {}, h('legend', {}, noticeText(state.poll.sheet)), ...rows.map(row => row.element)),
+    changes.element,
+    options,
+    outdated,
     footer,
     tools.element,
   );
+  draw();
   rows[state.isChanged ? (state.selected.at(-1) ?? state.held[0]) : rows.length - 1].element.after(saveBar);
   state.onchange = draw;
   followPoll(form, state, draw);
-  draw();
   return form;
 }
 

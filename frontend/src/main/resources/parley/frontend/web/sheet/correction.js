@@ -1,0 +1,93 @@
+/** The dialog in which an organizer corrects a sign-up sheet. It sends only what she has changed. */
+import { ask, changesOf, field, h, wrong } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { optionsProblem, SHEET_OPTIONS_MAX } from '../poll/editor.js';
+import { me } from '../session.js';
+import { isBlank, textOf } from '../text.js';
+import { endField, eventFields } from './event.js';
+import { drawPlaces, placesProblem } from './fields.js';
+
+/** @param {import('./state.js').Poll['options']} options */
+function optionFields(options) {
+  const list = h('ol');
+  const onclick = () => addRow().focus();
+  const add = h('button', { type: 'button', class: 'link', 'data-action': 'add-option', onclick }, t('Add option'));
+  function addRow(value = '') {
+    const label = t('Option {number}', { number: list.children.length + 1 });
+    const input = h('input', { name: 'option', value, dir: 'auto', autocomplete: 'off', 'aria-label': label });
+    list.append(h('li', {}, input));
+    drawPlaces(
+      list,
+      options.map(({ places = 0 }) => places),
+    );
+    add.disabled = list.children.length >= SHEET_OPTIONS_MAX;
+    return input;
+  }
+  for (const { text } of options) {
+    addRow(text);
+  }
+  const written = () =>
+    [...list.children]
+      .map(({ children: [text, places] }) => ({ text: text.value.trim(), places: Number(places.value) }))
+      .filter(({ text }, i) => i < options.length || !isBlank(text));
+  function problem() {
+    const texts = written().map(({ text }) => text);
+    return texts.some(isBlank)
+      ? t('An option can be reworded, but not removed.')
+      : optionsProblem(texts) || placesProblem(list);
+  }
+  /** @param {number} count how many options the sheet has by now. New ones follow those of other organizers */
+  const changes = count =>
+    written().flatMap((option, i) => {
+      const changed = changesOf(option, options[i] ?? {});
+      const position = i < options.length ? i : count + i - options.length;
+      return Object.keys(changed).length ? [{ position, ...changed }] : [];
+    });
+  return { element: h('div', { class: 'poll-editor' }, list, h('div', {}, add)), problem, changes };
+}
+
+/** @param {import('./state.js').SheetState} state @param {import('../post/post.js').Content} post */
+export function correct(state, post) {
+  const shown = state.poll;
+  const { correctable, endedEarly } = shown.sheet;
+  const text = h('textarea', { name: 'text', rows: '3', dir: 'auto' }, textOf(post));
+  const event = eventFields(shown.sheet.event);
+  const end = correctable && !endedEarly ? endField(event.start, shown.endTime) : undefined;
+  const options = optionFields(shown.options);
+  const before = { text: text.value, endTime: end?.read(), event: event.read() };
+  let replaced = shown;
+
+  async function send() {
+    const change = changesOf({ text: text.value, endTime: end?.read() }, before);
+    const problem = event.problem() || ('endTime' in change && end?.problem()) || options.problem();
+    if (problem) {
+      throw new Error(problem);
+    }
+    const moved = changesOf(event.read(), before.event);
+    const changedOptions = options.changes(replaced.options.length);
+    try {
+      await state.update({
+        ...change,
+        event: Object.keys(moved).length ? { ...replaced.sheet.event, ...moved } : undefined,
+        options: changedOptions.length ? changedOptions : undefined,
+        replaces: replaced.sheet.revision ?? 0,
+      });
+    } catch (/** @type {any} */ error) {
+      if (error.reason !== 'EDIT_CONFLICT') {
+        // In this form, endTime is the end of the event.
+        throw error.field === 'endTime' ? wrong('openUntil', error.message) : error;
+      }
+      replaced = state.poll;
+      throw new Error(t('This sign-up was changed in the meantime. Save again to apply your changes to it.'));
+    }
+  }
+
+  const fields = [
+    correctable && post.author === me() && field(t('Text'), text),
+    event.element,
+    correctable && options.element,
+    end?.element,
+    h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
+  ];
+  return ask(correctable ? t('Edit sign-up') : t('Time and place'), fields, t('Save'), send, 'primary');
+}
