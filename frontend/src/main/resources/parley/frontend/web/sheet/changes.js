@@ -32,12 +32,13 @@ function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }, optio
   }
 }
 
-/** @param {Change} change @param {{text: string}[]} options */
-function changeRow(change, options) {
+/** The last change of an edit names its organizer. @param {Change} change @param {{text: string}[]} options @param {Change} [next] */
+function changeRow(change, options, next) {
   const [what, old] = describe(change, options[change.option ?? 0].text);
   const words = old ? t('{change} (before: {old})', { change: what, old }) : what;
   const time = h('time', { datetime: change.time }, moment(change.time));
-  return h('li', {}, words, ' ', h('small', {}, handle(change.by), ' · ', time));
+  const isLast = next?.time !== change.time || next.by !== change.by;
+  return h('li', {}, words, ' ', isLast && h('small', {}, handle(change.by), ' · ', time));
 }
 
 /** Shows the changes since the reader's answer, and folds the others. @param {import('./state.js').SheetState} state */
@@ -50,7 +51,8 @@ export function changeList(state) {
     const version = JSON.stringify([changes, news.length]);
     if (version !== drawn) {
       drawn = version;
-      const rows = (/** @type {Change[]} */ some) => h('ul', {}, ...some.map(it => changeRow(it, state.poll.options)));
+      const rows = (/** @type {Change[]} */ some) =>
+        h('ul', {}, ...some.map((it, i) => changeRow(it, state.poll.options, some[i + 1])));
       const others = changes.filter(change => !news.includes(change));
       const parts = [
         news.length && h('div', { class: 'sheet-news' }, h('b', {}, t('Changed since your answer')), rows(news)),

@@ -51,7 +51,7 @@ function statusText({ poll, isGone }) {
     return t('This post is no longer available.');
   }
   const end = poll.ended ? t('The sign-up has ended.') : t('Open until {time}.', { time: until(poll.endTime) });
-  return `${t('{count, plural, one {# answer.} other {# answers.}}', { count: poll.voterCount })} ${end}`;
+  return `${t('{count, plural, one {# answer.} other {# answers.}}', { count: poll.voterCount })} ${poll.sheet.cancelled ? t('Cancelled') : end}`;
 }
 
 /** Names the stored answer, which stays after a refused change. @param {SheetState} state */
