@@ -17,21 +17,27 @@ import parley.common.config.ProcessKind;
 import parley.proto.v1.AnswerSheetRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.GetPollRequest;
 import parley.proto.v1.ListSheetAnswersRequest;
 import parley.proto.v1.ListSheetAnswersResponse;
 import parley.proto.v1.ParleyGrpc.ParleyBlockingStub;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Sheet;
 import parley.proto.v1.SignInRequest;
+import parley.proto.v1.UpdateSheetRequest;
 
-/** No place on a sign-up sheet is lost or given twice, although the primary is killed. */
+/**
+ * No place on a sign-up sheet is lost, given twice, or both given and withdrawn, although the
+ * primary is killed.
+ */
 interface LastPlaces extends Scenario {
   int RACERS = 200;
   int PLACES = 20;
+  int DUELS = 3;
 
   @Test
   default void exactlyTheAcknowledgedMembersHoldThePlaces() throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(RACERS);
+    ExecutorService threads = Executors.newFixedThreadPool(RACERS + 2 * DUELS);
     try (PlainParley one = new PlainParley(hosts().frontend(1));
         PlainParley two = new PlainParley(hosts().frontend(2));
         PlainParley three = new PlainParley(hosts().frontend(3))) {
@@ -42,13 +48,19 @@ interface LastPlaces extends Scenario {
               .mapToObj(i -> Racer.signUp("racer" + i, all.get(i % all.size())))
               .toList();
       Racer author = racers.get(0);
-      Race race = new Race(author.postSheet());
+      Race race = new Race(author.postSheet(PLACES));
+      List<Duel> duels =
+          IntStream.rangeClosed(1, DUELS)
+              .mapToObj(i -> Duel.prepare(racers.get(i), racers.get(i + 1)))
+              .toList();
       ServiceProcess primary =
           hosts().running(ProcessKind.TIMELINE_SERVICE, hosts().awaitPrimary());
 
       List<Future<Optional<String>>> results =
           racers.stream().map(racer -> threads.submit(() -> race.run(racer))).toList();
       PATIENCE.await("places change hands", () -> race.grants.get() > PLACES);
+      List<Future<Boolean>> lowered =
+          duels.stream().map(duel -> threads.submit(() -> duel.run(race, threads))).toList();
       hosts().kill(primary);
       race.isLastLap = true;
 
@@ -57,6 +69,10 @@ interface LastPlaces extends Scenario {
         result.get().ifPresent(acknowledged::add);
       }
       assertThat(acknowledged).hasSize(PLACES);
+      List<Integer> places = new ArrayList<>();
+      for (Future<Boolean> result : lowered) {
+        places.add(result.get() ? 1 : 2);
+      }
       PATIENCE.await("all hosts serve", hosts()::serving);
       hosts().awaitLevel();
       var names =
@@ -69,6 +85,11 @@ interface LastPlaces extends Scenario {
         assertThat(host.call(author.token()).listSheetAnswers(names).getAnswersList())
             .map(ListSheetAnswersResponse.Answer::getUser)
             .containsExactlyInAnyOrderElementsOf(acknowledged);
+        assertThat(duels)
+            .map(duel -> duel.optionAt(host))
+            .allSatisfy(option -> assertThat(option.getVoteCount()).isEqualTo(option.getPlaces()))
+            .map(Poll.Option::getPlaces)
+            .isEqualTo(places);
       }
     } finally {
       threads.shutdownNow();
@@ -109,6 +130,64 @@ interface LastPlaces extends Scenario {
     }
   }
 
+  /**
+   * An author holds one of two places. She drops the other, while a member at another host takes
+   * it.
+   */
+  record Duel(Racer author, Racer member, long sheet) {
+    private static Duel prepare(Racer author, Racer member) {
+      Duel duel = new Duel(author, member, author.postSheet(2));
+      author.call().answerSheet(duel.answer(author).addChoices(0).build());
+      return duel;
+    }
+
+    /**
+     * Repeats until the kill, so that it hits a round. Returns whether the author won the last one.
+     */
+    private boolean run(Race race, ExecutorService threads) throws Exception {
+      while (true) {
+        Future<Optional<Poll>> taking =
+            threads.submit(() -> member.tryAnswer(answer(member).addChoices(0).build()));
+        boolean isLowered = trySetPlaces(1);
+        Optional<Poll> taken = taking.get();
+        assertThat(taken.isPresent()).as("exactly one of them wins").isNotEqualTo(isLowered);
+        if (race.isLastLap) {
+          return isLowered;
+        }
+        if (taken.isPresent()) {
+          member
+              .call()
+              .answerSheet(
+                  answer(member).setReplaces(taken.get().getSheet().getOwnAnswer()).build());
+        } else {
+          assertThat(trySetPlaces(2)).isTrue();
+        }
+      }
+    }
+
+    private AnswerSheetRequest.Builder answer(Racer racer) {
+      return AnswerSheetRequest.newBuilder().setUser(racer.name()).setIndex(sheet);
+    }
+
+    private boolean trySetPlaces(int places) {
+      var request = UpdateSheetRequest.newBuilder().setUser(author.name()).setIndex(sheet);
+      request.addOptionsBuilder().setPlaces(places);
+      try {
+        author.call().updateSheet(request.build());
+        return true;
+      } catch (StatusRuntimeException e) {
+        assertThat(e).hasMessageContaining("are taken");
+        return false;
+      }
+    }
+
+    private Poll.Option optionAt(PlainParley host) {
+      return host.call(author.token())
+          .getPoll(GetPollRequest.newBuilder().setIndex(sheet).build())
+          .getOptions(0);
+    }
+  }
+
   /** A member who stays at one host, and whose client never retries. */
   record Racer(String name, String token, PlainParley host) {
     private static Racer signUp(String name, PlainParley host) {
@@ -123,7 +202,7 @@ interface LastPlaces extends Scenario {
       return host.call(token);
     }
 
-    private long postSheet() {
+    private long postSheet(int places) {
       var post =
           CreatePostRequest.newBuilder()
               .setAuthor(name)
@@ -135,7 +214,7 @@ interface LastPlaces extends Scenario {
           .setDurationSeconds(30 * 86_400)
           .getSheetBuilder()
           .setNames(Sheet.Names.AUTHOR)
-          .addPlaces(PLACES)
+          .addPlaces(places)
           .addPlaces(0);
       return call().createPost(post.build()).getIndex();
     }

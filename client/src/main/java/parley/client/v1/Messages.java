@@ -225,6 +225,11 @@ final class Messages {
     }
 
     @Override
+    public boolean isCancelled() {
+      return message.getPoll().getSheet().getCancelled();
+    }
+
+    @Override
     public Optional<Sheet> sheet() {
       parley.proto.v1.Poll poll = message.getPoll();
       if (!poll.hasSheet()) {

@@ -38,7 +38,13 @@ public interface NotificationDetails {
     /** The user has changed the post's sheet, which the notified user has answered. */
     SHEET_CHANGED,
     /** Such a sheet of the user was deleted. There is no post. */
-    SHEET_DELETED
+    SHEET_DELETED,
+    /** The post's sheet is cancelled. */
+    SHEET_CANCELLED,
+    /** The notified user's answer was removed from the post's sheet. */
+    SHEET_ANSWER_REMOVED,
+    /** For its author: a limited place on the post's sheet has become free. */
+    SHEET_PLACE_FREED
   }
 
   Notification notification();
@@ -53,7 +59,10 @@ public interface NotificationDetails {
     return 0;
   }
 
-  /** Returns the reported user, or the administrator who added a group member; otherwise empty. */
+  /**
+   * Returns the reported user, the administrator who added a group member, or the manager who acted
+   * instead of a sheet's author; otherwise empty.
+   */
   default String about() {
     return "";
   }

@@ -184,6 +184,11 @@ public interface PostDetails {
     return Optional.empty();
   }
 
+  /** Returns whether an organizer has cancelled the {@link #sheet}. It has then also ended. */
+  default boolean isCancelled() {
+    return false;
+  }
+
   /** Returns the preview of the first link. A host adds it some seconds after the post. */
   default Optional<LinkPreview> linkPreview() {
     return Optional.empty();

@@ -174,6 +174,11 @@ class PostFieldsTest {
         .endsWith(
             "ann is waiting for your answer: Match [sign-up: Drive (2), at most 3 | No (0)] [when:"
                 + " 2027-01-15 10:00:00] [where: Gym] [Not anonymous.]");
+
+    poll.getSheetBuilder().setCancelled(true);
+    reminder.setKind(Notification.Kind.SHEET_CANCELLED).setAbout("mia");
+    assertThat(printer.format(List.of(new Messages.Notified(reminder.build()))).get(0))
+        .contains("mia has cancelled a sign-up: [cancelled] Match");
     assertThat(json(post)).contains("\"places\":[3,0],\"startTime\":\"2027-01-15T08:00:00Z\"");
   }
 

@@ -7,8 +7,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -42,11 +45,72 @@ public final class SheetText {
         : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";
   }
 
-  /** Returns the author's own text, followed by a sheet's time, location and places. */
+  /** Does the same for a sheet's post. */
+  public static String title(Post post) {
+    return title(SheetNotice.written(post), post.getWarning());
+  }
+
+  /** Returns the line that precedes the text of a cancelled sheet; empty for any other post. */
+  public static Optional<String> cancellation(Post post, Language language) {
+    return post.getPoll().getSheet().getChangesList().stream()
+        .filter(change -> change.getKind() == Sheet.Change.Kind.CANCELLED)
+        .findFirst()
+        .map(change -> Text.of("Cancelled by {name}", change.getBy()).in(language));
+  }
+
+  /**
+   * Says who has changed what since the viewer's answer. Without an answer, it covers the last
+   * revision.
+   */
+  public static List<String> changes(Poll poll, Language language) {
+    Sheet sheet = poll.getSheet();
+    if (sheet.getCancelled()) {
+      return List.of();
+    }
+    int seen = sheet.getOwnAnswer() == 0 ? sheet.getRevision() - 1 : sheet.getOwnRevision();
+    Map<String, Set<String>> byOrganizer = new LinkedHashMap<>();
+    for (Sheet.Change change : sheet.getChangesList()) {
+      if (change.getRevision() > seen) {
+        byOrganizer
+            .computeIfAbsent(change.getBy(), any -> new LinkedHashSet<>())
+            .add(subject(change, poll).in(language));
+      }
+    }
+    List<String> lines = new ArrayList<>();
+    byOrganizer.forEach(
+        (name, parts) ->
+            lines.add(
+                Text.of("Changed by {name}: {parts}", name, String.join(" · ", parts))
+                    .in(language)));
+    if (sheet.getOwnAnswerOutdated()) {
+      lines.add(Text.of("You answered before the wording changed.").in(language));
+    }
+    return lines;
+  }
+
+  private static Text subject(Sheet.Change change, Poll poll) {
+    return switch (change.getKind()) {
+      case OPTION_REWORDED ->
+          Text.of(
+              "“{option}” instead of “{old}”",
+              poll.getOptions(change.getOption()).getText(),
+              change.getOldText());
+      case OPTION_ADDED ->
+          Text.of("new option “{option}”", poll.getOptions(change.getOption()).getText());
+      case PLACES -> Text.of("changed|number of places");
+      case END, CANCELLED -> Text.of("changed|end of the sign-up");
+      case TIME -> Text.of("changed|time");
+      case LOCATION -> Text.of("changed|location");
+      case TEXT_REWORDED, POST_EDITED, KIND_UNSPECIFIED, UNRECOGNIZED -> Text.of("changed|text");
+    };
+  }
+
+  /** Returns the author's own text, with a sheet's cancellation, time, location and places. */
   public static String withDetails(Post post, Language language) {
+    String mark = cancellation(post, language).map(line -> line + "\n").orElse("");
     return details(post.getPoll(), language).stream()
         .map(line -> "\n" + line)
-        .collect(Collectors.joining("", SheetNotice.written(post), ""));
+        .collect(Collectors.joining("", mark + SheetNotice.written(post), ""));
   }
 
   /** Returns a line each for the time, the location and the places, as far as a poll has them. */

@@ -22,6 +22,9 @@ export const KNOWN_KINDS = [
   'SHEET_REMINDER',
   'SHEET_CHANGED',
   'SHEET_DELETED',
+  'SHEET_CANCELLED',
+  'SHEET_ANSWER_REMOVED',
+  'SHEET_PLACE_FREED',
 ];
 
 const NOTHING = { unread: 0, newestIndex: '0', unreadTalks: 0 };

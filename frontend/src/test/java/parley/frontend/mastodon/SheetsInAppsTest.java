@@ -47,8 +47,12 @@ class SheetsInAppsTest extends MastodonTest {
   }
 
   private HttpResponse<String> draft(String text, String query) throws Exception {
+    return draft(alice, text, query);
+  }
+
+  private HttpResponse<String> draft(String token, String text, String query) throws Exception {
     return as(
-        alice,
+        token,
         "POST /api/v1/statuses" + query,
         "status",
         text,
@@ -193,10 +197,95 @@ class SheetsInAppsTest extends MastodonTest {
   }
 
   @Test
-  void streamsAndSubscriptionsToMentionsGetAllThreeNotifications() throws Exception {
+  void aRedraftKeepsOrganizersOneOptionAndALongAddress() throws Exception {
+    String address = "https://maps.example.org/@52.5,13.4?a=1&b=" + "x".repeat(1_900);
+    String text = "@team Match\n[parley:sign-up organizers; places 2; at %s]".formatted(address);
+    JsonElement status =
+        json(
+            alice,
+            "POST /api/v1/statuses",
+            "status",
+            text,
+            "poll[options][]",
+            "Drive",
+            "poll[expires_in]",
+            "3600");
+
+    assertThat(fields(status, "content"))
+        .contains("Where: <a href=\"%s\"".formatted(address.replace("&", "&amp;")));
+    assertThat(fields(json(alice, "DELETE /api/v1/statuses/" + fields(status, "id")), "text"))
+        .isEqualTo(text);
+  }
+
+  @Test
+  void theContentSaysWhatHasChangedSinceAnAnswer() throws Exception {
+    String id = create("Match at 10", POLL);
+    String status = "/api/v1/statuses/" + id;
+    vote(bob, id, "0");
+    json(alice, "PUT " + status, "status", "Match at 11");
+    correct(id, "'options': [{'position': 1, 'text': '<Walk>'}]");
+
+    assertThat(fields(json(bob, "GET " + status), "content"))
+        .contains(
+            "Match at 11",
+            "Changed by alice: text · “&lt;Walk&gt;” instead of “No”<br />You answered before");
+    assertThat(fields(json(alice, "GET " + status), "content"))
+        .contains("Changed by alice: “")
+        .doesNotContain("You answered");
+    assertThat(refusal(as(alice, "PUT " + status, "status", "Match", "poll[options][]", "Fly")))
+        .startsWith("422 To change the options");
+  }
+
+  @Test
+  void theAuthorLearnsOfAFreePlaceAndOfWhatAManagerDoes() throws Exception {
+    FakePhone phone = subscribe(bob);
+    String id = fields(draft(bob, "@team Match\n" + LINE, ""), "id");
+    try (BufferedReader events = listen(bob, "user/notification")) {
+      vote(bob, id, "1");
+      removeAnswer(bob, "bob", id);
+      assertThat(notified(events, phone, 1))
+          .startsWith("mention private @team alice removed your answer");
+
+      vote(alice, id, "0");
+      removeAnswer(alice, "alice", id);
+      assertThat(notified(events, phone, 2))
+          .startsWith("mention private @team A place became free");
+
+      correct(id, "'options': [{'position': 0, 'places': 2}]");
+      assertThat(notified(events, phone, 3)).isEqualTo("update private @team Match");
+      correct(id, "'cancel': true");
+      assertThat(notified(events, phone, 4)).isEqualTo("update private @team Match");
+    }
+    assertThat(phone.rings())
+        .extracting(ring -> ring.text("title") + ": " + ring.text("body"))
+        .containsExactly(
+            "alice removed your answer from a sign-up: Match",
+            "A place became free on your sign-up: Match",
+            "alice changed a sign-up: Match",
+            "alice cancelled a sign-up: Match");
+    JsonElement newest = json(bob, "GET /api/v1/notifications").getAsJsonArray().get(0);
+    assertThat(fields(newest, "account.username", "status.poll.expired", "status.content"))
+        .startsWith("alice true <p><strong>Cancelled by alice</strong></p>");
+    assertThat(fields(json(bob, "GET /api/v2/notifications"), "accounts")).contains("alice");
+  }
+
+  private void correct(String id, String change) throws Exception {
+    v1Json(
+        alice, "PATCH /v1/posts/%s/sheet".formatted(id), "{'user': 'alice', %s}".formatted(change));
+  }
+
+  private void removeAnswer(String token, String owner, String id) throws Exception {
+    JsonElement poll = v1Json(token, "GET /v1/posts/%s/poll?viewer=%s".formatted(id, owner), "");
+    v1Json(
+        alice,
+        "POST /v1/posts/%s/sheet/removals".formatted(id),
+        "{'user': 'alice', 'answer': %s}".formatted(fields(poll, "sheet.ownAnswer")));
+  }
+
+  private FakePhone subscribe(String token) throws Exception {
     FakePhone phone = SERVICE.phone();
     json(
-        bob,
+        token,
         "POST /api/v1/push/subscription",
         "subscription[endpoint]",
         phone.endpoint(),
@@ -206,6 +295,12 @@ class SheetsInAppsTest extends MastodonTest {
         phone.auth(),
         "data[alerts][mention]",
         "1");
+    return phone;
+  }
+
+  @Test
+  void streamsAndSubscriptionsToMentionsGetRemindersChangesAndDeletions() throws Exception {
+    FakePhone phone = subscribe(bob);
     String id = fields(draft("@team Match\n" + LINE, ""), "id");
     try (BufferedReader events = listen(bob, "user/notification")) {
       v1Json(alice, "POST /v1/posts/%s/sheet/reminders".formatted(id), "{'user': 'alice'}");

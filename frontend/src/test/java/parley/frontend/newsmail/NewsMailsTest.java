@@ -7,6 +7,7 @@ import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdateSheetMethod;
 import static parley.proto.v1.ParleyGrpc.getVoteMethod;
 
 import com.google.protobuf.ByteString;
@@ -468,6 +469,18 @@ class NewsMailsTest {
         .last()
         .extracting(Mail::unsubscribeUrl)
         .isEqualTo(ORIGIN + BOBS_LINK);
+  }
+
+  @Test
+  void aCancelledSheetIsMailedWithOnlyItsTitle() {
+    String poll = "poll { options: 'Yes' duration_seconds: 86400 sheet { names: AUTHOR } }";
+    long sheet =
+        ann.call(getCreatePostMethod(), postByAnn("text: 'Match\\nBring boots' " + poll))
+            .getIndex();
+    bob.call(getVoteMethod(), "user: 'bob' choices: 0 index: " + sheet);
+    ann.call(getUpdateSheetMethod(), "user: 'ann' cancel: true index: " + sheet);
+
+    assertThat(afterDelay().get(0).text()).contains("ann cancelled a sign-up", "> Match\nhttps:");
   }
 
   @Test

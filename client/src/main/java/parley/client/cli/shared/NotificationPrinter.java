@@ -49,6 +49,7 @@ public record NotificationPrinter(PostPrinter posts) {
 
   private static String words(Matter matter, NotificationDetails details) {
     String user = details.notification().user();
+    String organizer = details.about().isEmpty() ? user : details.about();
     return Printable.of(
         switch (matter) {
           case WAITS -> user + " has signed up, and waits for approval";
@@ -59,8 +60,14 @@ public record NotificationPrinter(PostPrinter posts) {
               details.about().isEmpty()
                   ? user + " has joined " + details.group()
                   : "%s has added %s to %s".formatted(details.about(), user, details.group());
-          case SHEET_REMINDER -> user + " is waiting for your answer";
-          case SHEET_CHANGED -> user + " has changed a sign-up that you answered";
+          case SHEET_REMINDER -> organizer + " is waiting for your answer";
+          case SHEET_CHANGED ->
+              organizer
+                  + " has changed a sign-up"
+                  + (details.about().isEmpty() ? " that you answered" : "");
+          case SHEET_CANCELLED -> organizer + " has cancelled a sign-up";
+          case SHEET_ANSWER_REMOVED -> organizer + " has removed your answer";
+          case SHEET_PLACE_FREED -> "a place has become free on your sign-up";
           case SHEET_DELETED -> "a sign-up by " + user + " that you answered was deleted";
           case SECOND_FACTORS_RESET -> "an administrator has removed your second factor";
           case MODERATED ->

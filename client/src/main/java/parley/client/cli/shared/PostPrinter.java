@@ -186,6 +186,9 @@ public final class PostPrinter {
   /** Returns the text, followed by the pictures, documents, poll and quote in brackets. */
   private String content(PostDetails post) {
     StringJoiner content = new StringJoiner(" ");
+    if (post.isCancelled()) {
+      content.add("[cancelled]");
+    }
     String text = written(post);
     if (!text.isEmpty()) {
       content.add(text);

@@ -27,7 +27,8 @@ final class SheetLine {
   private static final Pattern FORM =
       Pattern.compile(
           Pattern.quote(START)
-              + "(?<names>author|readers)(?:; places(?<places>(?: [0-9]{1,9}){1,99}))?"
+              + "(?<names>author|organizers|readers)"
+              + "(?:; places(?<places>(?: [0-9]{1,9}){1,99}))?"
               + "(?:; from (?<start>\\S++)(?: to (?<end>\\S++))? (?<zone>[\\w/+-]++))?"
               + "(?:; at (?<location>.+))?]",
           Pattern.DOTALL);

@@ -86,7 +86,9 @@ record StatusDraft(
             || form.flag("poll[multiple]", old.getMultiple()) != old.getMultiple()
             || form.flag("poll[hide_totals]") && !old.getHideTotals())) {
       throw AppErrors.impossible(
-          Text.of("An edit can't add or change a poll. Delete the post, and post it again."));
+          old.hasSheet()
+              ? Text.of("To change the options, open the sign-up with the link in its post.")
+              : Text.of("An edit can't add or change a poll. Delete the post, and post it again."));
     }
     return new StatusDraft(
         content(author, form).build(), audience, Optional.empty(), Optional.empty(), List.of());

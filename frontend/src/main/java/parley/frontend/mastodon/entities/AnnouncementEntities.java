@@ -36,7 +36,9 @@ public final class AnnouncementEntities {
     return Json.object(
         "id", status.get("id"),
         "content",
-            Html.of(AddressPrefix.withGroup(post, text.strip()), entities.origin(), entities::user),
+            Entities.cancellationHtml(post)
+                + Html.of(
+                    AddressPrefix.withGroup(post, text.strip()), entities.origin(), entities::user),
         "starts_at", null,
         "ends_at", null,
         "all_day", false,

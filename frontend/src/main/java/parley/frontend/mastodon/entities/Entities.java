@@ -164,7 +164,8 @@ public record Entities(
       "created_at",
       time(post.getCreateTime()),
       "content",
-      quote.fallbackHtml()
+      cancellationHtml(post)
+          + quote.fallbackHtml()
           + Html.of(
               text,
               origin,
@@ -234,6 +235,16 @@ public record Entities(
     };
   }
 
+  /** Returns the mark of a cancelled sheet. It goes first, because apps fold long posts. */
+  static String cancellationHtml(Post post) {
+    if (!post.getPoll().getSheet().getCancelled()) {
+      return "";
+    }
+    return SheetText.cancellation(post, Language.accepted(post.getLanguage()))
+        .map(line -> "<p><strong>" + Html.escape(line) + "</strong></p>")
+        .orElse("");
+  }
+
   /**
    * Describes what a Poll lacks. The options keep their titles, because an edit sends them back.
    * The link is not the post's own address, which apps would open themselves.
@@ -244,8 +255,13 @@ public record Entities(
     }
     Language language = Language.accepted(post.getLanguage());
     List<String> lines = new ArrayList<>(SheetText.currentDetails(post.getPoll(), language));
+    lines.addAll(SheetText.changes(post.getPoll(), language));
     lines.add(post.getPoll().getSheet().getNotice());
     lines.replaceAll(Html::escape);
+    String location = post.getPoll().getSheet().getEvent().getLocation();
+    if (SheetText.isWebAddress(location)) {
+      lines.replaceAll(line -> line.replace(Html.escape(location), Html.link(location, location)));
+    }
     Text label = Text.of("Open the sign-up to see more or to change your answer");
     lines.add(Html.link(origin + "/posts/" + post.getIndex() + "/sheet", label.in(language)));
     return "<p>" + String.join("<br />", lines) + "</p>";

@@ -32,9 +32,16 @@ public final class NotificationTypes {
 
   private static Optional<String> find(Notification.Kind kind) {
     return switch (kind) {
-      case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED, SHEET_REMINDER, SHEET_DELETED ->
+      case REPLY,
+          MENTION,
+          MESSAGE,
+          SCHEDULE_FAILED,
+          SHEET_REMINDER,
+          SHEET_DELETED,
+          SHEET_ANSWER_REMOVED,
+          SHEET_PLACE_FREED ->
           Optional.of("mention");
-      case SHEET_CHANGED -> Optional.of("update");
+      case SHEET_CHANGED, SHEET_CANCELLED -> Optional.of("update");
       case QUOTED -> Optional.of("quote");
       case LIKED -> Optional.of("favourite");
       case BOOSTED -> Optional.of("reblog");
@@ -58,7 +65,7 @@ public final class NotificationTypes {
 
   /**
    * Mastodon has no notification for a failed post or a deleted sheet, so apps get a direct status
-   * from its author.
+   * from its author. Other news of a sheet come from the organizer who has acted.
    */
   public static Notification explained(Language language, Notification notification) {
     return switch (notification.getKind()) {
@@ -66,22 +73,42 @@ public final class NotificationTypes {
           withMessage(language, notification, Text.of("A scheduled post was not published"));
       case SHEET_DELETED ->
           withMessage(language, notification, SheetText.deleted(notification.getUser()));
-      case SHEET_REMINDER -> withFullHint(language, notification);
+      case SHEET_REMINDER -> withFullHint(language, fromOrganizer(notification));
+      case SHEET_CHANGED, SHEET_CANCELLED -> fromOrganizer(notification);
+      case SHEET_ANSWER_REMOVED -> {
+        Notification removal = fromOrganizer(notification);
+        yield withHint(
+            language,
+            removal,
+            Text.of("{name} removed your answer from a sign-up", removal.getUser()));
+      }
+      case SHEET_PLACE_FREED ->
+          withHint(language, notification, Text.of("A place became free on your sign-up"));
       default -> notification;
     };
   }
 
+  private static Notification fromOrganizer(Notification notification) {
+    return notification.getAbout().isEmpty()
+        ? notification
+        : notification.toBuilder().setUser(notification.getAbout()).build();
+  }
+
   /** Apps show a reminder as a bare mention, and some show a refused vote as cast. */
   private static Notification withFullHint(Language language, Notification reminder) {
-    Post post = reminder.getPost();
-    Poll poll = post.getPoll();
+    Poll poll = reminder.getPost().getPoll();
     if (poll.getEnded()
         || poll.getOwnChoicesCount() > 0
         || poll.getOptionsList().stream().noneMatch(SheetText::isFull)) {
       return reminder;
     }
     Text hint = Text.of("You are not signed up. An answer with a full option is not saved.");
-    return reminder.toBuilder()
+    return withHint(language, reminder, hint);
+  }
+
+  private static Notification withHint(Language language, Notification notification, Text hint) {
+    Post post = notification.getPost();
+    return notification.toBuilder()
         .setPost(post.toBuilder().setText(hint.in(language) + "\n\n" + post.getText()))
         .build();
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +23,10 @@ import parley.proto.v1.Notification.Kind;
  */
 final class NotificationFilter {
   private static final List<Kind> GROUPABLE = List.of(Kind.LIKED, Kind.BOOSTED, Kind.FOLLOWED);
+
+  /** What a client gets in place of a kind that it does not know. */
+  private static final Map<Kind, Kind> FALLBACKS =
+      Map.of(Kind.QUOTED, Kind.MENTION, Kind.SHEET_CANCELLED, Kind.SHEET_CHANGED);
 
   private final String user;
   private final Collection<Kind> kinds;
@@ -89,9 +94,10 @@ final class NotificationFilter {
   /** Tells the replica which lists it can skip. */
   Lookup narrow(Lookup lookup) {
     List<Kind> stored = new ArrayList<>(kinds);
-    if (!known.has(Kind.QUOTED) && kinds.contains(Kind.MENTION)) {
-      stored.add(Kind.QUOTED);
-    }
+    FALLBACKS.keySet().stream()
+        .sorted()
+        .filter(kind -> kinds.contains(shownAs(kind)))
+        .forEach(stored::add);
     return lookup.notices(
         kinds.isEmpty() ? PostingKind.NOTICE_KINDS : lists(stored),
         grouped,
@@ -134,11 +140,12 @@ final class NotificationFilter {
         .toList();
   }
 
-  /** Classifies an entry. A client that knows no quotes gets them as mentions. */
+  /** Classifies an entry for this client. */
   NotificationKind row(Posting posting) {
-    NotificationKind row = NotificationKind.of(posting, user);
-    return row.kind() == Kind.QUOTED && !known.has(Kind.QUOTED)
-        ? NotificationKind.of(Kind.MENTION)
-        : row;
+    return NotificationKind.of(shownAs(NotificationKind.of(posting, user).kind()));
+  }
+
+  private Kind shownAs(Kind kind) {
+    return known.has(kind) ? kind : FALLBACKS.getOrDefault(kind, kind);
   }
 }

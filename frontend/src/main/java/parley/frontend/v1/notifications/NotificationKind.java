@@ -135,6 +135,24 @@ record NotificationKind(
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
+              Kind.SHEET_CANCELLED,
+              sheetStep(SheetStep.Kind.CANCELLED),
+              NotificationSubject.POLL,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
+          new NotificationKind(
+              Kind.SHEET_ANSWER_REMOVED,
+              sheetStep(SheetStep.Kind.REMOVED),
+              NotificationSubject.POLL,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
+          new NotificationKind(
+              Kind.SHEET_PLACE_FREED,
+              sheetStep(SheetStep.Kind.FREED),
+              NotificationSubject.POLL,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
+          new NotificationKind(
               Kind.SCHEDULE_FAILED,
               command(Command.class, ScheduledPosts::isWrite),
               NotificationSubject.ACTOR,

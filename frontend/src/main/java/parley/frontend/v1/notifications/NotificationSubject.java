@@ -9,7 +9,10 @@ import parley.proto.v1.Report;
 enum NotificationSubject {
   /** The user who has acted, and a post if there is one. */
   ACTOR,
-  /** A poll or a sheet, and its author. The notification ends with the post. */
+  /**
+   * A poll or a sheet, its author, and a manager who has acted. The notification ends with the
+   * post.
+   */
   POLL,
   /** A member of a group, and who has added that member. */
   MEMBER,
@@ -27,7 +30,11 @@ enum NotificationSubject {
   Notification.Builder describe(Posting posting) {
     Notification.Builder notification = Notification.newBuilder();
     return switch (this) {
-      case ACTOR, POLL -> notification.setUser(posting.user());
+      case ACTOR -> notification.setUser(posting.user());
+      case POLL ->
+          notification
+              .setUser(posting.user())
+              .setAbout(posting.command() instanceof Command.SheetStep step ? step.by() : "");
       case MEMBER -> {
         var set = (Command.SetMembership) posting.command();
         boolean isByManager = !set.name().equals(set.member());

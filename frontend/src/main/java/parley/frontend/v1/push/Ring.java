@@ -75,6 +75,8 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
     String name = label(actor);
     Words words = new Words(notification.getIndex(), actor);
     Post post = notification.getPost();
+    boolean isByAuthor = notification.getAbout().isEmpty();
+    String organizer = isByAuthor ? name : notification.getAbout();
     return switch (notification.getKind()) {
       case REPLY ->
           words.mention(
@@ -118,16 +120,32 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
               "");
       case POLL_CLOSED -> words.pollEnd(post);
       case SHEET_REMINDER ->
-          words.mention(Text.of("{name} is waiting for your answer", name), post);
+          words.mention(Text.of("{name} is waiting for your answer", organizer), post);
       case SHEET_CHANGED ->
-          words.answeredSheet(
+          words.sheet(
               UPDATE,
-              Text.of("{name} changed a sign-up that you answered", name),
+              isByAuthor
+                  ? Text.of("{name} changed a sign-up that you answered", name)
+                  : Text.of("{name} changed a sign-up", organizer),
               body(post),
               url(post));
+      case SHEET_CANCELLED ->
+          words.sheet(
+              UPDATE,
+              Text.of("{name} cancelled a sign-up", organizer),
+              cut(SheetText.title(post)),
+              url(post));
+      case SHEET_ANSWER_REMOVED ->
+          words.sheet(
+              MENTION,
+              Text.of("{name} removed your answer from a sign-up", organizer),
+              body(post),
+              url(post));
+      case SHEET_PLACE_FREED ->
+          words.sheet(
+              MENTION, Text.of("A place became free on your sign-up"), body(post), url(post));
       case SHEET_DELETED ->
-          words.answeredSheet(
-              MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
+          words.sheet(MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
       case SCHEDULE_FAILED ->
           words.official(MENTION, Text.of("A scheduled post was not published"));
       case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
@@ -239,7 +257,9 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
     }
 
     Ring pollEnd(Post post) {
-      Ring ring = ring("poll", Text.of("A poll has ended"), body(post), url(post), "");
+      Text title =
+          post.getPoll().hasSheet() ? Text.of("A sign-up has ended") : Text.of("A poll has ended");
+      Ring ring = ring("poll", title, body(post), url(post), "");
       // Authors do not follow themselves, so a policy would silence their own polls.
       return new Ring(ring.message(), ring.alert(), Optional.empty());
     }
@@ -247,7 +267,7 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
     /**
      * A cancelled match must reach all who have answered, even if they do not follow its author.
      */
-    Ring answeredSheet(String type, Text title, Text body, String url) {
+    Ring sheet(String type, Text title, Text body, String url) {
       return new Ring(
           new PushMessage(index, type, title, body, icon(actor), url, "", true),
           type,

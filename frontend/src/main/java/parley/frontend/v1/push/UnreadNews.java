@@ -148,7 +148,8 @@ public record UnreadNews(
       } else if (kind != Notification.Kind.MESSAGE
           && one.getIndex() > seenIndex
           && !dismissed.contains(one.getIndex())) {
-        add(Kind.MENTION, ring, timeMs, "");
+        boolean namesEvent = kind == Notification.Kind.SHEET_CANCELLED;
+        add(Kind.MENTION, ring, timeMs, namesEvent ? SheetText.title(one.getPost()) : "");
       }
     }
 

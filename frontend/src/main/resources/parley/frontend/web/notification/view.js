@@ -28,6 +28,7 @@ import { requestsElement } from './follow-requests.js';
  * @property {string} [warning]
  * @property {boolean} [announcement]
  * @property {{post?: {author: string}}} [quote]
+ * @property {{sheet?: object}} [poll]
  * @property {string[]} [viewerReactions]
  * @property {number} [likeCount]
  * @property {number} [boostCount]
@@ -132,14 +133,22 @@ const OFFICIAL = {
 };
 
 /**
- * The kinds that show a poll or a sheet. Each takes a link to the author, and returns its icon and its words.
+ * The kinds that show a poll or a sheet. Each takes a link to who has acted, and returns its icon and its words.
  *
- * @type {Record<string, (name: Node) => [string, Words | string]>}
+ * @type {Record<string, (name: Node, post: Post) => [string, Words | string]>}
  */
 const ABOUT_POLLS = {
-  POLL_CLOSED: () => ['poll', t('A poll has ended')],
+  POLL_CLOSED: (_, post) => ['poll', post.poll?.sheet ? t('A sign-up has ended') : t('A poll has ended')],
   SHEET_REMINDER: name => ['bell', rich('{name} is waiting for your answer', { name })],
-  SHEET_CHANGED: name => ['poll', rich('{name} changed a sign-up that you answered', { name })],
+  SHEET_CHANGED: (name, post) => [
+    'poll',
+    post.author === me()
+      ? rich('{name} changed a sign-up', { name })
+      : rich('{name} changed a sign-up that you answered', { name }),
+  ],
+  SHEET_CANCELLED: name => ['remove', rich('{name} cancelled a sign-up', { name })],
+  SHEET_ANSWER_REMOVED: name => ['remove', rich('{name} removed your answer from a sign-up', { name })],
+  SHEET_PLACE_FREED: () => ['people', t('A place became free on your sign-up')],
 };
 
 /** @param {Notice} notification */
@@ -224,10 +233,10 @@ const fileWords = ({ pictures = [], documents = [] }) =>
   (pictures.length ? mediaName(pictures) : '');
 
 /** Returns the icon and the words above a post. @param {Notice} notification */
-function reasonFor({ kind, index, user: name, post }) {
+function reasonFor({ kind, index, user: name, about, post }) {
   const user = userLink(name);
   if (kind in ABOUT_POLLS) {
-    return ABOUT_POLLS[kind](user);
+    return ABOUT_POLLS[kind](about ? userLink(about) : user, post);
   }
   if (post.announcement) {
     return ['announce', headline({ ...post, corrected: index !== post.index }, user)];

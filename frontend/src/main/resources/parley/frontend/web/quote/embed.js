@@ -92,6 +92,7 @@ function quotedPost(post, context) {
     h('div', { class: 'byline' }, avatar(post.author), nameLink(post.author), when),
     ...contentOf({ ...content, text: textOf(post) }, context),
     poll && note(icon('poll'), poll.sheet ? t('sheet|Sign-up') : t('Poll')),
+    poll?.sheet?.cancelled && note(icon('block'), t('Cancelled')),
     quotedBy(post) && note(icon('quote'), t('Quotes another post')),
   ].filter(Boolean);
 }

@@ -113,6 +113,33 @@ class SheetNotificationsTest {
     assertThat(reminded.getUnread()).isZero();
   }
 
+  @Test
+  void aReleasedClientGetsACancellationAsAChange() {
+    ann.call(getUpdateSheetMethod(), "cancel: true index: " + sheet);
+    pass(1);
+
+    assertThat(kinds(bob)).containsExactly(Kind.SHEET_CHANGED);
+    assertThat(bob.call(getListNotificationsMethod(), "").getNotificationsList()).isEmpty();
+    assertThat(
+            bob.call(getListNotificationsMethod(), "known_kinds: 'SHEET_CANCELLED'")
+                .getNotificationsList())
+        .extracting(Notification::getKind)
+        .containsExactly(Kind.SHEET_CANCELLED);
+  }
+
+  @Test
+  void theEndIsPushedAsThatOfASignUp() {
+    FakePhone phone = service.phone();
+    bob.client()
+        .call(
+            getSetPushMethod(),
+            phone.request("bob") + " origin: 'https://talk.example.org' alerts: 'poll'");
+    ann.call(getUpdateSheetMethod(), "end: true index: " + sheet);
+    pass(1);
+
+    assertThat(phone.runUntilRung(1).get(0).text("title")).isEqualTo("A sign-up has ended");
+  }
+
   private long batches() {
     return LongStream.rangeClosed(sheet, store.index())
         .filter(

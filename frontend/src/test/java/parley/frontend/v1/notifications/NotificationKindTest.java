@@ -30,7 +30,7 @@ class NotificationKindTest {
   @ParameterizedTest
   @EnumSource(
       mode = Mode.EXCLUDE,
-      names = {"CLOSE", "RELEASE"})
+      names = {"CLOSE", "RELEASE", "LIST"})
   void eachStepThatNotifiesHasARow(SheetStep.Kind kind) {
     Posting step =
         Posting.other(2, GroupRef.NONE, new SheetStep("ann", 1, kind, 0, 0), Optional.empty());
