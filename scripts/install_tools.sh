@@ -63,6 +63,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   if [[ $target == system ]]; then
     need git git
     need /usr/bin/curl curl
+    need vdirsyncer vdirsyncer
     # This package also starts a server, which does not belong on a developer's machine.
     ! $ci || need promtool prometheus
   elif [[ $target == operations ]]; then

@@ -13,6 +13,7 @@ import parley.proto.store.SetCommunity;
  * @param onlyStaffStartPosts the same for a post outside groups that is no reply
  * @param staffNeedSecondFactor whether administrators and staff need a second factor
  * @param messages see {@link WriteRule#allowsTalk}
+ * @param calendarsOff whether calendar addresses serve no events
  */
 public record CommunitySettings(
     boolean closed,
@@ -24,7 +25,8 @@ public record CommunitySettings(
     boolean onlyStaffCreateGroups,
     boolean onlyStaffStartPosts,
     boolean staffNeedSecondFactor,
-    Messages messages) {
+    Messages messages,
+    boolean calendarsOff) {
 
   /** The settings until somebody changes them: everybody reads, and anybody joins. */
   public static final CommunitySettings OPEN =
@@ -71,7 +73,8 @@ public record CommunitySettings(
       String about,
       List<String> rules,
       String contact) {
-    this(closed, joiners, name, about, rules, contact, false, false, false, Messages.ALLOWED);
+    this(
+        closed, joiners, name, about, rules, contact, false, false, false, Messages.ALLOWED, false);
   }
 
   /** Returns the same settings with other readers and joiners. */
@@ -86,7 +89,8 @@ public record CommunitySettings(
         onlyStaffCreateGroups,
         onlyStaffStartPosts,
         staffNeedSecondFactor,
-        messages);
+        messages,
+        calendarsOff);
   }
 
   /** Returns the text of the rule with this number; empty if there is none, or no longer. */
@@ -111,6 +115,7 @@ public record CommunitySettings(
         .setOnlyStaffStartPosts(onlyStaffStartPosts)
         .setStaffNeedSecondFactor(staffNeedSecondFactor)
         .setMessagesValue(messages.ordinal())
+        .setCalendarsOff(calendarsOff)
         .setReplaces(replaces)
         .build();
   }
@@ -141,6 +146,7 @@ public record CommunitySettings(
         message.getOnlyStaffCreateGroups(),
         message.getOnlyStaffStartPosts(),
         message.getStaffNeedSecondFactor(),
-        Messages.values()[message.getMessagesValue()]);
+        Messages.values()[message.getMessagesValue()],
+        message.getCalendarsOff());
   }
 }

@@ -19,6 +19,9 @@ public record TokenRights(long scopes, boolean isScript, int group) {
   /** All that the user may do. */
   public static final TokenRights WHOLE = new TokenRights(0);
 
+  /** A calendar address. Another company holds it, so it lacks even {@link TokenScope#ANY}. */
+  public static final TokenRights CALENDAR = new TokenRights(TokenScope.CALENDAR.bit(), true, 0);
+
   /** Creates the rights of a sign-in. */
   public TokenRights(long scopes) {
     this(scopes, false, 0);

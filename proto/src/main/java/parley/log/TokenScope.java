@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * {@link #ACCOUNT}. The log stores ordinals, so only append constants.
  */
 public enum TokenScope {
-  /** Every token has this scope. */
+  /** Every token has this scope, except {@link TokenRights#CALENDAR}. */
   ANY,
   /** Only a token for the whole account has this scope. */
   ACCOUNT,
@@ -45,7 +45,9 @@ public enum TokenScope {
   WRITE_STATUSES(WRITE),
   PROFILE(READ_ACCOUNTS),
   /** Posting plain text to {@link TokenRights#group}. Apps cannot ask for it. */
-  POST_GROUP(WRITE_STATUSES);
+  POST_GROUP(WRITE_STATUSES),
+  /** Reading the own calendar, from {@link EntryCodec#ORGANIZER_FORMAT}. Apps cannot ask for it. */
+  CALENDAR(READ_STATUSES);
 
   /** The scopes for which apps can ask. */
   public static final Set<TokenScope> OF_APPS =

@@ -30,6 +30,14 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void calendarAddressesCanBeTurnedOff() throws Exception {
+    assertThat(lines("community --calendars off" + onHost))
+        .anyMatch(it -> it.matches("calendars:? +off"));
+    assertThat(lines("community --calendars on" + onHost))
+        .noneMatch(it -> it.startsWith("calendars"));
+  }
+
+  @Test
   void operatorSetsUpAClosedCommunity() {
     assertThat(lines("member anna --administrator" + onHost))
         .containsExactly("anna is now an administrator");

@@ -68,6 +68,7 @@ public interface Community {
    * @param staffNeedSecondFactor whether administrators and staff need a second factor, unless they
    *     use single sign-on
    * @param messages which conversations accept messages
+   * @param calendarsOff whether members' calendar addresses serve no events
    */
   record Settings(
       Readers readers,
@@ -79,9 +80,36 @@ public interface Community {
       boolean onlyStaffCreateGroups,
       boolean onlyStaffStartPosts,
       boolean staffNeedSecondFactor,
-      MessageRule messages) {
+      MessageRule messages,
+      boolean calendarsOff) {
     public Settings {
       rules = List.copyOf(rules);
+    }
+
+    /** Creates settings that allow calendar addresses. */
+    public Settings(
+        Readers readers,
+        Joiners joiners,
+        String name,
+        String about,
+        List<String> rules,
+        String contact,
+        boolean onlyStaffCreateGroups,
+        boolean onlyStaffStartPosts,
+        boolean staffNeedSecondFactor,
+        MessageRule messages) {
+      this(
+          readers,
+          joiners,
+          name,
+          about,
+          rules,
+          contact,
+          onlyStaffCreateGroups,
+          onlyStaffStartPosts,
+          staffNeedSecondFactor,
+          messages,
+          false);
     }
 
     /** Creates settings that allow all messages. */

@@ -57,6 +57,10 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   @Override
   public CompletableFuture<Overview> update(SettingsChange change) {
     UpdateCommunityRequest request = change.request();
+    if (request.hasCalendarsOff()) {
+      return sendIfKnown(
+          change, parley.proto.v1.Community::hasCalendarsOff, "are no calendar addresses");
+    }
     if (request.hasMessages()) {
       return sendIfKnown(change, parley.proto.v1.Community::hasMessages, "is no rule for messages");
     }

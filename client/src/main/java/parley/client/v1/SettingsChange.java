@@ -78,6 +78,11 @@ public final class SettingsChange {
         request.toBuilder().setMessages(parley.proto.v1.Community.Messages.valueOf(rule.name())));
   }
 
+  /** Also turns members' calendar addresses off, or on again. */
+  public SettingsChange withCalendarsOff(boolean areOff) {
+    return new SettingsChange(request.toBuilder().setCalendarsOff(areOff));
+  }
+
   UpdateCommunityRequest request() {
     return request;
   }

@@ -63,7 +63,12 @@ public final class Refusals {
 
   /** Returns the error for a token that lacks a scope. It names one that an app can ask for. */
   public static Status missingScope(TokenScope needed) {
-    TokenScope scope = needed == TokenScope.POST_GROUP ? TokenScope.WRITE_STATUSES : needed;
+    TokenScope scope =
+        switch (needed) {
+          case POST_GROUP -> TokenScope.WRITE_STATUSES;
+          case CALENDAR -> TokenScope.READ_STATUSES;
+          default -> needed;
+        };
     String text =
         scope == TokenScope.ACCOUNT
             ? "this needs a token for the whole account, and this one has only some scopes"

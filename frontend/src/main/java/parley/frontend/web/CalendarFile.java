@@ -3,6 +3,7 @@ package parley.frontend.web;
 import com.google.common.base.Utf8;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -37,7 +38,7 @@ final class CalendarFile {
 
   /** Names a calendar to which apps subscribe, and asks them to read it hourly. Call it first. */
   CalendarFile subscribedAs(String name) {
-    text("X-WR-CALNAME", name);
+    text("X-WR-CALNAME", name.isEmpty() ? "Parley" : name);
     line("REFRESH-INTERVAL;VALUE=DURATION:PT1H");
     line("X-PUBLISHED-TTL:PT1H");
     return this;
@@ -66,6 +67,27 @@ final class CalendarFile {
     text("DESCRIPTION", description);
     text("LOCATION", entry.getEvent().getLocation());
     line("URL:" + link(entry));
+    line("END:VEVENT");
+    return this;
+  }
+
+  /**
+   * Adds an event for today and tomorrow that says that the address has ended. After an HTTP error,
+   * apps would silently keep showing outdated times.
+   */
+  CalendarFile addEndNotice(long nowMs) {
+    LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC);
+    line("BEGIN:VEVENT");
+    line("UID:parley-ended-" + today);
+    line("DTSTAMP:" + UTC.format(today.atStartOfDay(ZoneOffset.UTC)));
+    line("DTSTART;VALUE=DATE:" + today.format(DateTimeFormatter.BASIC_ISO_DATE));
+    line("DTEND;VALUE=DATE:" + today.plusDays(2).format(DateTimeFormatter.BASIC_ISO_DATE));
+    line("TRANSP:TRANSPARENT");
+    text("SUMMARY", Text.of("Your Parley calendar address has ended").in(language));
+    text(
+        "DESCRIPTION",
+        Text.of("Remove this calendar. Your events are at {link}", origin + "/upcoming")
+            .in(language));
     line("END:VEVENT");
     return this;
   }

@@ -1,18 +1,40 @@
 package parley.frontend.web;
 
+import com.google.common.hash.Hashing;
+import io.grpc.Status;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import parley.frontend.call.AccessToken;
 import parley.frontend.error.ApiError;
+import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.v1.posts.UpcomingMethod;
+import parley.log.TokenRights;
+import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListUpcomingRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
-/** Serves events as {@link CalendarFile}s. */
-final class CalendarRoutes {
-  private CalendarRoutes() {}
+/**
+ * Serves one event, or a member's whole calendar, as a {@link CalendarFile}. A calendar's address
+ * is secret. It is below {@code /hooks/}, which operators keep out of their proxies' logs.
+ */
+record CalendarRoutes(LongSupplier clusterMs) {
+  private static final ApiError MALFORMED =
+      new ApiError(
+          ErrorReason.SIGN_IN_REQUIRED,
+          "this is no calendar address: copy all of it, or create a new one at /upcoming");
 
-  static void addTo(Router router) {
+  /** The refusals that no retry overcomes. After any other error, an app keeps its events. */
+  private static final Set<Status.Code> ENDED =
+      Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.NOT_FOUND);
+
+  void addTo(Router router) {
+    router.add("GET /hooks/{token}/calendar.ics", this::calendar);
     router.add("GET /v1/posts/{index}/event.ics", CalendarRoutes::event);
   }
 
@@ -36,5 +58,37 @@ final class CalendarRoutes {
         .add(UpcomingMethod.describe(post).build(), SheetNotice.written(post).strip())
         .toResponse()
         .with("content-disposition", DocumentAnswer.disposition("event.ics"));
+  }
+
+  private CompletionStage<Response> calendar(Request request) {
+    AccessToken token = Webhook.token(request).orElseThrow(MALFORMED::toGrpc);
+    // A provider's server does not know the member's language.
+    Language language = request.value("lang").map(Language::accepted).orElseGet(request::language);
+    CalendarFile file = new CalendarFile(request.origin(), language);
+    Request own = Webhook.authorized(request, token).withScope(TokenScope.CALENDAR);
+    var question = ListUpcomingRequest.newBuilder().setUser(token.user()).setForCalendar(true);
+    return own.call(ParleyGrpc.getListUpcomingMethod(), question.build())
+        .handle(
+            (calendar, failure) -> {
+              if (failure != null && !ENDED.contains(Status.fromThrowable(failure).getCode())) {
+                throw new CompletionException(failure);
+              }
+              // A token with further rights must never be worth giving to a provider.
+              if (failure != null || !own.rights().equals(TokenRights.CALENDAR)) {
+                return file.subscribedAs("").addEndNotice(clusterMs.getAsLong()).toResponse();
+              }
+              file.subscribedAs(calendar.getCalendarName());
+              // Some apps do not show an event's URL.
+              calendar.getEntriesList().forEach(entry -> file.add(entry, file.link(entry)));
+              return unlessKnown(request, file.toResponse());
+            });
+  }
+
+  private static Response unlessKnown(Request request, Response file) {
+    String tag = "\"" + Hashing.sha256().hashBytes(file.body()) + "\"";
+    boolean isKnown = request.header("if-none-match").orElse("").contains(tag);
+    return (isKnown ? new Response(304, Map.of(), new byte[0], null) : file)
+        .with("etag", tag)
+        .with("cache-control", "private, no-cache");
   }
 }

@@ -69,6 +69,7 @@ public final class Web implements AutoCloseable {
           "/documents/{index}/{position}",
           "/tags",
           "/scheduled",
+          "/upcoming",
           "/tags/{name}",
           "/community",
           "/privacy",
@@ -169,7 +170,7 @@ public final class Web implements AutoCloseable {
     router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
-    CalendarRoutes.addTo(router);
+    new CalendarRoutes(clusterMs).addTo(router);
     new Webhook(settings.textBytesMax()).addTo(router);
     PictureRoutes.addTo(router, pictures, platform);
     router.add(ArchiveRoute.ROUTE, new ArchiveRoute(platform, pictures, clusterMs));

@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import com.google.common.hash.Hashing;
 import io.grpc.Metadata;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,25 +38,21 @@ record Webhook(int textBytesMax) {
         request ->
             CompletableFuture.completedStage(
                 Errors.answer(
-                        ErrorReason.METHOD_NOT_ALLOWED, "a webhook takes only POST /hooks/TOKEN")
+                        ErrorReason.METHOD_NOT_ALLOWED,
+                        "a webhook takes only POST /hooks/TOKEN, and a calendar only GET")
                     .withStatus(405)
                     .with("allow", "POST")));
   }
 
   private CompletionStage<Response> answer(Request request) {
-    AccessToken token = new AccessToken(request.part("token"));
-    if (!TOKEN.matcher(token.text()).matches()) {
-      throw UNKNOWN.toGrpc();
-    }
+    AccessToken token = token(request).orElseThrow(UNKNOWN::toGrpc);
     CreatePostRequest post =
         CreatePostRequest.newBuilder()
             .setAuthor(token.user())
             .setText(text(request))
             .setRequestId(requestId(request, token))
             .build();
-    Metadata groups = new Metadata();
-    groups.put(HttpRequestCalls.FEATURES, "groups");
-    Request own = request.withAuthorization("Bearer " + token.text()).withHeaders(groups);
+    Request own = authorized(request, token);
     return own.call(
             ParleyGrpc.getListTokensMethod(),
             ListTokensRequest.newBuilder().setName(token.user()).build())
@@ -63,6 +60,20 @@ record Webhook(int textBytesMax) {
             tokens -> CreateGroupPostRequest.newBuilder().setGroup(group(tokens)).setPost(post))
         .thenCompose(create -> own.call(ParleyGrpc.getCreateGroupPostMethod(), create.build()))
         .thenApply(created -> Response.text("text/plain", "ok"));
+  }
+
+  /** Returns the token in a secret address, if it is well-formed. */
+  static Optional<AccessToken> token(Request request) {
+    return Optional.of(request.part("token"))
+        .filter(TOKEN.asMatchPredicate())
+        .map(AccessToken::new);
+  }
+
+  /** Returns the same request, whose calls have this token, and ask for groups. */
+  static Request authorized(Request request, AccessToken token) {
+    Metadata groups = new Metadata();
+    groups.put(HttpRequestCalls.FEATURES, "groups");
+    return request.withAuthorization("Bearer " + token.text()).withHeaders(groups);
   }
 
   /** Older tools send the JSON as a form's field, and curl labels plain JSON as a form. */

@@ -2,7 +2,7 @@
 import { listen } from './inbox.js';
 import { cluster } from './net.js';
 import './shell/keys.js';
-import { loadAll } from './shell/modules.js';
+import { load, loadAll } from './shell/modules.js';
 import { show } from './shell/router.js';
 import './shell/session.js';
 import { dropPrefetched } from './startup/prefetched.js';
@@ -13,6 +13,9 @@ const LEARNING_MS = 5 * 60_000;
 for (const type of ['pointerdown', 'keydown', 'input']) {
   addEventListener(type, loadAll, { once: true, capture: true });
 }
+
+// With a mouse, the navigation is complete before the first click. A view reports a module that is missing.
+addEventListener('mousemove', () => load('upcomingLink').catch(() => {}), { once: true });
 
 // `offline/fallback.js` has opened an outdated page.
 navigator.serviceWorker?.addEventListener('message', ({ data }) => data.type === 'reload' && location.reload());

@@ -1,5 +1,5 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
-import { community, isClosed, knowsPolicies, learnCommunity } from './community.js';
+import { community, isClosed, knowsCalendars, knowsPolicies, learnCommunity } from './community.js';
 import { ask, changesOf, choice, field, form, h, say } from './dom.js';
 import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
@@ -215,6 +215,15 @@ function messages() {
   return form([options, hint], t('Save'), values => save(values).then(() => say(t('Saved'))));
 }
 
+function calendars() {
+  const box = choice(
+    { type: 'checkbox', name: 'calendars', checked: !community.calendarsOff },
+    t('Members can use calendar addresses.'),
+    h('small', {}, t('Their calendars’ providers then read the titles, times and places of events.')),
+  );
+  return form([box], t('Save'), () => save({ calendarsOff: !box.firstChild.checked }).then(() => say(t('Saved'))));
+}
+
 /** The part of the community's view that has its settings. */
 export function settingsPart() {
   const section = (name, title, content) => h('section', { 'data-settings': name }, h('h2', {}, title), content);
@@ -227,6 +236,7 @@ export function settingsPart() {
       section('admission', t('Readers and members'), admission()),
       staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
       knowsPolicies() && section('messages', t('Messages'), messages()),
+      knowsCalendars() && section('calendars', t('Calendar'), calendars()),
       requirementSection(save),
       section('description', t('Description'), description()),
       knowsPolicies() && section('logo', t('Logo'), logoSettings()),

@@ -146,10 +146,13 @@ final class Population {
     GroupRef club = store.createGroup("club", "star", "ann");
     name("club", club.id() + 1L);
     store.commitIn(club, Deed.NONE, newPost("star", "photo", withPicture()));
-    long sheet = name("sheet", postSheet(club));
-    long closed = name("closedSheet", postSheet(club));
+    long sheet = name("sheet", postSheet(club, "star"));
+    long closed = name("closedSheet", postSheet(club, "star"));
     for (String fan : fans) {
-      store.createGroup("of" + fan, fan);
+      GroupRef own = store.createGroup("of" + fan, fan);
+      if (someFans.contains(fan)) {
+        postSheet(own, fan);
+      }
       store.commitIn(club, Deed.NONE, new Command.SetMembership("star", fan, GroupRole.MEMBER));
       store.commitIn(club, Deed.NONE, newPost(fan, "inside #hot", More.NONE));
       answer(club, fan, sheet);
@@ -176,10 +179,10 @@ final class Population {
     }
   }
 
-  private long postSheet(GroupRef group) {
+  private long postSheet(GroupRef group, String author) {
     Sheet sheet = Sheet.newBuilder().setNamesShared(true).addPlaces(PLACES).addPlaces(0).build();
     Poll poll = new Poll(List.of("yes", "no"), false, false, tomorrowMs(), Optional.of(sheet));
-    return store.commitIn(group, Deed.NONE, newPost("star", "coming?", More.NONE.withPoll(poll)));
+    return store.commitIn(group, Deed.NONE, newPost(author, "coming?", More.NONE.withPoll(poll)));
   }
 
   private void answer(GroupRef group, String fan, long sheet) {

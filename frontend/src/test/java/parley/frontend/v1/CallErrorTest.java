@@ -402,7 +402,7 @@ class CallErrorTest {
       CreatePost         | poll                 | author: 'ann' request_id: 'id' poll { options: 'a' } | a poll needs 2 to 10 options, not 1
       CreatePost         | poll                 | author: 'ann' request_id: 'id' poll { (options: 'a' ){11} }
       CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', ' '] }
-      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'a '] } | the poll has the option 'a' twice: remove one
+      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'a '] } | the post has the option 'a' twice: remove one
       CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'b\\nc'] }
       CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'x{101}'] }
       CreatePost         | poll.duration_seconds | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] duration_seconds: 299 } | a poll lasts from 5 minutes to 31 days, not 299 seconds
@@ -428,6 +428,10 @@ class CallErrorTest {
       ListSheetAnswers   | page_token           | user: 'ann' index: 1 page_token: '-1'
       RemindSheet        | user                 | index: 1
       RemindSheet        | index                | user: 'ann'
+      RemoveSheetAnswer  | user                 | index: 1 answer: 1
+      RemoveSheetAnswer  | index                | user: 'ann' answer: 1
+      RemoveSheetAnswer  | answer               | user: 'ann' index: 1
+      ListUpcoming       | user                 | any: true
       StreamPosts        | post.poll.sheet      | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { sheet {} } }
       UpdateSheet        | user                 | index: 1
       UpdateSheet        | index                | user: 'ann'

@@ -85,6 +85,22 @@ class UpgradeTest {
   }
 
   @Test
+  void calendarAddressesWaitForAllHosts() {
+    store.setFormat(EntryCodec.ORGANIZER_FORMAT - 1);
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+
+    assertThat(ann.call(ParleyGrpc.getGetCommunityMethod(), "").hasCalendarsOff()).isFalse();
+    assertTooEarly(
+        () ->
+            ann.call(
+                ParleyGrpc.getCreateScriptTokenMethod(),
+                "user: 'ann' label: 'x' access: CALENDAR"));
+    assertTooEarly(
+        () ->
+            cluster.operator(1).call(ParleyGrpc.getUpdateCommunityMethod(), "calendars_off: true"));
+  }
+
+  @Test
   void pollsGoOnWithoutSheets() {
     store.setFormat(EntryCodec.SHEET_FORMAT - 1);
     ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));

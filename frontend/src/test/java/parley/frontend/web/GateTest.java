@@ -96,6 +96,7 @@ class GateTest {
       401 401 403 412 412 POST /v1/users/{user}/recovery-codes
       401 401 403 200 200 POST /v1/users/{user}/script-tokens {"label":"x","access":"READ"}
       401 401 401 401 401 POST /hooks/{token} {"text":"x"}
+      401 401 401 401 401 GET /hooks/{token}/calendar.ics
       401 401 403 412 412 POST /v1/users/{user}/passkey-options
       401 401 403 412 412 POST /v1/users/{user}/passkeys {"label":"x"}
       401 401 403 404 404 PATCH /v1/users/{user}/passkeys/{id} {"label":"x"}
@@ -198,6 +199,7 @@ class GateTest {
       401 401 403 404 404 GET /v1/posts/{index}/sheet/answers ?user=NAME
       401 401 403 404 404 PATCH /v1/posts/{index}/sheet {"user":"NAME","end":true}
       401 401 403 404 404 POST /v1/posts/{index}/sheet/reminders {"user":"NAME"}
+      401 401 403 404 404 POST /v1/posts/{index}/sheet/removals {"user":"NAME","answer":1}
       404 401 403 404 404 GET /api/v1/polls/{id}
       401 401 403 404 404 POST /api/v1/polls/{id}/votes {"choices":[0]}
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
@@ -384,6 +386,9 @@ class GateTest {
       400 401 403 400 400 PUT /v1/users/{user}/scheduled/{id}
       401 401 403 404 404 DELETE /v1/users/{user}/scheduled/{id}
       200 200 200 200 200 GET /scheduled
+      200 200 200 200 200 GET /upcoming
+      401 401 403 200 200 GET /v1/users/{user}/upcoming
+      401 401 403 200 200 GET /v1/users/{user}/upcoming ?forCalendar=true
       200 200 200 200 200 GET /follow-requests
       200 200 200 200 200 GET /api/v1/trends/links
       200 200 200 200 200 GET /api/v1/trends/statuses
@@ -525,7 +530,7 @@ class GateTest {
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts BatchGetPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
-          EditScheduledPost AnswerSheet ListSheetAnswers UpdateSheet RemindSheet
+          EditScheduledPost AnswerSheet ListSheetAnswers UpdateSheet RemindSheet RemoveSheetAnswer ListUpcoming
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -387,6 +387,19 @@ class SecrecyTest {
       return index;
     }
 
+    /** Commits an event in a group that Fred manages. The clusters differ in who has answered. */
+    long commitSheetForAuthorOnly() {
+      setRole("alice", "fred", GroupRole.MANAGER);
+      Sheet.Builder sheet = Sheet.newBuilder().addPlaces(1).addPlaces(1);
+      sheet.getEventBuilder().setStartMs(POLL.endsMs());
+      Poll poll = new Poll(POLL.options(), false, false, POLL.endsMs(), Optional.of(sheet.build()));
+      Command question =
+          new Command.Post("alice", WORD, 0, 0, false).with(More.NONE.withPoll(poll));
+      long index = store.commitIn(group, Deed.NONE, question);
+      store.commitIn(group, Deed.NONE, answer(hasSecrets ? "bob" : "ida", index, 0, 0));
+      return index;
+    }
+
     void commitSecretsAndSheet() {
       commitSecrets();
       if (secret.isPosts()) {
@@ -869,6 +882,22 @@ class SecrecyTest {
     assertThat(differingReads(Who.READER, sheet))
         .map(it -> it.probe().door())
         .contains("GetPoll", "ListNotifications");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aManagerLearnsNoNamesThatAreForTheAuthor() {
+    start(Secret.VOTERS);
+    long sheet = with.commitSheetForAuthorOnly();
+    without.commitSheetForAuthorOnly();
+
+    awaitEqual(differingReads(Who.FOLLOWER, sheet));
+    assertThat(differingReads(Who.AUTHOR, sheet))
+        .map(it -> it.probe().door())
+        .contains("ListSheetAnswers");
+    assertThat(differingReads(Who.READER, sheet))
+        .map(it -> it.probe().door())
+        .contains("ListUpcoming");
   }
 
   @ParameterizedTest

@@ -189,7 +189,8 @@ final class EntryHash implements Command.Cases<Long> {
         (settings.onlyStaffCreateGroups() ? 1 : 0)
             + (settings.onlyStaffStartPosts() ? 2 : 0)
             + (settings.staffNeedSecondFactor() ? 4 : 0)
-            + 8L * settings.messages().ordinal());
+            + 8L * settings.messages().ordinal()
+            + (settings.calendarsOff() ? 256 : 0));
   }
 
   @Override

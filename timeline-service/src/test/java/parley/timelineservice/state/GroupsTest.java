@@ -211,7 +211,8 @@ class GroupsTest extends TimelineTest {
                 false,
                 true,
                 false,
-                CommunitySettings.Messages.ALLOWED),
+                CommunitySettings.Messages.ALLOWED,
+                false),
             0));
 
     expectProven(

@@ -61,6 +61,12 @@ public final class CommunityCommand implements Callable<Integer> {
     STAFF
   }
 
+  /** The values of {@code --calendars}. */
+  enum Calendars {
+    ON,
+    OFF
+  }
+
   /** The values of {@code --staff-second-factor}. */
   enum Need {
     OPTIONAL,
@@ -128,6 +134,12 @@ public final class CommunityCommand implements Callable<Integer> {
       description = "Whether administrators and staff need a second factor: required or optional.")
   private Need staffSecondFactor;
 
+  @Option(
+      names = "--calendars",
+      paramLabel = "STATE",
+      description = "Whether members' calendar addresses work: on or off.")
+  private Calendars calendars;
+
   @Option(names = "--yes", description = "Answer yes to all questions, except that for opening.")
   private boolean yes;
 
@@ -177,7 +189,8 @@ public final class CommunityCommand implements Callable<Integer> {
                 groupCreators,
                 posters,
                 messages,
-                staffSecondFactor)
+                staffSecondFactor,
+                calendars)
             .anyMatch(Objects::nonNull);
     if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
       throw new ParameterException(
@@ -242,6 +255,9 @@ public final class CommunityCommand implements Callable<Integer> {
       }
       if (posters != null) {
         change = change.withOnlyStaffStartPosts(posters == Permitted.STAFF);
+      }
+      if (calendars != null) {
+        change = change.withCalendarsOff(calendars == Calendars.OFF);
       }
       if (messages != null) {
         change = change.withMessages(messages);

@@ -23,6 +23,7 @@ final class OverviewPrinter {
       String posters,
       MessageRule messages,
       String staffSecondFactor,
+      String calendars,
       String name,
       String about,
       List<String> rules,
@@ -46,6 +47,7 @@ final class OverviewPrinter {
             settings.onlyStaffStartPosts() ? "staff" : null,
             settings.messages() == MessageRule.ALLOWED ? null : settings.messages(),
             settings.staffNeedSecondFactor() ? "required" : null,
+            settings.calendarsOff() ? "off" : null,
             settings.name(),
             settings.about(),
             settings.rules(),
@@ -76,6 +78,7 @@ final class OverviewPrinter {
         lines,
         "second factor",
         settings.staffNeedSecondFactor() ? "required of administrators and staff" : "");
+    add(lines, "calendars", settings.calendarsOff() ? "off" : "");
     add(lines, "contact", settings.contact());
     for (int i = 0; i < settings.rules().size(); i++) {
       add(lines, "rule " + (i + 1), settings.rules().get(i));

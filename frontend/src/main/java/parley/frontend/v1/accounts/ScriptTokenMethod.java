@@ -89,12 +89,14 @@ public final class ScriptTokenMethod {
     }
     switch (request.getAccess()) {
       case POST_TO_GROUP -> call.rules().checkAsked("group", request.getGroup());
-      case READ, POST -> {
+      case READ, POST, CALENDAR -> {
         if (!request.getGroup().isEmpty()) {
           throw new InvalidInput("group", "only the access POST_TO_GROUP is limited to a group");
         }
       }
-      default -> throw new InvalidInput("access", "the access must be READ, POST or POST_TO_GROUP");
+      default ->
+          throw new InvalidInput(
+              "access", "the access must be READ, POST, POST_TO_GROUP or CALENDAR");
     }
   }
 
@@ -104,6 +106,9 @@ public final class ScriptTokenMethod {
     } else if (request.getAccess() == Access.POST) {
       return TokenRights.ofScript(
           TokenScope.WRITE_STATUSES, TokenScope.WRITE_MEDIA, TokenScope.PROFILE);
+    } else if (request.getAccess() == Access.CALENDAR) {
+      call.requireCalendars();
+      return TokenRights.CALENDAR;
     }
     // This only gives an early error. The log checks the role for each post.
     GroupView group = GroupAccess.find(call, request.getGroup());

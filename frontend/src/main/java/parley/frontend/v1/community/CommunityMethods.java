@@ -171,6 +171,9 @@ public record CommunityMethods(
           .setPasskeyDomain(services.thisHost().passkeyDomain())
           .setStaffNeedSecondFactor(settings.staffNeedSecondFactor());
     }
+    if (services.knows(EntryCodec.ORGANIZER_FORMAT)) {
+      encoded.setCalendarsOff(settings.calendarsOff());
+    }
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);
     if (caller.administers()) {
       encoded
@@ -198,6 +201,9 @@ public record CommunityMethods(
     SettingsChange change = new SettingsChange(request);
     if (request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()) {
       call.requireFormat(EntryCodec.STAFF_FORMAT);
+    }
+    if (request.getCalendarsOff()) {
+      call.requireFormat(EntryCodec.ORGANIZER_FORMAT);
     }
     if (request.getStaffNeedSecondFactor()) {
       call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);

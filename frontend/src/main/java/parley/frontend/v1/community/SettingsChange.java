@@ -77,6 +77,7 @@ final class SettingsChange {
             : present.staffNeedSecondFactor(),
         request.hasMessages()
             ? CommunitySettings.Messages.valueOf(request.getMessages().name())
-            : present.messages());
+            : present.messages(),
+        request.hasCalendarsOff() ? request.getCalendarsOff() : present.calendarsOff());
   }
 }

@@ -61,6 +61,10 @@ final class SettingsDiff {
           case OFF -> "nobody sends messages";
           case ALLOWED -> "all members send messages";
         });
+    compare(
+        CommunitySettings::calendarsOff,
+        changes::setCalendarsOff,
+        "calendar addresses are " + (after.calendarsOff() ? "off" : "on"));
     compare(CommunitySettings::name, changes::setName, "the name");
     compare(CommunitySettings::about, changes::setAbout, "the description");
     compare(CommunitySettings::contact, changes::setContact, "the contact");

@@ -9,7 +9,6 @@ import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
@@ -39,7 +38,7 @@ public record UpcomingMethod() {
                   ParleyGrpc.getListUpcomingMethod(),
                   "GET /v1/users/{user}/upcoming",
                   UpcomingMethod::list)
-              .needs(TokenScope.READ_STATUSES));
+              .needs(ListUpcomingRequest.class, UpcomingMethod::scopes));
 
   private static final int SHEETS_MAX = 500;
 
@@ -57,27 +56,53 @@ public record UpcomingMethod() {
                           : it.getEndTime()))
           .thenComparingLong(Entry::getIndex);
 
+  private static List<TokenScope> scopes(ListUpcomingRequest request) {
+    return List.of(request.getForCalendar() ? TokenScope.CALENDAR : TokenScope.READ_STATUSES);
+  }
+
   private ListUpcomingResponse list(Call call, ListUpcomingRequest request) {
     NamedUser user = call.user("user", request.getUser());
     call.sync();
     call.requireOwnToken(user, "use sign-up sheets");
-    return read(call, call.reader(), request.getAny());
+    return request.getForCalendar() ? calendar(call) : read(call, request.getAny());
+  }
+
+  /** Copies field by field, so that a new field does not reach calendars' providers by accident. */
+  private static ListUpcomingResponse calendar(Call call) {
+    call.requireCalendars();
+    ListUpcomingResponse all = read(call, false);
+    var calendar =
+        all.toBuilder().clearEntries().setCalendarName(call.services().settings().name());
+    for (Entry entry : all.getEntriesList()) {
+      if (entry.getEvent().hasStartTime()) {
+        calendar
+            .addEntriesBuilder()
+            .setIndex(entry.getIndex())
+            .setTitle(entry.getTitle())
+            .setCreateTime(entry.getCreateTime())
+            .setUpdateTime(entry.getUpdateTime())
+            .setEvent(entry.getEvent())
+            .setCancelled(entry.getCancelled())
+            .setRevision(entry.getRevision())
+            .addAllOwnChoices(entry.getOwnChoicesList());
+      }
+    }
+    return calendar.build();
   }
 
   /** Reads the entries of a signed-in reader, or only one of them. Blocks. */
-  static ListUpcomingResponse read(Call call, Reader reader, boolean any) {
+  private static ListUpcomingResponse read(Call call, boolean any) {
     if (!call.knows(EntryCodec.ORGANIZER_FORMAT)) {
       return ListUpcomingResponse.getDefaultInstance();
     }
     List<Long> posts =
-        call.ask(reader, Lookup.sheet(0, SheetRequest.Part.UPCOMING, 0, SHEETS_MAX))
-            .getIndexesList();
+        call.ask(Lookup.sheet(0, SheetRequest.Part.UPCOMING, 0, SHEETS_MAX)).getIndexesList();
     long nowMs = call.services().time().nowMs();
     List<Entry> entries = new ArrayList<>();
     for (List<Long> some : Lists.partition(posts, any ? POSTS_FOR_ANY : POSTS_AT_ONCE)) {
       Lookup lookup = new Lookup().commands(some);
       some.forEach(lookup::poll);
-      Lookup.Found found = call.ask(reader, lookup);
+      Lookup.Found found = call.ask(lookup);
       found
           .reply()
           .getPollsMap()

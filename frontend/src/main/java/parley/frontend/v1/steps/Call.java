@@ -157,6 +157,16 @@ public final class Call implements PendingCall, Steps {
     }
   }
 
+  /** Fails unless the community has calendar addresses. Call {@link #sync} first. */
+  public void requireCalendars() {
+    requireFormat(EntryCodec.ORGANIZER_FORMAT);
+    if (services.settings().calendarsOff()) {
+      throw new ApiError(
+          ErrorReason.CALENDARS_OFF,
+          "calendar addresses are off: ask an administrator to turn them on");
+    }
+  }
+
   /** Fails if the hosts have no memory for more of something, such as "push subscriptions". */
   public void requireRoom(String what) {
     if (services.full().getAsBoolean()) {

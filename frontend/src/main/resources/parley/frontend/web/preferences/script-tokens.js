@@ -35,22 +35,26 @@ function curlLine(access, token) {
 }
 
 /** @param {string} name @param {string} label @param {string} text */
-function copyable(name, label, text) {
+export function copyable(name, label, text) {
   const code = h('code', { dir: 'ltr', 'data-secret': name }, text);
   const attributes = { class: 'setup-key script-secret', role: 'group', 'aria-label': label };
   return h('div', attributes, h('small', {}, label), copyButton(code), code);
 }
 
 /** @param {Access} access @param {string} token */
-function showOnce(access, token) {
-  const title = t('Copy your token now');
+const secretsOf = (access, token) => [
+  copyable('token', t('Token'), token),
+  access === 'POST_TO_GROUP' && copyable('webhook', t('Webhook address'), webhookOf(token)),
+  copyable('curl', t('Example'), curlLine(access, token)),
+];
+
+/** @param {string} title @param {...(Element | false)} content */
+export function showOnce(title, ...content) {
   const { dialog, closed } = openDialog(
     title,
     h('h2', {}, title),
     h('p', {}, t('Parley can’t show it again. Keep it as secret as a password.')),
-    copyable('token', t('Token'), token),
-    access === 'POST_TO_GROUP' && copyable('webhook', t('Webhook address'), webhookOf(token)),
-    copyable('curl', t('Example'), curlLine(access, token)),
+    ...content,
     h(
       'form',
       { method: 'dialog', class: 'buttons' },
@@ -62,7 +66,7 @@ function showOnce(access, token) {
 }
 
 /** @param {object} body @returns {Promise<{token: string}>} */
-async function requestToken(body) {
+export async function requestToken(body) {
   // After a lost answer, a retry would leave two tokens that look alike.
   const send = () =>
     call('POST', path`/v1/users/${me()}/script-tokens`, { body, limited: true, optional: true, patience: -1 });
@@ -114,24 +118,33 @@ async function create() {
   await groupsKnown();
   await ask(t('Create token'), creationFields(), t('Create token'), submit, 'primary');
   if (created && me() === owner) {
-    await showOnce(created.access, created.token);
+    await showOnce(t('Copy your token now'), ...secretsOf(created.access, created.token));
   }
 }
 
 /** @param {ScriptToken} token */
-function rightsOf({ scopes = [], group }) {
-  if (!scopes.includes('post:group')) {
+export const isCalendar = ({ scopes = [] }) => scopes.includes('calendar');
+
+/** @param {ScriptToken} token */
+function rightsOf(token) {
+  const { scopes = [], group } = token;
+  if (isCalendar(token)) {
+    return t('Only reads your events and your own answers.');
+  } else if (!scopes.includes('post:group')) {
     return KINDS[scopes.includes('read') ? 'READ' : 'POST'][1];
   }
   return group ? t('Only posts to {group}.', { group: titleOf(groupNamed(group)) }) : t('Its group was deleted.');
 }
 
 /** @param {ScriptToken} token @param {() => Promise<void>} redraw */
-function tokenRow(token, redraw) {
+export function tokenRow(token, redraw) {
   const name = token.device ?? '';
   const label = t('Delete the token {name}', { name });
   async function remove() {
-    if (await sure(label, t('Scripts that use it will stop working.'), t('Delete'))) {
+    const effect = isCalendar(token)
+      ? t('Calendars that use it will lose your events.')
+      : t('Scripts that use it will stop working.');
+    if (await sure(label, effect, t('Delete'))) {
       await unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${token.id}`));
       await redraw();
     }

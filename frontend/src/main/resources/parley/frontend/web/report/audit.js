@@ -32,7 +32,7 @@ import { ruleList } from './rules.js';
  */
 /**
  * @typedef {import('../staff/rights.js').Reservations & {readers?: string, joiners?: string, name?: string,
- *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean,
+ *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean, calendarsOff?: boolean,
  *     messages?: string}} Changes
  */
 /** @typedef {{by: Node, user: Node | string, count: number}} Values */
@@ -138,6 +138,8 @@ function details(entry) {
     ...reservationWords(changes ?? {}),
     changes?.staffNeedSecondFactor === true && t('Administrators and staff need a second factor.'),
     changes?.staffNeedSecondFactor === false && t('Administrators and staff need no second factor.'),
+    changes?.calendarsOff === true && t('Calendar addresses are turned off.'),
+    changes?.calendarsOff === false && t('Members can use calendar addresses.'),
     changes?.messages && MESSAGE_RULES[changes.messages],
     ...changedTexts(entry),
     invitation && usesText(invitation.people),

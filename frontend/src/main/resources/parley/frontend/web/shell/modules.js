@@ -57,6 +57,8 @@ const MODULES = {
   talks: () => import('../talks.js'),
   thread: () => import('../thread.js'),
   timelines: () => import('../timelines.js'),
+  upcoming: () => import('../upcoming/view.js'),
+  upcomingLink: () => import('../upcoming/link.js'),
   waiting: () => import('../entrance/waiting.js'),
 };
 

@@ -74,6 +74,11 @@ function drawNumber(attribute, number, kind) {
   }
 }
 
+/** @param {boolean} hasEntries see `upcoming/link.js` */
+function drawUpcoming(hasEntries) {
+  part('#navigation [href="/upcoming"]').hidden = !hasEntries;
+}
+
 function drawInbox() {
   drawNumber('data-unread', inbox.unread);
   drawNumber('data-unread-talks', inbox.unreadTalks);
@@ -162,6 +167,7 @@ hear({
   theme: applyTheme,
   connection: drawConnection,
   inbox: drawInbox,
+  upcoming: (/** @type {CustomEvent<boolean>} */ { detail }) => drawUpcoming(detail),
   groups: drawCommunity,
   community: () => {
     remember('communityName', community.name || null);
@@ -169,6 +175,8 @@ hear({
   },
   session: () => {
     waiting = 0;
+    remember('hasUpcoming', null);
+    drawUpcoming(false);
     queueMicrotask(drawSession); // after people.js has forgotten what the previous reader knew
     drawCommunity();
   },
@@ -177,4 +185,5 @@ hear({
 applyTheme();
 drawSession();
 drawInbox();
+drawUpcoming(recall('hasUpcoming'));
 drawConnection();

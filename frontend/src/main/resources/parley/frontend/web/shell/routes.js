@@ -107,6 +107,8 @@ export function routeOf(url, { place, go, onwaiting }) {
       return me() ? ['lists', module => module.listsView()] : login;
     case '/scheduled':
       return me() ? ['scheduled', module => module.scheduledView()] : login;
+    case '/upcoming':
+      return me() ? ['upcoming', module => module.upcomingView()] : login;
     case '/tags':
       return me() ? ['tags', module => module.followedTagsView()] : login;
     case '/public':

@@ -71,6 +71,7 @@ class CommunityMethodsTest {
             .setOnlyStaffCreateGroups(false)
             .setOnlyStaffStartPosts(false)
             .setStaffNeedSecondFactor(false)
+            .setCalendarsOff(false)
             .setMessages(Community.Messages.ALLOWED),
         "clip_limits { video_seconds: 180 sound_seconds: 600 size_bytes: 314572800 } "
             + "has_scopes: true "

@@ -1,0 +1,109 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member creates a calendar address on her phone, and Debian's vdirsyncer follows it. */
+@Tag("system")
+class CalendarIT extends SingleHost {
+  private static final String CONFIG =
+      """
+      [general]
+      status_path = "%1$s/status"
+      [pair club]
+      a = "parley"
+      b = "phone"
+      collections = null
+      [storage parley]
+      type = "http"
+      url = "%2$s"
+      [storage phone]
+      type = "filesystem"
+      path = "%1$s"
+      fileext = ".ics"
+      """;
+
+  @TempDir private Path folder;
+  private String session = "";
+
+  @Test
+  void aCalendarFollowsAMoveACancellationAndTheEndOfItsAddress() throws Exception {
+    Apps.assumeInstalled("vdirsyncer", "command -v vdirsyncer", folder);
+    Phone ann = member("ann");
+    session =
+        call("POST", "/v1/tokens", "{'name': 'ann', 'password': '%s'}".formatted(PASSWORD))
+            .get("token")
+            .getAsString();
+    LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(3);
+    String match =
+        """
+        {'requestId': '1', 'text': 'Match', 'poll': {'options': ['Drive'], 'durationSeconds': 3600,
+        'sheet': {'names': 'AUTHOR', 'event': {'startTime': '%sT10:00:00Z', 'location': 'Park'}}}}
+        """
+            .formatted(day);
+    String sheet =
+        "/v1/posts/"
+            + call("POST", "/v1/users/ann/posts", match).get("index").getAsString()
+            + "/sheet";
+    call("PUT", sheet + "/answers/ann", "{'choices': [0]}");
+
+    ann.tap("[data-menu]").tap("#more [href='/upcoming']").has("[data-upcoming]").check("upcoming");
+    ann.act("create-calendar").has("dialog[open]").check("calendar-provider");
+    ann.tap("dialog[open] .primary").has("[data-secret=calendar]").check("calendar-address");
+    String address =
+        (String) ann.reader().run("return document.querySelector('[data-secret]').textContent");
+    ann.act("token-saved").has("[data-script-token]");
+    Files.writeString(folder.resolve("config"), CONFIG.formatted(folder, address));
+    Apps.run("vdirsyncer -c '%s/config' discover".formatted(folder), folder);
+    assertThat(syncOneEvent()).contains("SUMMARY:Match (Drive)", "T100000Z", "LOCATION:Park");
+
+    call(
+        "PATCH",
+        sheet,
+        "{'user': 'ann', 'event': {'startTime': '%sT11:00:00Z', 'location': 'Gym'}}"
+            .formatted(day));
+    assertThat(syncOneEvent()).contains("T110000Z", "LOCATION:Gym");
+
+    call("PATCH", sheet, "{'user': 'ann', 'cancel': true}");
+    assertThat(syncOneEvent()).contains("STATUS:CANCELLED");
+
+    ann.act("delete-token").confirm().lacks("[data-script-token]");
+    assertThat(syncOneEvent()).contains("address has ended");
+    String token = address.replaceAll(".*/hooks/|/calendar.ics.*", "");
+    assertThat(
+            Apps.run(
+                "grep -rlF '%s' '%s' || test $? = 1".formatted(token, hosts().data(1)), folder))
+        .as("files with the token")
+        .isEmpty();
+  }
+
+  private String syncOneEvent() throws Exception {
+    String events =
+        Apps.run(
+            "cd '%s' && no_proxy='*' vdirsyncer -c config sync && cat ./*.ics".formatted(folder),
+            folder);
+    assertThat(events).containsOnlyOnce("BEGIN:VEVENT");
+    return events;
+  }
+
+  private JsonObject call(String method, String path, String json) throws Exception {
+    HttpResponse<String> answer =
+        send(
+            request(1, path)
+                .header("authorization", "Bearer " + session)
+                .method(method, BodyPublishers.ofString(json.replace('\'', '"'))));
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return JsonParser.parseString(answer.body()).getAsJsonObject();
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Learns whether the navigation links to Upcoming. It loads once somebody uses the page, and has no timer, so neither
+ * opening the page nor an idle tab costs a request.
+ */
+import { access, knowsCalendars } from '../community.js';
+import { call, path } from '../net.js';
+import { hear, me, tell, token } from '../session.js';
+import { remember } from '../storage.js';
+
+const FRESH_MS = 5 * 60_000;
+
+let askedMs = 0;
+/** Counts news, so that a slow response cannot replace a later one. */
+let version = 0;
+
+/** @param {boolean} hasEntries */
+export function noteUpcoming(hasEntries) {
+  version++;
+  askedMs = Date.now();
+  remember('hasUpcoming', hasEntries || null);
+  tell('upcoming', hasEntries);
+}
+
+function refresh() {
+  if (token() && access() === 'reader' && knowsCalendars() && Date.now() - askedMs >= FRESH_MS) {
+    const asked = ++version;
+    askedMs = Date.now();
+    call('GET', path`/v1/users/${me()}/upcoming?any=true`).then(
+      ({ entries = [] }) => asked === version && noteUpcoming(entries.length > 0),
+      expire, // the page's header shows connection problems
+    );
+  }
+}
+
+function expire() {
+  askedMs = 0;
+}
+
+/** @param {CustomEvent<{author?: string, group?: string, poll?: {sheet?: object}} | undefined>} event */
+function onPost({ detail: post }) {
+  if (post?.poll?.sheet && (post.group || post.author === me())) {
+    noteUpcoming(true);
+  }
+}
+
+hear({
+  view: refresh,
+  membership: expire,
+  groupsChanged: expire,
+  livePost: onPost,
+  groupPost: onPost,
+  posted: onPost,
+  session: () => {
+    version++;
+    expire();
+  },
+});
+document.querySelector('[data-menu]')?.addEventListener('click', refresh);
+// An answer can put a sheet from outside the reader's groups on the list.
+addEventListener('submit', ({ target }) => /** @type {Element} */ (target).closest('.sign-up-sheet') && expire(), true);
+refresh();
