@@ -435,6 +435,12 @@ class CallErrorTest {
       StreamPosts        | post.poll.sheet      | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { sheet {} } }
       UpdateSheet        | user                 | index: 1
       UpdateSheet        | index                | user: 'ann'
+      UpdateSheet        | text                 | user: 'eve' index: $sheet text: 'x{70000}'
+      UpdateSheet        | options              | user: 'eve' index: $sheet (options {} ){31}
+      UpdateSheet        | options.position     | user: 'eve' index: $sheet options { position: 5 }
+      UpdateSheet        | options.text         | user: 'eve' index: $sheet options { text: ' ' }
+      UpdateSheet        | options.places       | user: 'eve' index: $sheet options { places: -1 }
+      UpdateSheet        | end_time             | user: 'eve' index: $sheet end_time { seconds: 9000000000 }
       UpdateSheet        | event.start_time     | user: 'ann' index: 1 event { start_time { seconds: -1 } }
       UpdateSheet        | event.end_time       | user: 'ann' index: 1 event { end_time { seconds: 9 } }
       UpdateSheet        | event.location       | user: 'ann' index: 1 event { location: 'x{201}' }
@@ -734,10 +740,12 @@ class CallErrorTest {
 
   /**
    * The fields without a refusal of their own. A stream refuses a whole sheet, an event may be
-   * empty, an unknown zone means UTC, and a wrong revision is a conflict.
+   * empty, an unknown zone means UTC, a wrong revision is a conflict, a new sheet's end is clamped,
+   * and unknown kinds are ignored.
    */
   private static final String NEVER_INVALID =
-      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|UpdateSheet replaces";
+      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|UpdateSheet replaces"
+          + "|.* poll\\.sheet\\.end_time|.* known_kinds";
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
@@ -745,7 +753,7 @@ class CallErrorTest {
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE =
-      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)";
+      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)|UpdateSheet";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =
@@ -776,6 +784,7 @@ class CallErrorTest {
   private static final ParleyClient CLIENT = CLUSTER.parleyClient(1);
   private static final ParleyClient OPERATOR = CLUSTER.operator(1);
   private static ParleyClient eve;
+  private static long sheet;
 
   private record Refusal(Code code, String method, String field, String requests, String text) {
     Refusal forFollowers() {
@@ -817,12 +826,18 @@ class CallErrorTest {
                 Command.RecordWrite.NEW));
     // Only users with a password upload pictures, and write messages.
     eve = CLUSTER.parleyClient(1, "Bearer " + CLUSTER.store().signUp("eve"));
+    sheet =
+        eve.call(
+                ParleyGrpc.getCreatePostMethod(),
+                "author: 'eve' text: 'Who?' request_id: 'sheet' poll { options: 'I'"
+                    + " duration_seconds: 86400 sheet { names: AUTHOR } }")
+            .getIndex();
   }
 
   static List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     Code code = Code.OK;
-    for (String line : REFUSALS.lines().toList()) {
+    for (String line : REFUSALS.replace("$sheet", Long.toString(sheet)).lines().toList()) {
       String[] columns = (line + "| |").split("\\|");
       if (line.contains("|")) {
         refusals.add(
