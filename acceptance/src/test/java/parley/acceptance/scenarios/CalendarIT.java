@@ -58,9 +58,16 @@ class CalendarIT extends SingleHost {
             + "/sheet";
     call("PUT", sheet + "/answers/ann", "{'choices': [0]}");
 
-    ann.tap("[data-menu]").tap("#more [href='/upcoming']").has("[data-upcoming]").check("upcoming");
-    ann.act("create-calendar").has("dialog[open]").check("calendar-provider");
-    ann.tap("dialog[open] .primary").has("[data-secret=calendar]").check("calendar-address");
+    ann.load("/")
+        .has("main h1")
+        .tap("[data-menu]")
+        .tap("#more [href='/upcoming']:not([hidden])")
+        .has("[data-upcoming]")
+        .checkDocument("upcoming");
+    ann.act("create-calendar").has("dialog[open]").checkDocument("calendar-provider");
+    ann.tap("dialog[open] .primary")
+        .has("[data-secret=calendar]")
+        .checkDocument("calendar-address");
     String address =
         (String) ann.reader().run("return document.querySelector('[data-secret]').textContent");
     ann.act("token-saved").has("[data-script-token]");
