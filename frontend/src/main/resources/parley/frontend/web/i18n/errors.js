@@ -319,6 +319,8 @@ export function explain(reason, metadata) {
       return t('Your answer was changed elsewhere. Check it, and try again.');
     case 'REMINDED_RECENTLY':
       return t('You can send one reminder a day.');
+    case 'CALENDARS_OFF':
+      return t('Calendar addresses are turned off.');
     case 'PLACES_TAKEN':
       return t('Places already taken: {count}. Keep at least that many, or remove answers first.', {
         count: Number(metadata.count),
