@@ -167,6 +167,8 @@ interface SignUpSheets extends Operated {
         .fill("dialog [name=text]", MOVED)
         .fill("dialog [name=location]", "Town hall");
     coach.reader().run(SET_MATCH_TIME, "startTime", "11:00");
+    coach.until(
+        "document.querySelector('dialog [name=endTime]').value.endsWith(arguments[0])", "13:00");
     coach.until("document.querySelector('dialog [name=openUntil]').value.endsWith('T11:00')");
     String seats = "dialog li:nth-child(4) [name=places]";
     coach

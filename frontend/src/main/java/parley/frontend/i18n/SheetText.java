@@ -59,15 +59,14 @@ public final class SheetText {
   }
 
   /**
-   * Says who has changed what since the viewer's answer. Without an answer, it covers the last
-   * revision.
+   * Says who has changed what since the viewer's answer. Without an answer, it covers all changes.
    */
   public static List<String> changes(Poll poll, Language language) {
     Sheet sheet = poll.getSheet();
     if (sheet.getCancelled()) {
       return List.of();
     }
-    int seen = sheet.getOwnAnswer() == 0 ? sheet.getRevision() - 1 : sheet.getOwnRevision();
+    int seen = sheet.getOwnRevision();
     Map<String, Set<String>> byOrganizer = new LinkedHashMap<>();
     for (Sheet.Change change : sheet.getChangesList()) {
       if (change.getRevision() > seen) {

@@ -114,7 +114,7 @@ public record SignInPage(Community community, Language language) {
                 html(Text.of("or")));
     return withPasskey(
         heading()
-            + consent(app)
+            + question(app)
             + signOn
             + FORM.formatted(
                 hidden + choice(app),
@@ -126,18 +126,18 @@ public record SignInPage(Community community, Language language) {
                 html(Text.of("Sign in"))),
         hidden + hiddenChoice(app),
         Text.of("Sign in with a passkey"),
-        resetLink());
+        denial(app) + resetLink());
   }
 
   /** Asks for a code or a passkey. The problem is plain text, or empty. */
   public Response form(AppAuthorization app, SecondStep step, String problem) {
     String hidden = hidden(app.parameters());
-    String intro = heading() + consent(app);
+    String intro = heading() + question(app);
     String code =
         CODE_FORM.formatted(
             hidden + choice(app), codeField(step, problem), html(Text.of("Sign in")));
     if (!step.offers("passkey")) {
-      return page("", intro + code + lostAdvice());
+      return page("", intro + code + denial(app) + lostAdvice());
     }
     // A recovery code is the last resort, so the passkey comes before it.
     boolean hasApp = step.offers("authenticator");
@@ -145,7 +145,7 @@ public record SignInPage(Community community, Language language) {
         hasApp ? intro + code : intro,
         hidden + hiddenChoice(app) + hidden(step.fields()),
         Text.of("Use a passkey or security key"),
-        hasApp ? lostAdvice() : code + lostAdvice());
+        (hasApp ? "" : code) + denial(app) + lostAdvice());
   }
 
   /** Returns the HTML fields of a form that asks for a one-time code or a recovery code. */
@@ -215,13 +215,20 @@ public record SignInPage(Community community, Language language) {
 
   /** Returns HTML that tells a user which app gets access to what, and lets the user refuse. */
   public String consent(AppAuthorization app) {
+    return question(app) + denial(app);
+  }
+
+  private String question(AppAuthorization app) {
     Text destination = destination(app.parameters().get("redirect_uri"));
     // Mastodon's API has no place for this notice, except in the announcement's own text.
     Text receipts = Text.of("If the app marks an announcement as read, its author can see that.");
     return new Consent(offered(app), language).summary(app.appName())
-        + "<p>%s %s</p>".formatted(escape(destination.in(language)), html(receipts))
-        + "<p><a class=\"button\" data-action=\"deny\" href=\"%s\">%s</a></p>"
-            .formatted(escape(app.denialAddress()), html(Text.of("Deny")));
+        + "<p>%s %s</p>".formatted(escape(destination.in(language)), html(receipts));
+  }
+
+  private String denial(AppAuthorization app) {
+    return "<p><a class=\"button\" data-action=\"deny\" href=\"%s\">%s</a></p>"
+        .formatted(escape(app.denialAddress()), html(Text.of("Deny")));
   }
 
   /** Returns the HTML fields that belong into each form below the {@link #consent}. */

@@ -75,7 +75,7 @@ final class CalendarFile {
    * Adds an event for today and tomorrow that says that the address has ended. After an HTTP error,
    * apps would silently keep showing outdated times.
    */
-  CalendarFile addEndNotice(long nowMs) {
+  CalendarFile addEndNotice(long nowMs, boolean isTurnedOff) {
     LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC);
     line("BEGIN:VEVENT");
     line("UID:parley-ended-" + today);
@@ -83,11 +83,16 @@ final class CalendarFile {
     line("DTSTART;VALUE=DATE:" + today.format(DateTimeFormatter.BASIC_ISO_DATE));
     line("DTEND;VALUE=DATE:" + today.plusDays(2).format(DateTimeFormatter.BASIC_ISO_DATE));
     line("TRANSP:TRANSPARENT");
-    text("SUMMARY", Text.of("Your Parley calendar address has ended").in(language));
-    text(
-        "DESCRIPTION",
-        Text.of("Remove this calendar. Your events are at {link}", origin + "/upcoming")
-            .in(language));
+    String link = origin + "/upcoming";
+    if (isTurnedOff) {
+      text("SUMMARY", "Parley: " + Text.of("Calendar addresses are turned off.").in(language));
+      text("DESCRIPTION", link);
+    } else {
+      text("SUMMARY", Text.of("Your Parley calendar address has ended").in(language));
+      text(
+          "DESCRIPTION",
+          Text.of("Remove this calendar. Your events are at {link}", link).in(language));
+    }
     line("END:VEVENT");
     return this;
   }

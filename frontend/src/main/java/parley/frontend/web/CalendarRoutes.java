@@ -1,6 +1,7 @@
 package parley.frontend.web;
 
 import com.google.common.hash.Hashing;
+import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Set;
@@ -75,7 +76,14 @@ record CalendarRoutes(LongSupplier clusterMs) {
               }
               // A token with further rights must never be worth giving to a provider.
               if (failure != null || !own.rights().equals(TokenRights.CALENDAR)) {
-                return file.subscribedAs("").addEndNotice(clusterMs.getAsLong()).toResponse();
+                boolean isTurnedOff =
+                    failure != null
+                        && ApiError.detail(failure, ErrorInfo.class)
+                            .filter(it -> it.getReason().equals(ErrorReason.CALENDARS_OFF.name()))
+                            .isPresent();
+                return file.subscribedAs("")
+                    .addEndNotice(clusterMs.getAsLong(), isTurnedOff)
+                    .toResponse();
               }
               file.subscribedAs(calendar.getCalendarName());
               // Some apps do not show an event's URL.

@@ -114,7 +114,7 @@ export async function sure(question, explanation, action) {
  * Asks before an action, and runs it. The dialog has a {@link form} with these fields, so it stays open after an error.
  * The action gets their values, and a function that tells whether the dialog is still open. Returns whether it has succeeded.
  */
-export async function ask(question, fields, button, action, look = 'danger') {
+export async function ask(question, fields, button, action, look = 'danger', refusal = t('Cancel')) {
   const heading = h('h2', {}, question);
   let outcome = false;
   const element = form([heading, ...fields], button, async values => {
@@ -129,7 +129,7 @@ export async function ask(question, fields, button, action, look = 'danger') {
   const submit = element.lastChild.firstChild;
   submit.className = look;
   submit.dataset.action = 'confirm';
-  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
+  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, refusal));
   const { dialog, closed } = openDialog(heading.textContent, element);
   await closed;
   return outcome; // the reader may have closed the dialog while the action ran

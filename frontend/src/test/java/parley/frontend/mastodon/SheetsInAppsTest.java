@@ -230,7 +230,7 @@ class SheetsInAppsTest extends MastodonTest {
             "Match at 11",
             "Changed by alice: text · “&lt;Walk&gt;” instead of “No”<br />You answered before");
     assertThat(fields(json(alice, "GET " + status), "content"))
-        .contains("Changed by alice: “")
+        .contains("Changed by alice: text · “")
         .doesNotContain("You answered");
     assertThat(refusal(as(alice, "PUT " + status, "status", "Match", "poll[options][]", "Fly")))
         .startsWith("422 To change the options");

@@ -324,7 +324,8 @@ class OAuthTest {
   @Test
   void thePageSumsUpTheRightsAndLetsTheUserDeny() throws Exception {
     assertThat(page(question(BACK)).body())
-        .containsSubsequence("private data and to act as you", "<details>", "<li>", "</details>")
+        .containsSubsequence(
+            "private data and to act as you", "<details>", "<li>", "</details>", "</form>", "Deny")
         .contains(BACK + "&amp;error=access_denied&amp;state=a%22b%26c\">Deny</a>");
   }
 }

@@ -384,6 +384,21 @@ class SecrecyTest {
       inGroup(answer("bob", index, 0, inGroup(answer("bob", index, 1, 0))));
       inGroup(notice(index, SheetStep.Kind.CHANGED, USERS));
       inGroup(notice(index, SheetStep.Kind.REMIND, USERS));
+      inGroup(notice(index, SheetStep.Kind.CANCELLED, USERS));
+      // Otherwise the timer would send these two, and the clusters' indexes would differ.
+      inGroup(notice(index, SheetStep.Kind.FREED, USERS));
+      inGroup(
+          new SheetStep(
+              "alice",
+              index,
+              SheetStep.Kind.LIST,
+              0,
+              0,
+              0,
+              List.of(),
+              sheet.getPlacesList(),
+              0,
+              0));
       return index;
     }
 
@@ -708,9 +723,11 @@ class SecrecyTest {
       for (Probe probe : Iterables.filter(probes, it -> turn(it) < FIRST_OF_LAST)) {
         Probe.Answer answer = with.send(who, probe);
         Simulation.finished(answer.end()).get();
+        // Visitors see this tag too, because Alice has used it in public.
+        boolean isTrends = probe.door().startsWith("GET /api/v1/trends");
         assertThat(String.join("", answer.lines()))
             .as("%s asks %s", who, probe)
-            .doesNotContain(WORD, with.picture.name());
+            .doesNotContain(isTrends ? Side.TEXT : WORD, with.picture.name());
         if (answer.has("\"content\"")) {
           succeeded.add(probe.door());
         }

@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetNotice;
@@ -259,8 +261,12 @@ public record Entities(
     lines.add(post.getPoll().getSheet().getNotice());
     lines.replaceAll(Html::escape);
     String location = post.getPoll().getSheet().getEvent().getLocation();
-    if (SheetText.isWebAddress(location)) {
-      lines.replaceAll(line -> line.replace(Html.escape(location), Html.link(location, location)));
+    if (location.contains("://")) {
+      String linked =
+          Arrays.stream(location.split(" "))
+              .map(word -> SheetText.isWebAddress(word) ? Html.link(word, word) : Html.escape(word))
+              .collect(Collectors.joining(" "));
+      lines.replaceAll(line -> line.replace(Html.escape(location), linked));
     }
     Text label = Text.of("Open the sign-up to see more or to change your answer");
     lines.add(Html.link(origin + "/posts/" + post.getIndex() + "/sheet", label.in(language)));

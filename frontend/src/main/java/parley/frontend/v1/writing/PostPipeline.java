@@ -232,7 +232,7 @@ public record PostPipeline(
                   found.post().text(),
                   ended,
                   ended.isCorrected() || end.ended().isCancelled())
-              : amendment(found, ended);
+              : markedAmendment(call, found, ended);
     } else if (denial.isPresent()) {
       throw AudienceErrors.of("", denial.get());
     } else if (change instanceof PostChange.Edit edit) {
@@ -258,15 +258,7 @@ public record PostPipeline(
       Call call, String user, PublishedPost found, String text, More wanted, boolean corrects) {
     String author = found.post().author();
     if (!user.equals(author)) {
-      return write(
-              Command.EditPost.amending(
-                  found.index(),
-                  found.post(),
-                  wanted,
-                  found.readIndex(),
-                  call.services().time().nowMs()))
-          .byFrontend()
-          .in(found.group());
+      return markedAmendment(call, found, wanted);
     }
     More more = wanted.withMentions(List.of());
     if (found.more().isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
@@ -278,6 +270,15 @@ public record PostPipeline(
               corrects && PostingRights.predict(call, author, everybody, false) == Outcome.DONE);
     }
     return write(new Command.EditPost(author, found.index(), text, more, found.readIndex()))
+        .in(found.group());
+  }
+
+  /** Marks the post as edited for an organizer whose edit the log would refuse. */
+  private static Write markedAmendment(Call call, PublishedPost found, More more) {
+    long nowMs = call.services().time().nowMs();
+    return write(
+            Command.EditPost.amending(found.index(), found.post(), more, found.readIndex(), nowMs))
+        .byFrontend()
         .in(found.group());
   }
 

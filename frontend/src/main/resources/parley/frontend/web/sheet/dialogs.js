@@ -154,5 +154,6 @@ export function endEarly(state) {
 /** @param {SheetState} state */
 export function cancel(state) {
   const effect = t('The post stays, marked as cancelled. Everyone who has answered is notified. It can’t be undone.');
-  return ask(t('Cancel event'), [h('p', {}, effect)], t('Mark as cancelled'), () => state.update({ cancel: true }));
+  const send = () => state.update({ cancel: true });
+  return ask(t('Cancel event'), [h('p', {}, effect)], t('Mark as cancelled'), send, 'danger', t('Back'));
 }

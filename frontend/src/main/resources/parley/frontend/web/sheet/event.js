@@ -23,11 +23,14 @@ export function timeText(startTime, endTime = startTime) {
   return new Intl.DateTimeFormat(locale, parts).formatRange(start, new Date(endTime));
 }
 
+/** @param {string} text */
+const withLinks = text => text.split(/( )/).map(word => (WEB_ADDRESS.test(word) && webLink(word)) || word);
+
 /** @param {SheetEvent} [event] */
 export const eventLines = ({ startTime, endTime, location } = {}) =>
   [
     startTime && h('p', {}, icon('clock'), h('time', { datetime: startTime }, timeText(startTime, endTime))),
-    location && h('p', {}, icon('pin'), h('bdi', {}, (WEB_ADDRESS.test(location) && webLink(location)) || location)),
+    location && h('p', {}, icon('pin'), h('bdi', {}, withLinks(location))),
   ].filter(Boolean);
 
 /** @param {string} name @param {string} [time] */
@@ -46,10 +49,23 @@ function timeField(name, time) {
   return { input, read, isValid };
 }
 
+/** Moves an event's end along with its start. @param {HTMLInputElement} start @param {HTMLInputElement} end */
+function keepLength(start, end) {
+  const measure = () => Date.parse(end.value) - Date.parse(start.value);
+  let lengthMs = measure();
+  end.addEventListener('input', () => (lengthMs = measure()));
+  start.addEventListener('input', () => {
+    if (start.value && start.validity.valid && lengthMs > 0) {
+      end.value = inputTime(new Date(Date.parse(start.value) + lengthMs).toJSON());
+    }
+  });
+}
+
 /** Creates the fields of an event. Their `problem` returns what the author must change, if anything. @param {SheetEvent} [event] */
 export function eventFields(event = {}) {
   const start = timeField('startTime', event.startTime);
   const end = timeField('endTime', event.endTime);
+  keepLength(start.input, end.input);
   // A maxlength would cut a pasted address without a word.
   const place = h('input', { name: 'location', value: event.location, dir: 'auto' });
 

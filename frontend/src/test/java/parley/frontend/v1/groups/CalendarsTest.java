@@ -159,7 +159,7 @@ class CalendarsTest {
     }
 
     assertThat(calendar(token, tag).body())
-        .contains(ENDED, "DATE:20270115")
+        .contains(end.contains("off") ? "addresses are turned off" : ENDED, "DATE:20270115")
         .doesNotContain("Match", token);
   }
 

@@ -253,7 +253,7 @@ class RetentionTest {
     assertThat(deleted()).containsExactly(sheet);
     assertThat(LongStream.rangeClosed(sheet, store.index()).mapToObj(store::command))
         .as("commands that notify")
-        .doesNotHaveAnyElementsOfTypes(Command.SheetStep.class, Command.EndPoll.class);
+        .noneMatch(it -> it instanceof Command.Notifying some && !some.told().isEmpty());
   }
 
   @Test
