@@ -230,7 +230,7 @@ test('after the end, a reader can give up one of two choices, and take no other'
 
 test('only a web address as the place becomes a link', async () => {
   const map = `https://maps.example/@52.5,13.4/${'x'.repeat(500)}!`;
-  for (const [location, href] of [[map, map], [`Gym, ${map}`, map],  ['javascript:alert(1)'], ['https://[']]) {
+  for (const [location, href] of [[map, map], [`Gym, ${map}`, map], ['javascript:alert(1)'], ['https://[']]) {
     const { form } = await show(withSheet(OPEN, { event: { location } }));
     assert.equal(form.querySelector('a')?.getAttribute('href'), href);
     assert.ok(form.textContent.includes(location));

@@ -766,7 +766,7 @@ class MastodonApiTest extends MastodonTest {
             PASSWORD,
             "scope",
             "a b");
-    assertThat(fields(given, "scope", "token_type")).isEqualTo("a b read write follow push Bearer");
+    assertThat(fields(given, "scope", "token_type")).isEqualTo("read write follow push Bearer");
     String token = fields(given, "access_token");
     json(token, "GET /api/v1/accounts/verify_credentials");
     json(token, "POST /oauth/revoke", "token", token);

@@ -148,7 +148,7 @@ public record EditMethod(Pages pages) {
           poll.sheet().isPresent()
               ? "the sign-up is final, so its wording must stay: add text before or after it"
               : "people have already voted, so the wording must stay: add text before or after it,"
-                    + " or start a new poll";
+                  + " or start a new poll";
       throw CallError.unmet("POLL", "text", new ApiError(ErrorReason.POLL_HAS_VOTES, why));
     }
     return poll.revised();
