@@ -384,9 +384,9 @@ class SecrecyTest {
       inGroup(answer("bob", index, 0, inGroup(answer("bob", index, 1, 0))));
       inGroup(notice(index, SheetStep.Kind.CHANGED, USERS));
       inGroup(notice(index, SheetStep.Kind.REMIND, USERS));
-      inGroup(notice(index, SheetStep.Kind.CANCELLED, USERS));
+
       // Otherwise the timer would send these two, and the clusters' indexes would differ.
-      inGroup(notice(index, SheetStep.Kind.FREED, USERS));
+      inGroup(notice(index, SheetStep.Kind.FREED, List.of()));
       inGroup(
           new SheetStep(
               "alice",
