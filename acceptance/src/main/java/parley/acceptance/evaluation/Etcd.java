@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -98,6 +99,13 @@ final class Etcd implements AutoCloseable {
             .usePlaintext()
             .directExecutor()
             .build());
+  }
+
+  /** Returns the members' processes by name. */
+  Map<String, ProcessHandle> processes() {
+    return IntStream.range(0, members.size())
+        .boxed()
+        .collect(Collectors.toMap(i -> "member " + (i + 1), i -> members.get(i).toHandle()));
   }
 
   private boolean takesWrite() {

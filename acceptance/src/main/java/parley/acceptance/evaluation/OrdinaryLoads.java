@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
@@ -46,6 +48,14 @@ final class OrdinaryLoads {
       hosts.awaitServing();
       new Idleness(hosts).await();
       return new Build(hosts, new Posting(hosts, "writes"), new HttpMembers(hosts));
+    }
+
+    Map<String, ProcessHandle> processes() {
+      return hosts.processes().stream()
+          .collect(
+              Collectors.toMap(
+                  process -> process.processKind().label() + " " + process.host(),
+                  process -> ProcessHandle.of(process.pid()).orElseThrow()));
     }
 
     @Override
@@ -109,14 +119,20 @@ final class OrdinaryLoads {
       OrdinaryLoads loads = new OrdinaryLoads(Optional.empty(), own, report, seconds);
       List<Writers.Client> writers =
           own.members.writers(10 + LocalCluster.COUNT, LiveStream.Kind.PAGE, 0);
+      Table cpu = new Table("load", "process", "CPU time for a write, µs");
       for (int clients : List.of(10, 1)) {
+        CpuByProcess ofParley = new CpuByProcess(own.processes());
+        CpuByProcess ofEtcd = new CpuByProcess(etcd.processes());
         loads.row(
             "%d clients, writes/s".formatted(clients),
             TURNS,
-            build -> loads.rate(writers, clients),
-            loads.puts(etcd, clients));
+            build -> loads.rate(writers, clients, ofParley),
+            loads.rate(puts(etcd, clients), clients, ofEtcd));
+        ofParley.addTo(cpu, "Parley, %d clients".formatted(clients));
+        ofEtcd.addTo(cpu, "etcd, %d clients".formatted(clients));
       }
       report.add("http", loads.table);
+      report.add("http-cpu", cpu);
     }
   }
 
@@ -140,7 +156,7 @@ final class OrdinaryLoads {
     }
   }
 
-  private Measurement httpCost(Build build, LiveStream.Kind kind) throws IOException {
+  private Measurement httpCost(Build build, LiveStream.Kind kind) {
     List<Writers.Client> writers = build.members.writers(9, kind, LocalCluster.COUNT);
     return cpuMsPerPost(build, turn -> (double) Writers.busy(writers, turnSeconds).count());
   }
@@ -162,12 +178,10 @@ final class OrdinaryLoads {
     };
   }
 
-  private Measurement puts(Etcd etcd, int clients) {
-    return rate(
-        IntStream.range(0, clients + LocalCluster.COUNT)
-            .<Writers.Client>mapToObj(i -> () -> etcd.put(i, "writes" + i, Posting.TEXT))
-            .toList(),
-        clients);
+  private static List<Writers.Client> puts(Etcd etcd, int clients) {
+    return IntStream.range(0, clients + LocalCluster.COUNT)
+        .<Writers.Client>mapToObj(i -> () -> etcd.put(i, "writes" + i, Posting.TEXT))
+        .toList();
   }
 
   private Table measure() throws IOException, InterruptedException {
@@ -179,7 +193,7 @@ final class OrdinaryLoads {
             "%,d clients, writes/s".formatted(clients),
             TURNS,
             build -> rate(build.posting.writers(users), clients),
-            puts(etcd, clients));
+            rate(puts(etcd, clients), clients));
       }
       row("a burst, posts/s", BURSTS, OrdinaryLoads::burst, NONE);
     }
@@ -193,13 +207,23 @@ final class OrdinaryLoads {
             .medianMs();
   }
 
-  /** Shifts the clients by one host each turn, so that it does not matter which host leads. */
   private Measurement rate(List<Writers.Client> all, int clients) {
-    return turn -> {
-      int first = turn % LocalCluster.COUNT;
-      PauseMeter writes = Writers.busy(all.subList(first, first + clients), turnSeconds);
-      return writes.count() / writes.seconds();
-    };
+    return turn -> perSecond(write(all, clients, turn));
+  }
+
+  private Measurement rate(List<Writers.Client> all, int clients, CpuByProcess cpu) {
+    return turn -> perSecond(cpu.measure(turn, () -> write(all, clients, turn)));
+  }
+
+  private static double perSecond(PauseMeter writes) {
+    return writes.count() / writes.seconds();
+  }
+
+  /** Shifts the clients by one host each turn, so that it does not matter which host leads. */
+  private PauseMeter write(List<Writers.Client> all, int clients, int turn)
+      throws IOException, InterruptedException {
+    int first = turn % LocalCluster.COUNT;
+    return Writers.busy(all.subList(first, first + clients), turnSeconds);
   }
 
   private static Measurement burst(Build build) {

@@ -38,7 +38,7 @@ public final class Reading {
   private static final int GROWTH = 10;
   private static final int CONNECTIONS = 16;
   private static final int MANY_CONNECTIONS = 128;
-  private static final int TURNS = 3;
+  private static final int TURNS = 5;
   private static final int BURST_POSTS_MAX = 100_000;
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
@@ -212,13 +212,13 @@ public final class Reading {
         host,
         List.of(Workload.HOME, Workload.PAGE_HOME, Workload.OLDER, Workload.PROFILE),
         postgres,
-        isBrief ? List.of() : Postgres.QUERIES);
+        Postgres.QUERIES);
     measureInTurns(
         server,
         host,
         isBrief ? List.of(Workload.MIX) : List.of(Workload.MIX, Workload.PAGE_MIX),
         postgres,
-        List.of("merge"));
+        List.of("merge", "pruned-merge"));
     if (!isBrief) {
       row(server, Workload.KILL, read(host, Workload.KILL, CONNECTIONS, plan.seconds));
       hosts.awaitServing();
