@@ -62,11 +62,13 @@ interface AppsOfMembers extends Apps {
       assert refusal(new.timeline_public) == 403
 
       [asked] = head.notifications(types=['admin.sign_up'])
-      assert (asked.account.acct, asked.account.note) == ('py-new', '<p>I am new in 3b</p>'), asked
+      assert (asked.account.acct, asked.account.note) == ('py-new', ''), asked
       approve = lambda token: requests.put(here + '/v1/users/py-new/standing', json={'standing': 'MEMBER'},
                                            headers={'authorization': 'Bearer ' + token}).status_code
       assert approve(head.access_token) == 403
       whole = Mastodon(client_id=app[0], client_secret=app[1], api_base_url=here).log_in('py-head', password)
+      [asked] = Mastodon(access_token=whole, api_base_url=here).notifications(types=['admin.sign_up'])
+      assert (asked.account.acct, asked.account.note) == ('py-new', '<p>I am new in 3b</p>'), asked
       assert approve(whole) == 200
       assert new.account_verify_credentials().acct == 'py-new'
       assert new.timeline_public(limit=1)[0].id == welcome.id
