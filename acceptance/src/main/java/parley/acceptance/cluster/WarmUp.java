@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Repeats a load until the hosts' JIT compilers have nearly finished with it. For one thread. */
+/**
+ * Repeats a load until the JIT compilers of the hosts and of this process, their client, have
+ * nearly finished with it. For one thread.
+ */
 public final class WarmUp {
   /** The length of a load's round. */
   public static final int ROUND_SECONDS = 3;
@@ -47,7 +50,8 @@ public final class WarmUp {
   }
 
   private static Map<String, Duration> compilerTimes(LocalCluster hosts) {
-    Map<String, Duration> times = new HashMap<>();
+    Map<String, Duration> times =
+        new HashMap<>(new Proc(ProcessHandle.current().pid()).compilerTimes());
     hosts.processes().forEach(process -> times.putAll(new Proc(process.pid()).compilerTimes()));
     return times;
   }

@@ -105,7 +105,7 @@ final class Etcd implements AutoCloseable {
   Map<String, ProcessHandle> processes() {
     return IntStream.range(0, members.size())
         .boxed()
-        .collect(Collectors.toMap(i -> "member " + (i + 1), i -> members.get(i).toHandle()));
+        .collect(Collectors.toMap(i -> "etcd " + (i + 1), i -> members.get(i).toHandle()));
   }
 
   private boolean takesWrite() {

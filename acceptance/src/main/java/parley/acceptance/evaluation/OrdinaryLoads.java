@@ -3,6 +3,7 @@ package parley.acceptance.evaluation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,10 +120,13 @@ final class OrdinaryLoads {
       OrdinaryLoads loads = new OrdinaryLoads(Optional.empty(), own, report, seconds);
       List<Writers.Client> writers =
           own.members.writers(10 + LocalCluster.COUNT, LiveStream.Kind.PAGE, 0);
+      // Work that one system defers to the other's turn shows in that one's rows.
+      Map<String, ProcessHandle> servers = new HashMap<>(own.processes());
+      servers.putAll(etcd.processes());
       Table cpu = new Table("load", "process", "CPU time for a write, µs");
       for (int clients : List.of(10, 1)) {
-        CpuByProcess ofParley = new CpuByProcess(own.processes());
-        CpuByProcess ofEtcd = new CpuByProcess(etcd.processes());
+        CpuByProcess ofParley = new CpuByProcess(servers);
+        CpuByProcess ofEtcd = new CpuByProcess(servers);
         loads.row(
             "%d clients, writes/s".formatted(clients),
             TURNS,
@@ -234,7 +238,8 @@ final class OrdinaryLoads {
       throws IOException, InterruptedException {
     Measurement ofBaseline = baseline.isPresent() ? warm(baseline.get(), workload) : NONE;
     Measurement ofOwn = warm(own, workload);
-    takeAtEachHost(etcd);
+    // The client of etcd needs compiling too, and the pause has made the hosts discard some code.
+    WarmUp.run(own.hosts, () -> takeAtEachHost(ofBaseline, ofOwn, etcd));
     report.say("%s", label);
     List<Double> before = new ArrayList<>();
     List<Double> now = new ArrayList<>();
@@ -261,9 +266,12 @@ final class OrdinaryLoads {
     return load;
   }
 
-  private static void takeAtEachHost(Measurement load) throws IOException, InterruptedException {
+  private static void takeAtEachHost(Measurement... loads)
+      throws IOException, InterruptedException {
     for (int turn = 0; turn < LocalCluster.COUNT; turn++) {
-      load.take(turn);
+      for (Measurement load : loads) {
+        load.take(turn);
+      }
     }
   }
 }
