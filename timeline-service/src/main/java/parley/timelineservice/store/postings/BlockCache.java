@@ -1,17 +1,18 @@
 package parley.timelineservice.store.postings;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
  * Keeps the blocks of posting files that searches use most. Files never change, so it needs no
  * invalidation. Any thread may call it.
+ *
+ * <p>A page of old posts looks up a thousand blocks, so a hit is only an array access, without a
+ * hash table or a lock. The CLOCK algorithm evicts.
  */
 final class BlockCache {
   private static final int HEAP_SHARE = 20;
@@ -111,17 +112,72 @@ final class BlockCache {
     }
   }
 
-  private final Cache<Long, Block> blocks =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .maximumSize(
-              Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE) / ENTRY_BYTES)
-          .build();
+  /** The cached blocks of one file. Racy reads are safe, because a block is immutable. */
+  static final class FileBlocks {
+    private final Block[] blocks;
+    private final boolean[] referenced;
+    private final IntFunction<Block> read;
 
-  /**
-   * @param id identifies the block among those of all files that this process has opened
-   */
-  Block get(long id, Function<Long, Block> read) {
-    return blocks.get(id, read);
+    /**
+     * @param read reads a block by its number, from 0
+     */
+    FileBlocks(int count, IntFunction<Block> read) {
+      blocks = new Block[count];
+      referenced = new boolean[count];
+      this.read = read;
+    }
+  }
+
+  private record Slot(FileBlocks file, int number) {}
+
+  private final Slot[] clock;
+  private int hand;
+
+  BlockCache() {
+    this((int) (Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE) / ENTRY_BYTES));
+  }
+
+  BlockCache(int blocksMax) {
+    clock = new Slot[blocksMax];
+  }
+
+  Block get(FileBlocks file, int number) {
+    Block block = file.blocks[number];
+    if (block == null) {
+      block = file.read.apply(number);
+      add(file, number, block);
+    } else if (!file.referenced[number]) { // Needless writes would contend for the cache line.
+      file.referenced[number] = true;
+    }
+    return block;
+  }
+
+  private synchronized void add(FileBlocks file, int number, Block block) {
+    if (file.blocks[number] != null) {
+      return;
+    }
+    // One round at most, because readers may set the bits again.
+    for (int left = clock.length; clock[hand] != null; left--) {
+      Slot old = clock[hand];
+      boolean stays = left > 0 && old.file.referenced[old.number];
+      old.file.referenced[old.number] = false;
+      if (!stays) {
+        old.file.blocks[old.number] = null;
+        break;
+      }
+      hand = (hand + 1) % clock.length;
+    }
+    file.blocks[number] = block;
+    clock[hand] = new Slot(file, number);
+    hand = (hand + 1) % clock.length;
+  }
+
+  /** Releases a file that no search uses any more. */
+  synchronized void remove(FileBlocks file) {
+    for (int i = 0; i < clock.length; i++) {
+      if (clock[i] != null && clock[i].file == file) {
+        clock[i] = null;
+      }
+    }
   }
 }

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,14 +74,7 @@ final class PostingFile implements PostingPart {
     }
   }
 
-  private static final AtomicLong NEXT_BLOCK_ID = new AtomicLong();
-
-  /**
-   * The id of block 0 in the {@link BlockCache}. A file that is rewritten keeps its name, but gets
-   * new ids.
-   */
-  private final long firstBlockId;
-
+  private final BlockCache.FileBlocks cached;
   private final Folder folder;
   private final String name;
   private final FileChannel file;
@@ -144,7 +135,7 @@ final class PostingFile implements PostingPart {
     file = folder.openForReading(name);
     try {
       int blocks = Math.toIntExact(file.size() / BLOCK);
-      firstBlockId = NEXT_BLOCK_ID.getAndAdd(blocks);
+      cached = new BlockCache.FileBlocks(blocks, this::load);
       end = End.read(read(blocks - 1, ByteBuffer.allocate(BLOCK)));
       if (end.keyRule() != PostingKeys.VERSION || end.incarnation() != incarnation) {
         throw new IOException("its last block is not of this release and this data folder");
@@ -220,6 +211,10 @@ final class PostingFile implements PostingPart {
 
   long removals() {
     return end.removals();
+  }
+
+  void removeFrom(BlockCache cache) {
+    cache.remove(cached);
   }
 
   void delete() throws IOException {
@@ -304,12 +299,6 @@ final class PostingFile implements PostingPart {
   private final class FileLists implements Lists {
     private final BlockCache cache;
 
-    /** A home page probes the few filter blocks of a small file hundreds of times. */
-    private final byte[][] filters = new byte[16][];
-
-    private final int[] filterNumbers = new int[filters.length];
-    private final Function<Long, BlockCache.Block> load = id -> load((int) (id - firstBlockId));
-
     /** The indexes of one list in one block, ascending. */
     private long[] indexes = new long[16];
 
@@ -321,16 +310,11 @@ final class PostingFile implements PostingPart {
 
     private boolean mayHold(long key) {
       int number = end.listBlocks() + PostingFilter.block(key, end.filterBlocks());
-      int recent = number % filters.length;
-      if (filterNumbers[recent] != number || filters[recent] == null) {
-        filters[recent] = cache.get(firstBlockId + number, load).bytes();
-        filterNumbers[recent] = number;
-      }
-      return PostingFilter.mayHold(filters[recent], CHECKSUM, key);
+      return PostingFilter.mayHold(cache.get(cached, number).bytes(), CHECKSUM, key);
     }
 
     private void read(int number, long key, long upToIndex) {
-      PostingBlock block = cache.get(firstBlockId + number, load).seek(key, end.firstIndex());
+      PostingBlock block = cache.get(cached, number).seek(key, end.firstIndex());
       count = 0;
       while (block.key == key && block.nextIndex() && block.index <= upToIndex) {
         if (count == indexes.length) {
@@ -370,7 +354,7 @@ final class PostingFile implements PostingPart {
         return 0;
       }
       return cache
-          .get(firstBlockId + number, load)
+          .get(cached, number)
           .count(key, upToIndex, end.firstIndex(), firstKeys[number] == key);
     }
   }

@@ -143,6 +143,9 @@ public final class PostingParts {
     searches.writeLock().lock();
     try {
       for (PostingPart part : old) {
+        if (part instanceof PostingFile file) {
+          file.removeFrom(cache);
+        }
         part.close();
       }
     } finally {
