@@ -35,8 +35,8 @@ final class JvmArguments {
   private static final String[] FOR_LARGE_STATE = {
     "-XX:+UseG1GC",
     // Bounds a pause even if everything survives. G1 would grow the young generation to gigabytes.
-    "-Xmn128m",
-    // Under load, G1 would grow the heap to collect less often, in vain with a fixed young size.
+    "-XX:MaxNewSize=128m",
+    // Under load, G1 would grow the heap to collect less often, in vain with a bounded young size.
     "-XX:GCTimeRatio=3",
     // Most survivors are state, which would be copied up to 15 times.
     "-XX:MaxTenuringThreshold=1",
@@ -81,7 +81,8 @@ final class JvmArguments {
     return switch (kind) {
       // ZooKeeper takes memory for a request before it reads the content. So no request may be
       // longer than 64 KiB.
-      case COORDINATOR -> List.of("-XX:+UseSerialGC", "-Xmx96m", "-Djute.maxbuffer=65536");
+      case COORDINATOR ->
+          List.of("-XX:+UseSerialGC", "-Xmx96m", "-Xmn6m", "-Djute.maxbuffer=65536");
       case TIMELINE_SERVICE -> timelineMemory(settings.timelineMemoryMb(), machineMb());
       case FRONTEND -> frontendMemory(settings.frontendMemoryMb(), machineMb());
     };
@@ -95,10 +96,11 @@ final class JvmArguments {
     List<String> flags = flags(heapMb, 128, FOR_LARGE_STATE);
     // The kernel would refuse an initial heap that exceeds the machine.
     if (settingMb == 0 || settingMb >= machineMb) {
-      return flags;
+      // Even an idle process fills its young generation, which G1 enlarges only with the heap.
+      return Stream.concat(flags.stream(), Stream.of("-Xms48m")).toList();
     }
     // Each time a heap grows, G1 moves the young generation to pages that it must touch first.
-    return Stream.of(flags, MORE_INLINING, List.of("-Xms" + heapMb + "m"))
+    return Stream.of(flags, MORE_INLINING, List.of("-Xms" + heapMb + "m", "-Xmn128m"))
         .flatMap(List::stream)
         .toList();
   }

@@ -20,13 +20,19 @@ class JvmArgumentsTest {
     assertThat(JvmArguments.timelineMemory(0, 4_096))
         .containsExactlyInAnyOrder("-XX:+UseG1GC", "-Xmx1024m", "-XX:MaxDirectMemorySize=128m");
     assertThat(JvmArguments.timelineMemory(0, 16_384))
-        .contains("-XX:+UseG1GC", "-Xmx4096m", "-Xmn128m", "-XX:MaxTenuringThreshold=1")
+        .contains(
+            "-XX:+UseG1GC",
+            "-Xmx4096m",
+            "-Xms48m",
+            "-XX:MaxNewSize=128m",
+            "-XX:MaxTenuringThreshold=1")
         .noneMatch(flag -> flag.contains("Inline"));
     assertThat(JvmArguments.timelineMemory(4_096, 8_192))
-        .containsAll(JvmArguments.timelineMemory(0, 16_384))
+        .contains("-XX:+UseG1GC", "-Xmx4096m", "-Xmn128m", "-XX:MaxTenuringThreshold=1")
         .contains("-XX:C1MaxInlineSize=60", "-Xms4096m");
     assertThat(JvmArguments.timelineMemory(4_096, 2_048))
-        .noneMatch(flag -> flag.startsWith("-Xms"));
+        .filteredOn(flag -> flag.startsWith("-Xms"))
+        .containsExactly("-Xms48m");
   }
 
   @Test
