@@ -40,6 +40,12 @@ function graph(rates) {
   return svg;
 }
 
+/**
+ * Hosts round down, and the few users of a small community would seem to take no memory.
+ * @param {number} [percent]
+ */
+const memoryShare = percent => `${percent ? '' : '<'}${figure(percent || 1, { style: 'unit', unit: 'percent' })}`;
+
 function hostRow(host, answering) {
   return h(
     'tr',
@@ -63,7 +69,7 @@ function hostRow(host, answering) {
         : '–',
       host.problem && h('small', { class: 'problem', ...FROM_HOST }, ` ${host.problem}`),
     ),
-    h('td', {}, host.role ? figure(host.memoryPercent, { style: 'unit', unit: 'percent' }) : '–'),
+    h('td', {}, host.role ? memoryShare(host.memoryPercent) : '–'),
     h('td', {}, host.diskFreeBytes ? figure(host.diskFreeBytes / GB, { style: 'unit', unit: 'gigabyte' }) : '–'),
   );
 }
