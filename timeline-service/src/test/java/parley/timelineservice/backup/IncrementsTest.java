@@ -26,6 +26,7 @@ import parley.common.config.HostFolder;
 import parley.log.Command;
 import parley.log.RecordKind;
 import parley.timelineservice.state.Script;
+import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.testing.CommandRun;
 
 /** From a host's changes to {@code parley restore FOLDER}. */
@@ -99,6 +100,21 @@ class IncrementsTest {
         .doesNotContain("regretted words", "refresh secret");
     assertThat(RestoreReceipt.read(restored.timeline()).orElseThrow().ancestors())
         .containsExactly(0xAL);
+  }
+
+  /** The archive has the backup folder of the test above, in backup format 3. It never changes. */
+  @Test
+  void frozenIncrementsRestore() throws Exception {
+    Path frozen = root.resolve("frozen");
+    ReleasedDataTest.unpack(Path.of(getClass().getResource("format-3.zip").toURI()), frozen);
+
+    assertThat(BackedUpHost.restore(root.resolve("new"), frozen).out())
+        .contains("2 increments", "1 post,", "1 new picture")
+        .doesNotContain("Missing");
+    assertThat(HostFolder.of(root.resolve("new/data"), 1).timeline().resolve("timeline.entries"))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("lasting words")
+        .doesNotContain("regretted words");
   }
 
   @Test

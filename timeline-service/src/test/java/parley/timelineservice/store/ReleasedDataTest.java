@@ -43,7 +43,11 @@ public class ReleasedDataTest {
 
   /** Unpacks what the release has written. */
   public static void unpack(Release release, Path folder) throws IOException {
-    Path archive = release.copy("data.zip", folder);
+    unpack(release.copy("data.zip", folder), folder);
+  }
+
+  public static void unpack(Path archive, Path folder) throws IOException {
+
     try (FileSystem files = FileSystems.newFileSystem(archive);
         Stream<Path> paths = Files.walk(files.getPath("/"))) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
