@@ -21,6 +21,12 @@ import parley.proto.v1.ErrorReason;
  */
 public final class Router {
   private final List<Route> routes = new ArrayList<>();
+
+  /**
+   * The {@link #signature} of each route, so that a request passes hundreds without loading them.
+   */
+  private int[] signatures = {};
+
   private final Map<String, Handler> areas = new LinkedHashMap<>();
   private final Map<Pattern, String> rewrites = new LinkedHashMap<>();
   private final Handler otherwise;
@@ -115,8 +121,29 @@ public final class Router {
    */
   public Router addStreamed(String route, String type, Handler handler) {
     String[] words = route.split(" ");
-    routes.add(new Route(words[0], words[1].split("/", -1), type, handler));
+    String[] path = words[1].split("/", -1);
+    routes.add(new Route(words[0], path, type, handler));
+    signatures = Arrays.copyOf(signatures, routes.size());
+    signatures[routes.size() - 1] = signature(path, path[path.length - 1].contains("{"));
     return this;
+  }
+
+  /** Hashes the length of a path, and its last part unless that is a variable. */
+  private static int signature(String[] path, boolean endsInVariable) {
+    return path.length + (endsInVariable ? 0 : path[path.length - 1].hashCode());
+  }
+
+  /** Returns the routes of all methods for a path, in the order in which they were added. */
+  private List<Route> matching(String[] path) {
+    int literal = signature(path, false);
+    int variable = signature(path, true);
+    List<Route> matching = new ArrayList<>();
+    for (int i = 0; i < signatures.length; i++) {
+      if ((signatures[i] == literal || signatures[i] == variable) && routes.get(i).fits(path)) {
+        matching.add(routes.get(i));
+      }
+    }
+    return matching;
   }
 
   /**
@@ -168,25 +195,23 @@ public final class Router {
     if (method.equals("GET") || method.equals("OPTIONS")) {
       return false;
     }
-    String[] asked = split(path);
-    return routes.stream()
-        .filter(route -> route.method.equals(method) && route.fits(asked))
-        .findFirst()
-        .filter(route -> route.streamed != null)
-        .filter(route -> type.regionMatches(true, 0, route.streamed, 0, route.streamed.length()))
-        .isPresent();
+    for (Route route : matching(split(path))) {
+      if (route.method.equals(method)) {
+        return route.streamed != null
+            && type.regionMatches(true, 0, route.streamed, 0, route.streamed.length());
+      }
+    }
+    return false;
   }
 
   CompletionStage<Response> answer(Request request) {
     String[] path = split(request.path());
     TreeSet<String> others = new TreeSet<>();
-    for (Route route : routes) {
-      boolean fits = route.fits(path);
-      if (fits && route.method.equals(request.method())) {
+    for (Route route : matching(path)) {
+      if (route.method.equals(request.method())) {
         return route.handler.answer(request.withParts(route.parts(path)));
-      } else if (fits) {
-        others.add(route.method);
       }
+      others.add(route.method);
     }
     if (request.method().equals("OPTIONS")) {
       return CompletableFuture.completedStage(permit(request, others));

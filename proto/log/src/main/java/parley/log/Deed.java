@@ -30,7 +30,7 @@ public record Deed(String by, int rule, long timeMs) {
 
   /** Returns the name that stands for the operators of a host. No user can have it. */
   public static String host(int host) {
-    return "(host %d)".formatted(host);
+    return "(host " + host + ")";
   }
 
   /** Returns whether a name stands for a host, or for any of them: "(host 2)", "(host)". */

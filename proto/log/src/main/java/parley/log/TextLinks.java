@@ -172,7 +172,11 @@ public final class TextLinks {
 
   /** Returns the {@linkplain Link#url URL} of the first web address that readers see in a text. */
   public static Optional<String> firstAddress(String text) {
-    return addresses(text).stream().map(Link::url).findFirst();
+    // Every frontend asks this of every post, and most have no link.
+    List<Link> links = shown(text, NOBODY);
+    return links.isEmpty()
+        ? Optional.empty()
+        : links.stream().filter(Link::isAddress).map(Link::url).findFirst();
   }
 
   /** Finds the web addresses that readers see in a text. */
