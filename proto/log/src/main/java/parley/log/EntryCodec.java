@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 33;
+  public static final int FORMAT = 34;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -152,6 +152,9 @@ public final class EntryCodec {
 
   /** The first format in which organizers correct and cancel sheets, and members list them. */
   public static final int ORGANIZER_FORMAT = 33;
+
+  /** The first format whose replicas store the keys of posts by index. It has no new commands. */
+  public static final int POST_KEYS_FORMAT = 34;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

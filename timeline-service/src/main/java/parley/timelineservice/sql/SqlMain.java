@@ -154,6 +154,7 @@ public final class SqlMain implements Callable<Integer> {
     try (Statement statement = copy.createStatement()) {
       statement.execute("TRUNCATE TABLE seats");
       statement.execute("TRUNCATE TABLE writers");
+      statement.execute("TRUNCATE TABLE post_keys");
       statement.execute("TRUNCATE TABLE memberships");
       statement.execute("TRUNCATE TABLE reaction_keys");
     }

@@ -269,8 +269,11 @@ public sealed interface Change {
     }
   }
 
-  /** The author's writer is forgotten. */
-  record WriterForgotten(int author, long writer) implements Change {
+  /**
+   * The writer's post at this index is forgotten: it is too old, or a {@link WriterAdvanced}
+   * follows.
+   */
+  record WriterForgotten(int author, long writer, long index) implements Change {
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {
       handler.on(this);

@@ -54,7 +54,7 @@ public final class Writers {
     return new Writers(
         checksum,
         writer -> writer,
-        writer -> new Change.WriterForgotten(writer.author(), writer.writer()));
+        writer -> new Change.WriterForgotten(writer.author(), writer.writer(), writer.index()));
   }
 
   static Writers ofReactions(StateChecksum checksum) {
@@ -91,12 +91,13 @@ public final class Writers {
     writers.put(writer, new Change.WriterAdvanced(author, key.writer(), key.sequence(), index));
   }
 
-  /** Ends a slot. Adds one change per writer that moved, however many posts it had. */
+  /** Ends a slot. Replaces each writer that moved once, however many posts it had. */
   void settle(SlotInProgress slot) {
     for (Writer writer : moved) {
       Change.WriterAdvanced before = settled.get(writer);
       if (before != null) {
         checksum.remove(advanced.apply(before));
+        slot.changed(forgotten.apply(before));
       }
       Change now = advanced.apply(writers.get(writer));
       checksum.add(now);

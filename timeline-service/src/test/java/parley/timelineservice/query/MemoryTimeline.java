@@ -179,7 +179,7 @@ public final class MemoryTimeline {
   /** Adds writers of no user, until the state machine has forgotten all present ones. */
   public synchronized void forgetWriters() {
     int nobody = Integer.MAX_VALUE;
-    Change last = new Change.WriterForgotten(nobody, strangeWriters + 1);
+    Change last = new Change.WriterForgotten(nobody, strangeWriters + 1, 0);
     do {
       for (int i = 0; i < 10_000; i++) {
         state.restore(new Change.WriterAdvanced(nobody, ++strangeWriters, 1, 0));

@@ -120,7 +120,7 @@ class SqlMainTest {
         """
         SELECT idx, kind, name, other, text FROM timeline() WHERE idx > 3;
         SELECT idx, text FROM posts('ann');
-        SELECT id FROM seats UNION SELECT author FROM writers
+        SELECT id FROM seats UNION SELECT author FROM writers UNION SELECT author FROM post_keys
         """;
     CommandRun run = run(other, UnaryOperator.identity(), "--csv", queries);
     assertThat(run.err()).isEmpty();

@@ -61,11 +61,8 @@ public final class StateModel {
     if (change instanceof Change.OutcomeForgotten c && element instanceof Change.OutcomeKept e) {
       return c.producerId() == e.producerId() && c.sequence() == e.sequence();
     }
-    if (change instanceof Change.WriterAdvanced c && element instanceof Change.WriterAdvanced e) {
-      return c.author() == e.author() && c.writer() == e.writer();
-    }
     if (change instanceof Change.WriterForgotten c && element instanceof Change.WriterAdvanced e) {
-      return c.author() == e.author() && c.writer() == e.writer();
+      return c.author() == e.author() && c.writer() == e.writer() && c.index() == e.index();
     }
     if (change instanceof Change.ProducerFenced c) {
       return element instanceof Change.ProducerAdvanced s && s.producerId() == c.producerId()

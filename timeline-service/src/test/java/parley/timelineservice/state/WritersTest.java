@@ -70,7 +70,7 @@ class WritersTest extends TimelineTest {
     }
     assertThat(apply(many.entries()).changes())
         .filteredOn(change -> change instanceof Change.WriterForgotten)
-        .containsExactly(new Change.WriterForgotten(0, OTHER_PEN));
+        .containsExactly(new Change.WriterForgotten(0, OTHER_PEN, 4));
     expect(Outcome.OUT_OF_SEQUENCE, post("ann", OTHER_PEN, 2));
     expect(Outcome.ALREADY_POSTED, post("ann", PEN, 2));
   }
@@ -86,6 +86,6 @@ class WritersTest extends TimelineTest {
     state.forEach(again::restore);
     again.apply(6, Script.register(F1, 1, 0));
     AppliedSlot applied = again.apply(7, Script.of(F1, 1).add(post("ann", PEN, 1)).entries());
-    assertThat(applied.changes()).contains(new Change.WriterForgotten(0, 2));
+    assertThat(applied.changes()).contains(new Change.WriterForgotten(0, 2, 2));
   }
 }

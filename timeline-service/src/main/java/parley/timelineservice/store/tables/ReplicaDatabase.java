@@ -348,7 +348,7 @@ public final class ReplicaDatabase implements AutoCloseable {
       progress = progress.after(slot);
       stateHash = slot.stateHash();
     }
-    stateTables.write(applied);
+    stateTables.write(applied, progress.logFormat());
     eraser.erase(applied, progress.appliedIndex());
     return progress;
   }

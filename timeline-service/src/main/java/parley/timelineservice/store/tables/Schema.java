@@ -134,6 +134,11 @@ final class Schema {
     """,
     "CREATE INDEX IF NOT EXISTS edits_by_post ON edits(idx, edit_idx DESC)",
     "CREATE INDEX IF NOT EXISTS edits_by_slot ON edits(slot)",
+    // See WritersTable.
+    """
+    CREATE TABLE IF NOT EXISTS post_keys(author INT NOT NULL, writer BIGINT NOT NULL,
+      sequence BIGINT NOT NULL, idx BIGINT PRIMARY KEY)
+    """,
     // See HistoryTables.
     "CREATE TABLE IF NOT EXISTS removed_blocks(block BIGINT PRIMARY KEY, gaps VARBINARY NOT NULL)",
     "CREATE TABLE IF NOT EXISTS replaced_blocks(block BIGINT PRIMARY KEY, gaps VARBINARY NOT NULL)",

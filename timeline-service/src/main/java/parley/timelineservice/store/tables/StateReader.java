@@ -195,11 +195,8 @@ final class StateReader implements AutoCloseable {
             new Change.OutcomeKept(
                 row.getLong(1), row.getLong(2), Outcome.valueOf(row.getString(3))));
     // No index has this order, so H2 sorts the whole table. The hash needs no order.
-    plan(
-        "SELECT * FROM writers" + (log.isPresent() ? " ORDER BY idx" : ""),
-        row ->
-            new Change.WriterAdvanced(
-                row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4)));
+    plan("SELECT * FROM writers" + (log.isPresent() ? " ORDER BY idx" : ""), WritersTable::row);
+    plan("SELECT * FROM post_keys ORDER BY idx", WritersTable::row);
     plan(
         "SELECT * FROM reaction_keys ORDER BY idx",
         row -> new Change.ReactionBegun(row.getInt(2), row.getLong(3), row.getLong(1)));

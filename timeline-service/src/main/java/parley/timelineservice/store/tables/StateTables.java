@@ -16,8 +16,6 @@ import parley.timelineservice.state.Change;
  */
 final class StateTables {
 
-  private record Writer(int author, long id) {}
-
   private record Seat(int user, long talk) {}
 
   private final PreparedStatement putUser;
@@ -34,8 +32,7 @@ final class StateTables {
   private final PreparedStatement putOutcome;
   private final PreparedStatement deleteOutcome;
   private final PreparedStatement deleteOutcomes;
-  private final PreparedStatement putWriter;
-  private final PreparedStatement deleteWriter;
+  private final WritersTable writers;
   private final PreparedStatement putReaction;
   private final PreparedStatement deleteReaction;
   private final PreparedStatement putSlot;
@@ -59,16 +56,16 @@ final class StateTables {
     deleteOutcome =
         connection.prepareStatement("DELETE FROM outcomes WHERE client = ? AND number = ?");
     deleteOutcomes = connection.prepareStatement("DELETE FROM outcomes WHERE client = ?");
-    putWriter =
-        connection.prepareStatement("MERGE INTO writers KEY(author, writer) VALUES(?, ?, ?, ?)");
-    deleteWriter =
-        connection.prepareStatement("DELETE FROM writers WHERE author = ? AND writer = ?");
+    writers = new WritersTable(connection);
     putReaction = connection.prepareStatement("INSERT INTO reaction_keys VALUES(?, ?, ?)");
     deleteReaction = connection.prepareStatement("DELETE FROM reaction_keys WHERE idx = ?");
     putSlot = connection.prepareStatement("INSERT INTO slots VALUES(?, ?, ?, ?, ?)");
   }
 
-  void write(List<AppliedSlot> applied) throws SQLException {
+  /**
+   * @param format of the log after these slots
+   */
+  void write(List<AppliedSlot> applied, int format) throws SQLException {
     Map<Object, Change> lastOfRow = new LinkedHashMap<>();
     for (AppliedSlot slot : applied) {
       addSlot(slot);
@@ -84,6 +81,7 @@ final class StateTables {
     for (Change last : lastOfRow.values()) {
       last.passTo(rows);
     }
+    writers.flush(format);
     flush();
   }
 
@@ -93,10 +91,6 @@ final class StateTables {
       return account.user();
     } else if (change instanceof Change.ProducerAdvanced producer) {
       return producer.producerId();
-    } else if (change instanceof Change.WriterAdvanced writer) {
-      return new Writer(writer.author(), writer.writer());
-    } else if (change instanceof Change.WriterForgotten writer) {
-      return new Writer(writer.author(), writer.writer());
     } else if (change instanceof Change.SeatStands seat) {
       return new Seat(seat.user(), seat.talk());
     } else if (change instanceof Change.SeatEnded seat) {
@@ -121,8 +115,7 @@ final class StateTables {
   /**
    * Writes the collected changes. Deletions come after insertions, since they may delete what was
    * just inserted. No deleted row comes back: an outcome does not return under its sequence, nor a
-   * reaction or an entry in force under its index. A writer or a seat is either inserted or
-   * deleted.
+   * reaction or an entry in force under its index. A seat is either inserted or deleted.
    */
   private void flush() throws SQLException {
     putSlot.executeBatch();
@@ -139,8 +132,7 @@ final class StateTables {
     putOutcome.executeBatch();
     deleteOutcome.executeBatch();
     deleteOutcomes.executeBatch();
-    putWriter.executeBatch();
-    deleteWriter.executeBatch();
+
     putReaction.executeBatch();
     deleteReaction.executeBatch();
   }
@@ -275,19 +267,13 @@ final class StateTables {
     }
 
     @Override
-    public void on(Change.WriterAdvanced writer) throws SQLException {
-      putWriter.setInt(1, writer.author());
-      putWriter.setLong(2, writer.writer());
-      putWriter.setLong(3, writer.sequence());
-      putWriter.setLong(4, writer.index());
-      putWriter.addBatch();
+    public void on(Change.WriterAdvanced writer) {
+      writers.add(writer);
     }
 
     @Override
     public void on(Change.WriterForgotten writer) throws SQLException {
-      deleteWriter.setInt(1, writer.author());
-      deleteWriter.setLong(2, writer.writer());
-      deleteWriter.addBatch();
+      writers.remove(writer);
     }
 
     @Override
