@@ -63,6 +63,7 @@ class UpgradeIT {
   private static final String WITHOUT_QUOTES = "1.0";
   private static final String WITHOUT_CLIPS = "1.1";
   private static final String WITHOUT_SHEETS = "1.2";
+  private static final String WITHOUT_CALENDARS = "1.3";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -205,6 +206,12 @@ class UpgradeIT {
   @Tag("operations")
   void formatsForScopesAndSheetsWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_SHEETS));
+  }
+
+  @Test
+  @Tag("operations")
+  void formatsForRestoresAndCalendarsWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_CALENDARS));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {

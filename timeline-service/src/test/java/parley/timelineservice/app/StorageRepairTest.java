@@ -58,7 +58,7 @@ class StorageRepairTest {
           "UPDATE clients SET superseded = NOT superseded",
           "DELETE FROM outcomes",
           "INSERT INTO writers SELECT 0, 777, 1, 1 FROM replica",
-          "INSERT INTO post_keys SELECT 0, 777, 1, 1 FROM replica",
+          "UPDATE post_keys SET sequence = sequence + 1",
           "UPDATE reaction_keys SET writer = writer + 1",
           "DELETE FROM removed_blocks",
           "DELETE FROM replaced_blocks",
