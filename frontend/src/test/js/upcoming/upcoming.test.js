@@ -41,3 +41,26 @@ test('only what needs an answer stands out, and no address is offered while they
   assert.match(element.textContent, /<b>Match<\/b>.*Drive.*Cancelled.*turned off/);
   assert.ok(!element.querySelector('button'));
 });
+
+test('an open list follows a cancellation, outlasts a failed reload, and stops reloading at its end', async () => {
+  const { browser, tab } = await open(true);
+  const opening = (await tab.load('upcoming/view.js')).upcomingView();
+  await browser.advance(0);
+  await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries: [ENTRY] })));
+  const { element, end } = await opening;
+  tab.window.document.body.append(element);
+  const row = element.querySelector('article');
+
+  await browser.advance(10_000);
+  await browser.take().answer({ entries: [ENTRY] });
+  await browser.advance(10_000);
+  await browser.take().answer({ reason: 'USER_NOT_FOUND' }, 404);
+  assert.ok(element.querySelector('article') === row, 'an unchanged list is not drawn again');
+
+  await browser.advance(10_000);
+  await browser.take().answer({ entries: [{ ...ENTRY, cancelled: true }] });
+  assert.match(element.textContent, /Match.*Cancelled/);
+
+  end();
+  await browser.assertSilent(20_000);
+});

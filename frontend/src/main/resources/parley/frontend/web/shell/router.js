@@ -178,6 +178,9 @@ export async function show(url, { back = false, place } = {}) {
   if (shown) {
     shown.y = scrollY;
   }
+  if (shown?.passing) {
+    shown.end?.();
+  }
   shown = Object.assign(view, { address });
   reading?.refresh(view.element);
   main.removeAttribute('aria-busy');

@@ -3,11 +3,14 @@ import { h, icon } from '../dom.js';
 import { groupNamed, groupsKnown, titleOf } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { keepFresh } from '../refresh/schedule.js';
 import { me } from '../session.js';
 import { eventLines } from '../sheet/event.js';
 import { until } from '../text.js';
 import { calendarSection } from './calendar.js';
 import { noteUpcoming } from './link.js';
+
+const RELOAD_MS = 10_000;
 
 /**
  * @typedef {object} Entry
@@ -22,6 +25,8 @@ import { noteUpcoming } from './link.js';
  * @property {boolean} [ownAnswerOutdated]
  * @property {string[]} [ownChoices]
  */
+
+/** @typedef {{entries?: Entry[], incomplete?: boolean}} Page */
 
 /** @param {Entry} entry */
 function statusLines({ author, cancelled, ended, endTime, ownAnswerOutdated, ownChoices = [] }) {
@@ -54,23 +59,47 @@ function row(entry) {
   );
 }
 
-export async function upcomingView() {
-  const [{ entries = [], incomplete }, calendar] = await Promise.all([
-    call('GET', path`/v1/users/${me()}/upcoming`),
-    calendarSection(),
-    groupsKnown(),
-  ]);
-  noteUpcoming(entries.length > 0);
-  const title = t('Upcoming');
-  const element = h(
+/** @param {Page} page */
+function listOf({ entries = [], incomplete }) {
+  return h(
     'div',
     {},
-    h('h1', { tabindex: '-1' }, title),
     entries.length
       ? h('div', { class: 'list' }, entries.map(row))
       : h('p', { class: 'notice' }, t('Open sign-ups and coming events of your groups appear here.')),
     incomplete && h('p', { class: 'notice' }, t('Older sign-ups may be missing here.')),
-    calendar,
   );
-  return { title, passing: true, element };
+}
+
+/** @returns {Promise<Page>} */
+async function loadPage() {
+  const [page] = await Promise.all([call('GET', path`/v1/users/${me()}/upcoming`), groupsKnown()]);
+  noteUpcoming(Boolean(page.entries?.length));
+  return page;
+}
+
+export async function upcomingView() {
+  let [page, calendar] = await Promise.all([loadPage(), calendarSection()]);
+  let list = listOf(page);
+  const title = t('Upcoming');
+  const element = h('div', {}, h('h1', { tabindex: '-1' }, title), list, calendar);
+
+  async function reload() {
+    const next = await loadPage().catch(() => page); // the page's header shows connection problems
+    if (JSON.stringify(next) === JSON.stringify(page)) {
+      return false;
+    }
+    const focused = list.contains(document.activeElement) && document.activeElement?.closest('article');
+    const previous = list;
+    page = next;
+    list = listOf(page);
+    previous.replaceWith(list);
+    if (focused) {
+      const link = list.querySelector(`[data-upcoming="${focused.dataset.upcoming}"] a`);
+      (link ?? element.querySelector('h1')).focus({ preventScroll: true });
+    }
+    return true;
+  }
+
+  return { title, passing: true, element, end: keepFresh({ element }, () => RELOAD_MS, reload) };
 }
