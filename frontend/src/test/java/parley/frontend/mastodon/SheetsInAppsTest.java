@@ -64,6 +64,10 @@ class SheetsInAppsTest extends MastodonTest {
         "3600");
   }
 
+  private JsonElement schedule(String text, String time) throws Exception {
+    return JsonParser.parseString(draft(text, "?scheduled_at=" + time).body());
+  }
+
   private HttpResponse<String> vote(String token, String id, String choice) throws Exception {
     return as(token, "POST /api/v1/polls/%s/votes".formatted(id), "choices[]", choice);
   }
@@ -172,9 +176,27 @@ class SheetsInAppsTest extends MastodonTest {
     assertThat(text).isEqualTo("Match\n" + LINE);
     assertThat(sheetOf(fields(draft(text, ""), "id"))).isEqualTo(before);
     for (String each : List.of(text, "Match\n[parley:sign-up author]")) {
-      assertThat(fields(draft(each, "?scheduled_at=2027-01-20T12:00:00Z"), "params.text"))
+      assertThat(fields(draft(each, "?scheduled_at=9999-01-20T12:00:00Z"), "params.text"))
           .isEqualTo(each);
     }
+  }
+
+  @Test
+  void aScheduledSheetKeepsItsEndWhetherAnAppMovesItOrSendsItAgain() throws Exception {
+    JsonElement first = schedule("Match\n" + LINE, "2027-01-20T12:00:00Z");
+    String text = fields(first, "params.text");
+    String move = "PUT /api/v1/scheduled_statuses/" + fields(first, "id");
+    assertThat(text).contains("; open until 2027-01-20T14:00 Europe/Berlin; at <Gym>");
+
+    assertThat(
+            List.of(
+                json(alice, move, "scheduled_at", "2027-01-19T13:00:00Z"),
+                schedule(text, "2027-01-19T13:00:00Z")))
+        .map(moved -> fields(moved, "params.text", "params.poll.expires_in"))
+        .containsOnly(text + " 86400");
+    assertThat(refusal(as(alice, move, "scheduled_at", "2027-01-21T12:00:00Z")))
+        .startsWith("422")
+        .contains("ends at 2027-01-20T13:00:00Z");
   }
 
   @Test

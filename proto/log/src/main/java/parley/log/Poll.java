@@ -2,6 +2,7 @@ package parley.log;
 
 import com.google.common.primitives.Longs;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,8 @@ public record Poll(
   /** How long after its event a sheet can still be postponed. */
   private static final Duration EVENT_GRACE = Duration.ofDays(1);
 
+  private static final long DRAFTS_FROM_MS = Instant.parse("5000-01-01T00:00:00Z").toEpochMilli();
+
   public Poll {
     options = List.copyOf(options);
   }
@@ -58,6 +61,14 @@ public record Poll(
     return command instanceof Command.Post post
         ? More.decode(post.more()).poll()
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether a scheduled sheet with this end is a draft, of which only the duration counts.
+   * Some apps store a draft as a post for a distant year.
+   */
+  public static boolean isDraft(long endsMs) {
+    return endsMs >= DRAFTS_FROM_MS;
   }
 
   /** Returns the same poll with a later end. */

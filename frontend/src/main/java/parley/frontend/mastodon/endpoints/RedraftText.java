@@ -32,7 +32,7 @@ final class RedraftText {
     StringBuilder text =
         new StringBuilder(AddressPrefix.withGroup(post, SheetNotice.written(post)));
     if (post.getPoll().hasSheet()) {
-      text.append('\n').append(SheetLine.of(post.getPoll()));
+      text.append('\n').append(SheetLine.of(post.getPoll(), post.getIndex() == 0));
     }
     if (post.getAnnouncement()) {
       text.append('\n').append(ANNOUNCEMENT);
@@ -67,7 +67,7 @@ final class RedraftText {
     for (String line : Splitter.on('\n').split(written)) {
       Matcher part = PART.matcher(line);
       if (line.strip().startsWith(SheetLine.START)) {
-        post.getPollBuilder().setSheet(SheetLine.parse(line.strip()));
+        SheetLine.parse(line.strip(), post.getPollBuilder());
       } else if (!part.matches()) {
         text.add(line);
       } else if (part.group("replies") != null) {

@@ -5,6 +5,7 @@ import com.google.protobuf.util.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.CommandResult;
@@ -47,6 +48,7 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListScheduledPostsRequest;
 import parley.proto.v1.ListScheduledPostsResponse;
 import parley.proto.v1.MoveScheduledPostRequest;
+import parley.proto.v1.NewSheet;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.SchedulePostRequest;
@@ -108,15 +110,23 @@ public record ScheduleMethods(PersonalRulesCache personal) {
       return first.get();
     }
     PendingPost pending =
-        new PendingPost(author.name(), key, 0, resolve(call, draft)).movedTo(dueMs, call.cluster());
+        new PendingPost(author.name(), key, 0, resolve(call, draft, dueMs))
+            .movedTo(dueMs, call.cluster());
+    NewSheet sheet = request.getPost().getPoll().getSheet();
+    if (sheet.hasEndTime()) {
+      long endsMs =
+          Math.min(SheetMapping.millis(sheet.getEndTime()), pending.sheetEndsMs().orElseThrow());
+      checkSheetLength(dueMs, endsMs);
+      pending = pending.withSheetEnd(endsMs);
+    }
     long index = create(call, pending);
     // A concurrent retry may have won, or the timer may have published the post already.
     return stored.get().orElse(encode(pending).toBuilder().setId(index).build());
   }
 
-  private StoredPost resolve(Call call, Draft draft) {
+  private StoredPost resolve(Call call, Draft draft, long dueMs) {
     Destination to = PostPipeline.resolveAudience(call, draft);
-    PostPipeline.checkRetention(call, draft, to);
+    PostPipeline.checkRetention(call, draft, to, dueMs);
     Preferences defaults = call.ask(personal.of(draft.author())).defaults();
     Draft whole = PostPipeline.resolveFiles(call, draft, List.of());
     return ScheduledPosts.to(to.group())
@@ -191,6 +201,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
         user,
         request.getId(),
         Optional.of(request.getPublishTime()),
+        Optional.empty(),
         UnaryOperator.identity());
   }
 
@@ -202,6 +213,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
         user,
         request.getId(),
         Optional.of(request.getPublishTime()).filter(any -> !request.getKeepPublishTime()),
+        Optional.of(request.getSheetEndTime()).filter(any -> request.hasSheetEndTime()),
         old -> edited(call, old, request));
   }
 
@@ -225,6 +237,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
       NamedUser user,
       long id,
       Optional<Timestamp> time,
+      Optional<Timestamp> sheetEnd,
       UnaryOperator<PendingPost> change) {
     InputRules.checkIndex("id", id);
     Optional<Long> wantedMs = time.map(wanted -> dueMs(call, wanted));
@@ -232,10 +245,50 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     do {
       PendingPost present = find(call, user, id);
       long dueMs = wantedMs.orElseGet(() -> dueMs(call, PostMapping.time(present.dueMs())));
-      changed = change.apply(present).movedTo(dueMs, call.cluster());
+      changed = moved(call, change.apply(present), dueMs, sheetEnd.map(SheetMapping::millis));
       checkPublishable(call, changed);
     } while (!maybeWrite(call, changed.put()));
     return encode(changed);
+  }
+
+  /** A sheet's end is a date that its author has chosen, so it does not move with the post. */
+  private static PendingPost moved(
+      Call call, PendingPost old, long dueMs, Optional<Long> newEndMs) {
+    PendingPost moved = old.movedTo(dueMs, call.cluster());
+    if (newEndMs.isPresent() && old.sheetEndsMs().isEmpty()) {
+      throw new InvalidInput(
+          "sheet_end_time",
+          "scheduled post %d has no sign-up: leave out 'sheet_end_time'".formatted(old.id()));
+    }
+    Optional<Long> endsMs = newEndMs.or(() -> old.sheetEndsMs().filter(it -> !Poll.isDraft(it)));
+    if (endsMs.isEmpty() || endsMs.equals(moved.sheetEndsMs())) {
+      return moved;
+    }
+    checkSheetLength(dueMs, endsMs.get());
+    if (endsMs.get() > moved.sheetEndsMs().orElseThrow()) {
+      PostPipeline.checkRetention(
+          call,
+          old.destination().group(),
+          TimeUnit.MILLISECONDS.toSeconds(endsMs.get() - dueMs),
+          "publish_time");
+    }
+    PendingPost ending = moved.withSheetEnd(endsMs.get());
+    ending.checkSize(call, "text");
+    return ending;
+  }
+
+  private static void checkSheetLength(long dueMs, long endsMs) {
+    long lengthMs = endsMs - dueMs;
+    if (lengthMs < Poll.DURATION_MIN.toMillis() || lengthMs > Poll.SHEET_DURATION_MAX.toMillis()) {
+      throw new InvalidInput(
+          "publish_time",
+          ErrorReason.INVALID_PUBLISH_TIME,
+          "the sign-up ends at {}: publish it from {} days to {} minutes before that, or change its"
+              + " end",
+          Instant.ofEpochMilli(endsMs),
+          Poll.SHEET_DURATION_MAX.toDays(),
+          Poll.DURATION_MIN.toMinutes());
+    }
   }
 
   private CancelScheduledPostResponse cancel(Call call, CancelScheduledPostRequest request) {

@@ -2,6 +2,7 @@ package parley.frontend.v1.steps;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Write;
@@ -9,6 +10,7 @@ import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.proto.records.StoredPost;
@@ -60,6 +62,17 @@ public record PendingPost(String author, long key, long index, StoredPost value)
         value.toBuilder().setDueMs(dueMs).setCluster(cluster).clearFailure().clearFailureMs());
   }
 
+  /** Returns the cluster time at which the post's sheet ends; empty without a sheet. */
+  public Optional<Long> sheetEndsMs() {
+    return more().poll().filter(it -> it.sheet().isPresent()).map(it -> dueMs() + it.endsMs());
+  }
+
+  /** The record holds the sheet's duration from its due time. */
+  public PendingPost withSheetEnd(long endsMs) {
+    Poll poll = more().poll().orElseThrow().delayedBy(endsMs - sheetEndsMs().orElseThrow());
+    return with(value.toBuilder().setMore(more().withPoll(poll).encode()));
+  }
+
   public PendingPost withText(String text, String warning) {
     return with(value.toBuilder().setText(text).setMore(more().withWarning(warning).encode()));
   }
@@ -87,12 +100,19 @@ public record PendingPost(String author, long key, long index, StoredPost value)
     return new Command.Drop(author, KIND.number(), key, index, keepsPictures);
   }
 
-  /** Returns the post that consumes the record. Its poll starts at this cluster time. */
+  /**
+   * Returns the post that consumes the record at this cluster time. If that is late, a poll keeps
+   * its duration, and a sheet its end, as far as it then lasts the minimum.
+   */
   public Command.Post post(long nowMs) {
     More more = more();
+    long startMs =
+        sheetEndsMs()
+            .map(endsMs -> dueMs() + Math.max(0, nowMs + Poll.DURATION_MIN.toMillis() - endsMs))
+            .orElse(nowMs);
     return new Command.Post(
             author, value.getText(), 0, 0, false, Command.PostKey.ofScheduled(key, index))
-        .with(more.poll().map(poll -> more.withPoll(poll.delayedBy(nowMs))).orElse(more));
+        .with(more.poll().map(poll -> more.withPoll(poll.delayedBy(startMs))).orElse(more));
   }
 
   /** Returns whether the post shows this upload with another description. */

@@ -45,7 +45,6 @@ import parley.log.RetentionPolicy;
 import parley.proto.store.RetentionRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
-import parley.proto.v1.NewPoll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 
@@ -88,7 +87,7 @@ public record PostPipeline(
       Draft whole = resolveFiles(steps, draft, List.of());
       if (draft.attachments().poll().isPresent()) {
         steps.sync(); // A frontend that has just started does not know the cluster's time yet.
-        checkRetention(steps, draft, to);
+        checkRetention(steps, draft, to, services.time().nowMs());
       }
       new Attempt(this, call, whole, to, 1).start();
     } catch (ApiError e) {
@@ -139,9 +138,15 @@ public record PostPipeline(
     return parent.group();
   }
 
-  /** Refuses a sign-up sheet that a retention rule would delete before its end. */
-  public static void checkRetention(Call call, Draft draft, Destination to) {
-    long seconds = draft.attachments().poll().map(NewPoll::getDurationSeconds).orElse(0);
+  /** Refuses a sheet from this cluster time on that retention would delete before its end. */
+  public static void checkRetention(Call call, Draft draft, Destination to, long startMs) {
+    long endsMs =
+        draft
+            .attachments()
+            .poll()
+            .map(it -> PollMapping.start(it, startMs).endsMs())
+            .orElse(startMs);
+    long seconds = TimeUnit.MILLISECONDS.toSeconds(endsMs - startMs);
     if (seconds <= Poll.DURATION_MAX.toSeconds()) {
       return;
     }

@@ -10,10 +10,11 @@ import { inputTime, until } from '../text.js';
 
 const HOUR_MS = 3_600_000;
 const SHEET_SECONDS_MIN = 300;
+const SHEET_SECONDS_MAX = 366 * 86_400;
 
 /** Creates the field for the time. @param {string | number} [time] without it, the field is empty */
-function timeInput(time) {
-  return h('input', { type: 'datetime-local', name: 'publishTime', value: time && inputTime(time) });
+function timeInput(time, name = 'publishTime') {
+  return h('input', { type: 'datetime-local', name, value: time && inputTime(time) });
 }
 
 /** @param {HTMLInputElement} input */
@@ -25,8 +26,24 @@ function chosenTime(input) {
   return time.toISOString();
 }
 
+/** Returns how long a sign-up sheet lasts, or throws. @param {string} publishTime @param {string} endTime */
+function sheetSeconds(publishTime, endTime) {
+  const seconds = Math.round((Date.parse(endTime) - Date.parse(publishTime)) / 1_000);
+  if (seconds < SHEET_SECONDS_MIN) {
+    throw wrong(
+      'publishTime',
+      t('The sign-up ends too soon for that ({time}). Choose an earlier time, or a later end.', {
+        time: until(endTime),
+      }),
+    );
+  } else if (!(seconds <= SHEET_SECONDS_MAX)) {
+    throw wrong('openUntil', t('The sign-up must end in the future, within a year.'));
+  }
+  return seconds;
+}
+
 /**
- * Turns the end of a sign-up sheet into a duration, because a scheduled post keeps only that.
+ * Turns the end of a sign-up sheet into a duration, because hosts of release 1.4 read only that.
  *
  * @param {import('../poll/editor.js').NewPoll | undefined} poll
  * @param {string} publishTime
@@ -36,16 +53,7 @@ function pollAt(poll, publishTime) {
     return poll;
   }
   const { endTime, ...sheet } = poll.sheet;
-  const durationSeconds = Math.round((Date.parse(endTime) - Date.parse(publishTime)) / 1_000);
-  if (durationSeconds < SHEET_SECONDS_MIN) {
-    throw wrong(
-      'publishTime',
-      t('The sign-up ends too soon for that ({time}). Choose an earlier time, or a later end.', {
-        time: until(endTime),
-      }),
-    );
-  }
-  return { ...poll, sheet, durationSeconds };
+  return { ...poll, sheet, durationSeconds: sheetSeconds(publishTime, endTime) };
 }
 
 /** @param {string} message */
@@ -81,10 +89,10 @@ export function schedule(post) {
 }
 
 /**
- * Lets the author change the text, the content warning and the time of a scheduled post.
+ * Lets the author change the text, the content warning and the time of a scheduled post, and the end of its sheet.
  *
  * @param {string} address of the scheduled post
- * @param {{text?: string, warning?: string}} post
+ * @param {{text?: string, warning?: string, poll?: import('../poll/ballot.js').Poll & {sheet?: object}}} post
  * @param {string | undefined} present its time, unless the post has failed and needs a new one
  * @param {boolean} isDraft whether that time only marks a draft, which stays one until the author enters a time
  */
@@ -93,9 +101,11 @@ export function edit(address, post, present, isDraft) {
   const warning = h('input', { name: 'warning', dir: 'auto', autocomplete: 'off', value: post.warning });
   const time = timeInput(isDraft ? undefined : (present ?? Date.now() + HOUR_MS));
   const isUnchanged = (/** @type {HTMLInputElement} */ input) => input.value === input.defaultValue;
-  /** @param {string} publishTime @param {boolean} keepPublishTime */
-  function replace(publishTime, keepPublishTime) {
-    const body = { publishTime, text: text.value, warning: warning.value.trim() };
+  const oldEnd = post.poll?.sheet && !isDraft ? post.poll.endTime : undefined;
+  const end = timeInput(oldEnd, 'openUntil');
+  /** @param {string} publishTime @param {boolean} keepPublishTime @param {string} [sheetEndTime] */
+  function replace(publishTime, keepPublishTime, sheetEndTime) {
+    const body = { publishTime, text: text.value, warning: warning.value.trim(), sheetEndTime };
     const keeps = { keepPublishTime, keepText: isUnchanged(text), keepWarning: isUnchanged(warning) };
     // Hosts of release 1.1 replace all three, and those of 1.0 can only move a post.
     return call('PUT', address, { body: { ...body, ...keeps }, optional: true })
@@ -109,9 +119,13 @@ export function edit(address, post, present, isDraft) {
   async function save() {
     const kept = isUnchanged(time) && present; // the field has no seconds
     const publishTime = kept || chosenTime(time);
-    const saved = await ([text, warning].every(isUnchanged)
+    const newEnd = isUnchanged(end) ? undefined : chosenTime(end);
+    if (oldEnd) {
+      sheetSeconds(publishTime, newEnd ?? oldEnd);
+    }
+    const saved = await ([text, warning, end].every(isUnchanged)
       ? kept || call('PATCH', address, { body: { publishTime } })
-      : replace(publishTime, Boolean(kept)));
+      : replace(publishTime, Boolean(kept), newEnd));
     return kept ? showSaved(t('Post saved')) : showTime(saved);
   }
   const fields = [
@@ -119,6 +133,7 @@ export function edit(address, post, present, isDraft) {
     nameCompletion(text),
     field(t('Content warning'), warning),
     field(t('Date and time'), time),
+    oldEnd && field(t('Open for answers until'), end),
   ];
   return ask(t('Edit scheduled post'), fields, present ? t('Save') : t('verb|Schedule'), save, 'primary');
 }

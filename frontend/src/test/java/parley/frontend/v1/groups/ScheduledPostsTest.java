@@ -239,6 +239,57 @@ class ScheduledPostsTest {
         .isBetween(3_600L, 3_603L);
   }
 
+  private long scheduleSheet(int hour, int hours, String more) {
+    String poll = "poll { options: 'Yes' duration_seconds: %d sheet { names: AUTHOR %s } }";
+    return schedule("@bob match", hour, poll.formatted(3_600 * hours, more), CLASS);
+  }
+
+  private static long endHour(Post post) {
+    return (post.getPoll().getEndTime().getSeconds() - START_S) / 3_600;
+  }
+
+  @Test
+  void aSheetKeepsItsEndWhenItsPostMovesOrIsLate() {
+    long id = scheduleSheet(240, 48, "");
+
+    move(id, 2);
+    assertThat(endHour(scheduled(ann).get(0).getPost())).isEqualTo(288);
+    assertThat(endHour(edit(id, 100, "keep_text: true").getPost())).isEqualTo(288);
+    assertRefused(ErrorReason.INVALID_PUBLISH_TIME, () -> move(id, 288));
+    pass(110);
+
+    assertThat(endHour(notices(bob, Kind.MENTION).get(0).getPost())).isEqualTo(288);
+  }
+
+  @Test
+  void aScheduledSheetEndsAtTheTimeThatItsAuthorNames() {
+    String end = "end_time { seconds: %d }";
+    assertRefused(
+        ErrorReason.INVALID_PUBLISH_TIME,
+        () -> scheduleSheet(10, 48, end.formatted(START_S + 9 * 3_600)));
+    long id = scheduleSheet(10, 48, end.formatted(START_S + 20 * 3_600));
+    assertThat(endHour(scheduled(ann).get(0).getPost())).isEqualTo(20);
+
+    String later = "keep_text: true sheet_" + end.formatted(START_S + 40 * 3_600);
+    assertThat(endHour(edit(id, 30, later).getPost())).isEqualTo(40);
+  }
+
+  @Test
+  void anEarlierPostMustNotMakeItsSheetOutlastRetention() {
+    store.commitDeed(new Command.SetRetention(40, 0, 0, 0), 0);
+    long id = scheduleSheet(50 * 24, 48, "");
+
+    assertRefused(ErrorReason.SHEET_TOO_LONG, () -> move(id, 1));
+  }
+
+  @Test
+  void aPollAndTheSheetOfADraftKeepTheirDuration() {
+    move(schedule("when?", 100, POLL, CLASS), 1);
+    move(scheduleSheet(4_000 * 365 * 24, 48, ""), 2);
+
+    assertThat(scheduled(ann)).map(it -> endHour(it.getPost())).containsExactly(2L, 50L);
+  }
+
   @Test
   void deletingAPictureDeletesItsScheduledPosts() {
     schedule("look", 1, "pictures { id: %d }".formatted(store.addPicture("ann", "")), "");
