@@ -101,6 +101,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
+    <ical4j.version>4.4.0</ical4j.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <selenium.version>4.55.0</selenium.version>
     <!-- The last version that runs on JDK 17. -->
@@ -388,6 +389,22 @@
         <groupId>com.github.davidmoten</groupId>
         <artifactId>subethasmtp</artifactId>
         <version>${subethasmtp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mnode.ical4j</groupId>
+        <artifactId>ical4j</artifactId>
+        <version>${ical4j.version}</version>
+        <!-- Only its builders and filter expressions need these. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.codehaus.groovy</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.jparsec</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

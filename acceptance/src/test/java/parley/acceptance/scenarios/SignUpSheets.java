@@ -96,7 +96,7 @@ interface SignUpSheets extends Operated {
       coach.reader().saveDownloadsIn(downloads);
       coach.act("calendar").act("names").act("save-csv");
       assertThat(downloaded(downloads.resolve("event.ics"), UTF_8))
-          .contains(MOVED, "LOCATION:Town hall", "SEQUENCE:1");
+          .contains(MOVED, "LOCATION:Town hall", "SEQUENCE:2000");
       assertThat(downloaded(downloads.resolve("answers.csv"), UTF_16))
           .contains(
               "\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"", "Answered an earlier wording");

@@ -1,6 +1,7 @@
 package parley.frontend.web;
 
 import com.google.common.base.Utf8;
+import com.google.common.primitives.Ints;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -8,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.ListUpcomingResponse.Entry;
@@ -24,9 +26,13 @@ final class CalendarFile {
   private static final DateTimeFormatter UTC =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** Leaves room for a member's answers between two revisions. */
+  private static final long SEQUENCES_PER_REVISION = 1_000;
+
   private final StringBuilder file = new StringBuilder();
   private final String origin;
   private final Language language;
+  private boolean hasEvents;
 
   CalendarFile(String origin, Language language) {
     this.origin = origin;
@@ -51,17 +57,21 @@ final class CalendarFile {
 
   /** Adds an event that has a start time. */
   CalendarFile add(Entry entry, String description) {
-    line("BEGIN:VEVENT");
     // Each host may have another address, so the time tells communities apart.
-    line("UID:parley-" + entry.getIndex() + "-" + instant(entry.getCreateTime()).toEpochMilli());
-    line("SEQUENCE:" + entry.getRevision());
-    time("DTSTAMP", entry.getUpdateTime());
-    time("DTSTART", entry.getEvent().getStartTime());
-    if (entry.getEvent().hasEndTime()) {
-      time("DTEND", entry.getEvent().getEndTime());
+    beginEvent(entry.getIndex() + "-" + instant(entry.getCreateTime()).toEpochMilli());
+    version(entry);
+    Timestamp start = entry.getEvent().getStartTime();
+    Timestamp end = entry.getEvent().getEndTime();
+    time("DTSTART", instant(start));
+    // The format has no fractions of a second, and forbids an end that equals the start.
+    if (end.getSeconds() > start.getSeconds()) {
+      time("DTEND", instant(end));
     }
     if (entry.getCancelled()) {
       line("STATUS:CANCELLED");
+    }
+    if (entry.getCancelled() || isDeclined(entry)) {
+      line("TRANSP:TRANSPARENT");
     }
     text("SUMMARY", summary(entry));
     text("DESCRIPTION", description);
@@ -72,13 +82,45 @@ final class CalendarFile {
   }
 
   /**
+   * Writes an event's version, which must grow whenever its text changes, or apps keep their copy.
+   * So the text may depend only on what this counts, the sheet's revision and the member's answer,
+   * and on what never changes, such as a group's name but not its display name. Both counts come
+   * from the log, so all hosts agree. An example ({@code CalendarsTest}):
+   *
+   * <ol>
+   *   <li>A new event has the sequence 1000. Release 1.4 served the revision, which is lower.
+   *   <li>Bob answers, which gives 1001 in his calendar, and withdraws, which gives 1002.
+   *   <li>The event moves, which gives 2002. Its single file has no answer, and 2000, so it too
+   *       replaces every copy with the old time.
+   * </ol>
+   *
+   * <p>No index has the time of a withdrawal, and two changes can fall into one second. So each
+   * change adds a second to the time of the post's last edit.
+   */
+  private void version(Entry entry) {
+    long revisions = entry.getRevision() + 1L;
+    long answers = entry.getOwnAnswerVersion();
+    Instant changed = instant(entry.getUpdateTime()).plusSeconds(revisions + answers);
+    line("SEQUENCE:" + Ints.saturatedCast(revisions * SEQUENCES_PER_REVISION + answers));
+    time("DTSTAMP", changed);
+    time("LAST-MODIFIED", changed);
+  }
+
+  /** Options are free text, so only the "No" that the composer suggests has a known meaning. */
+  private static boolean isDeclined(Entry entry) {
+    return entry.getOwnChoicesCount() == 1
+        && Stream.of(Language.values())
+            .map(Text.of("No")::in)
+            .anyMatch(entry.getOwnChoices(0)::equalsIgnoreCase);
+  }
+
+  /**
    * Adds an event for today and tomorrow that says that the address has ended. After an HTTP error,
    * apps would silently keep showing outdated times.
    */
   CalendarFile addEndNotice(long nowMs, boolean isTurnedOff) {
     LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC);
-    line("BEGIN:VEVENT");
-    line("UID:parley-ended-" + today);
+    beginEvent((isTurnedOff ? "off-" : "ended-") + today);
     line("DTSTAMP:" + UTC.format(today.atStartOfDay(ZoneOffset.UTC)));
     line("DTSTART;VALUE=DATE:" + today.format(DateTimeFormatter.BASIC_ISO_DATE));
     line("DTEND;VALUE=DATE:" + today.plusDays(2).format(DateTimeFormatter.BASIC_ISO_DATE));
@@ -97,15 +139,28 @@ final class CalendarFile {
     return this;
   }
 
+  /** Ends the file. Call it once. */
   Response toResponse() {
+    // A calendar needs a component (RFC 5545, 3.6), and apps do not show a time zone.
+    if (!hasEvents) {
+      line("BEGIN:VTIMEZONE");
+      line("TZID:UTC");
+      line("BEGIN:STANDARD");
+      line("DTSTART:19700101T000000");
+      line("TZOFFSETFROM:+0000");
+      line("TZOFFSETTO:+0000");
+      line("END:STANDARD");
+      line("END:VTIMEZONE");
+    }
     return Response.text("text/calendar; charset=utf-8", file + "END:VCALENDAR\r\n")
         .with(Web.POLICY, PictureRoutes.NOTHING);
   }
 
   /** Not every app shows the status, so the title also tells of a cancellation. */
   private String summary(Entry entry) {
-    String title =
+    String subject =
         entry.getTitle().isEmpty() ? Text.of("sheet|Sign-up").in(language) : entry.getTitle();
+    String title = entry.getGroup().isEmpty() ? subject : "[" + entry.getGroup() + "] " + subject;
     if (entry.getCancelled()) {
       return Text.of("Cancelled: {title}", title).in(language);
     }
@@ -118,8 +173,14 @@ final class CalendarFile {
     return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
   }
 
-  private void time(String name, Timestamp time) {
-    line(name + ":" + UTC.format(instant(time)));
+  private void beginEvent(String id) {
+    hasEvents = true;
+    line("BEGIN:VEVENT");
+    line("UID:parley-" + id);
+  }
+
+  private void time(String name, Instant time) {
+    line(name + ":" + UTC.format(time));
   }
 
   private void text(String name, String value) {

@@ -91,7 +91,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
       results.addTotals(i < totals.size() ? totals.get(i) : 0);
     }
     if (closing.isPresent()) {
-      return (user.isEmpty() ? results : results.mergeFrom(own(post))).build();
+      return user.isEmpty() ? results.build() : withOwnVersion(post, results.mergeFrom(own(post)));
     }
     sheet
         .own()
@@ -106,7 +106,19 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
           .setReminder(sheet.indexOf(Kind.REMIND))
           .setRemindedMs(sheet.last(Kind.REMIND).map(SheetStep::round).orElse(0L));
     }
-    return results.build();
+    return user.isEmpty() ? results.build() : withOwnVersion(post, results);
+  }
+
+  /**
+   * Counts the beginning and the end of each of the caller's answers. An end has no posting, but a
+   * list's length includes erased answers, and all except the one in force have ended. That one may
+   * be too new for the index, so only those before it are read.
+   */
+  private PollResults withOwnVersion(long post, PollResults.Builder results) {
+    long inForce = results.getOwnAnswer();
+    long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
+    int ended = reads.lengths(key, inForce == 0 ? upToIndex : inForce - 1)[0];
+    return results.setOwnAnswerVersion(2 * ended + (inForce == 0 ? 0 : 1)).build();
   }
 
   /** Finds the step that has made a sheet final. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -184,13 +185,32 @@ class StoredSheetsTest {
 
   /** Checks Bob's view now, after a restart, and with a rebuilt posting index. */
   private void assertLasting(String view) throws IOException {
-    assertThat(bobsView()).isEqualTo(view);
+    assertLasting(this::bobsView, view);
+  }
+
+  private <T> void assertLasting(Supplier<T> read, T expected) throws IOException {
+    assertThat(read.get()).isEqualTo(expected);
     for (boolean losesIndex : List.of(false, true)) {
       restart(losesIndex);
       TestReplica.eventually()
           .ignoreException(TimelineReads.Incomplete.class)
-          .untilAsserted(() -> assertThat(bobsView()).isEqualTo(view));
+          .untilAsserted(() -> assertThat(read.get()).isEqualTo(expected));
     }
+  }
+
+  @Test
+  void theVersionOfAnAnswerCountsErasedOnes() throws IOException {
+    Supplier<Integer> version =
+        () ->
+            lookup("bob", SheetRequest.Part.ANSWERS, 1, 1)
+                .getPollsOrThrow(post)
+                .getOwnAnswerVersion();
+    done(answer("bob", 0), answer("cy", 1));
+    assertThat(version.get()).isEqualTo(1);
+    done(answer("bob", 2));
+    assertThat(version.get()).isEqualTo(3);
+    done(answer("bob"));
+    assertLasting(version, 4);
   }
 
   @Test

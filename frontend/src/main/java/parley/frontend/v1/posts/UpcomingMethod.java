@@ -78,12 +78,14 @@ public record UpcomingMethod() {
         calendar
             .addEntriesBuilder()
             .setIndex(entry.getIndex())
+            .setGroup(entry.getGroup())
             .setTitle(entry.getTitle())
             .setCreateTime(entry.getCreateTime())
             .setUpdateTime(entry.getUpdateTime())
             .setEvent(entry.getEvent())
             .setCancelled(entry.getCancelled())
             .setRevision(entry.getRevision())
+            .setOwnAnswerVersion(entry.getOwnAnswerVersion())
             .addAllOwnChoices(entry.getOwnChoicesList());
       }
     }
@@ -131,7 +133,10 @@ public record UpcomingMethod() {
       return Optional.empty();
     }
     Entry.Builder entry =
-        describe(post).setEnded(poll.getEnded()).setOwnAnswerOutdated(sheet.getOwnAnswerOutdated());
+        describe(post)
+            .setEnded(poll.getEnded())
+            .setOwnAnswerOutdated(sheet.getOwnAnswerOutdated())
+            .setOwnAnswerVersion(results.getOwnAnswerVersion());
     // The answer may be newer than the post, and have an option that was just added.
     poll.getOwnChoicesList().stream()
         .filter(choice -> choice < poll.getOptionsCount())

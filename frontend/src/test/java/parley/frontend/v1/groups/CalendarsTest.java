@@ -1,27 +1,35 @@
 package parley.frontend.v1.groups;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.map;
 import static parley.frontend.v1.groups.Person.assertRefused;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParsedCalendar;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Poll;
+import parley.testing.Sampled;
 
 /** Ann announces a match in her group, and Bob's calendar reads it from another host. */
+@Tag("exhaustive")
 class CalendarsTest {
   private static final String ENDED = "SUMMARY:Your Parley calendar address has ended";
   private static final String START = "start_time { seconds: 1800086400 } ";
@@ -79,6 +87,93 @@ class CalendarsTest {
     cluster.operator(1).call(ParleyGrpc.getUpdateCommunityMethod(), "calendars_off: " + isOff);
   }
 
+  private void update(long post, String fields) {
+    ann.call(ParleyGrpc.getUpdateSheetMethod(), "user: ME index: %d %s".formatted(post, fields));
+  }
+
+  /** Replaces Bob's answer, and returns the index of the new one. */
+  private long answer(long post, Integer... choices) {
+    Poll poll = bob.call(ParleyGrpc.getGetPollMethod(), "viewer: ME index: " + post);
+    String request =
+        "user: ME index: %d choices: %s replaces: %d"
+            .formatted(post, List.of(choices), poll.getSheet().getOwnAnswer());
+    return bob.call(ParleyGrpc.getAnswerSheetMethod(), request).getSheet().getOwnAnswer();
+  }
+
+  /** Bob's app, which follows one event, and checks the rule for versions at each read. */
+  private final class Subscriber {
+    private static final List<String> SHARED =
+        List.of("UID", "DTSTART", "DTEND", "LOCATION", "STATUS");
+
+    private final String address = token("CALENDAR");
+    private final String reader = token("READ");
+    private long post;
+    private Map<String, String> lastOfFeed;
+    private Map<String, String> lastOfFile;
+
+    /** Begins with what release 1.4 served for a new event. */
+    void follow(long post) {
+      this.post = post;
+      String uid = "parley-%d-%d".formatted(post, store.command(post).timeMs());
+      lastOfFeed = Map.of("UID", uid, "SEQUENCE", "0", "DTSTAMP", "20270115T080000Z");
+      lastOfFile = lastOfFeed;
+    }
+
+    String summary() throws Exception {
+      return sync().get(0).get("SUMMARY");
+    }
+
+    List<Map<String, String>> sync() throws Exception {
+      List<Map<String, String>> events = read(1);
+      assertThat(List.of(read(2), read(3))).as("the other hosts").containsOnly(events);
+      for (Map<String, String> feed : events) {
+        Map<String, String> file = ParsedCalendar.events(event(post, reader).body()).get(0);
+        assertSucceeds(lastOfFeed, feed);
+        assertSucceeds(lastOfFile, file);
+        assertThat(shared(file)).isEqualTo(shared(feed));
+        assertThat(feed.get("SUMMARY")).startsWith(file.get("SUMMARY"));
+        assertThat(sequence(file)).isLessThanOrEqualTo(sequence(feed));
+        if (!shared(file).equals(shared(lastOfFeed))) {
+          assertThat(sequence(file)).isGreaterThan(sequence(lastOfFeed));
+        }
+        lastOfFeed = feed;
+        lastOfFile = file;
+      }
+      return events;
+    }
+
+    private List<Map<String, String>> read(int host) throws Exception {
+      String file = cluster.browser(host).get("/hooks/" + address + "/calendar.ics").body();
+      // Links lead to the host that was asked.
+      return ParsedCalendar.events(file.replaceAll(":\\d+/posts/", "/posts/"));
+    }
+
+    private static void assertSucceeds(Map<String, String> old, Map<String, String> event) {
+      int least = text(event).equals(text(old)) ? 0 : 1;
+      assertThat(event)
+          .containsEntry("UID", old.get("UID"))
+          .containsEntry("LAST-MODIFIED", event.get("DTSTAMP"));
+      assertThat(
+              List.of(
+                  sequence(event) - sequence(old),
+                  event.get("DTSTAMP").compareTo(old.get("DTSTAMP"))))
+          .as("the growth of SEQUENCE and DTSTAMP from %s to %s", old, event)
+          .allMatch(growth -> growth >= least);
+    }
+
+    private static Map<String, String> text(Map<String, String> event) {
+      return Maps.filterKeys(event, name -> !name.matches("SEQUENCE|DTSTAMP|LAST-MODIFIED"));
+    }
+
+    private static Map<String, String> shared(Map<String, String> event) {
+      return Maps.filterKeys(event, SHARED::contains);
+    }
+
+    private static int sequence(Map<String, String> event) {
+      return Integer.parseInt(event.get("SEQUENCE"));
+    }
+  }
+
   @Test
   void anEventFileHasTheTextAndThePlaceAsWritten() throws Exception {
     String wide = "⚽ مباراة 🚗".repeat(15);
@@ -87,35 +182,79 @@ class CalendarsTest {
             "Match @10:30; away, C:\\\\new " + wide + "\\nEND:VEVENT\\nAsk @bob",
             START + "end_time { seconds: 1800090000 } location: 'https://maps.example/@52.5,13.4'");
 
-    String file = event(post, token("READ")).body();
-
-    String title = "Match @10:30\\; away\\, C:\\\\new " + wide;
-    assertThat(file.lines()).allMatch(line -> line.getBytes(UTF_8).length <= 75);
-    assertThat(file.replace("\r\n ", "").lines())
-        .containsOnlyOnce(
-            "SUMMARY:" + title,
-            "DESCRIPTION:" + title + "\\nEND:VEVENT\\nAsk @bob",
-            "LOCATION:https://maps.example/@52.5\\,13.4",
-            "DTSTART:20270116T080000Z",
-            "DTEND:20270116T090000Z",
-            "END:VEVENT");
+    String title = "Match @10:30; away, C:\\new " + wide;
+    assertThat(ParsedCalendar.events(event(post, token("READ")).body()))
+        .singleElement(map(String.class, String.class))
+        .containsEntry("SUMMARY", "[class5b] " + title)
+        .containsEntry("DESCRIPTION", title + "\nEND:VEVENT\nAsk @bob")
+        .containsEntry("LOCATION", "https://maps.example/@52.5,13.4")
+        .containsEntry("DTSTART", "20270116T080000Z")
+        .containsEntry("DTEND", "20270116T090000Z");
     assertThat(event(post, store.signUp("eve")).statusCode()).isEqualTo(404);
     assertThat(event(ask("Cake", ""), token("READ")).statusCode()).isEqualTo(404);
   }
 
   @Test
-  void aChangedEventReplacesTheEarlierOne() throws Exception {
+  @Sampled
+  void eachChangeInTheLifeOfAnEventIsNewer() throws Exception {
+    Subscriber app = new Subscriber();
+    assertThat(app.sync()).isEmpty();
+
     long post = ask("Match", START);
-    String uid = "UID:parley-%d-%d\r\n".formatted(post, store.command(post).timeMs());
-    String token = token("CALENDAR");
-    assertThat(calendar(token)).contains(uid + "SEQUENCE:0");
+    app.follow(post);
+    assertThat(app.summary()).isEqualTo("[class5b] Match");
+    answer(post, 0);
+    assertThat(app.summary()).isEqualTo("[class5b] Match (Drive)");
+    answer(post, 1);
+    assertThat(app.summary()).isEqualTo("[class5b] Match (Bake)");
+    answer(post);
+    assertThat(app.summary()).isEqualTo("[class5b] Match");
+    long answer = answer(post, 0);
+    assertThat(app.summary()).isEqualTo("[class5b] Match (Drive)");
+    update(post, "options { position: 0 text: 'Car' }");
+    assertThat(app.summary()).isEqualTo("[class5b] Match (Car)");
+    ann.call(
+        ParleyGrpc.getRemoveSheetAnswerMethod(),
+        "user: ME index: %d answer: %d".formatted(post, answer));
+    assertThat(app.summary()).isEqualTo("[class5b] Match");
 
-    ann.call(ParleyGrpc.getUpdateSheetMethod(), "user: ME cancel: true index: " + post);
-    Simulation.advance(Duration.ofSeconds(3));
+    answer(post, 1);
+    assertThat(app.summary()).isEqualTo("[class5b] Match (Bake)");
+    ann.remove("bob");
+    assertThat(app.sync()).isEmpty();
+    ann.add("bob", "");
+    assertThat(app.summary()).isEqualTo("[class5b] Match");
 
-    for (String file : List.of(calendar(token), event(post, token("READ")).body())) {
-      assertThat(file).contains(uid + "SEQUENCE:1", "STATUS:CANCELLED", "SUMMARY:Cancelled: Match");
-    }
+    ann.call(ParleyGrpc.getUpdatePostMethod(), "author: ME text: 'Final' index: " + post);
+    assertThat(app.summary()).isEqualTo("[class5b] Final");
+    ann.inClass(ParleyGrpc.getUpdateGroupMethod(), "user: ME display_name: 'Otters'");
+    assertThat(app.summary()).isEqualTo("[class5b] Final");
+    update(post, "event { start_time { seconds: 1800090000 } location: 'Gym' }");
+    assertThat(app.sync().get(0))
+        .containsEntry("DTSTART", "20270116T090000Z")
+        .containsEntry("LOCATION", "Gym");
+    update(post, "end: true");
+    assertThat(app.sync().get(0)).doesNotContainKeys("STATUS", "TRANSP");
+    update(post, "cancel: true");
+    assertThat(app.sync().get(0))
+        .containsEntry("SUMMARY", "Cancelled: [class5b] Final")
+        .containsEntry("STATUS", "CANCELLED")
+        .containsEntry("TRANSP", "TRANSPARENT");
+
+    ann.call(ParleyGrpc.getDeletePostMethod(), "author: ME index: " + post);
+    assertThat(app.sync()).isEmpty();
+    assertThat(event(post, token("READ")).statusCode()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"No, true", "nein, true", "لا, true", "Maybe, false", "No car, false"})
+  void onlyAPlainNoIsFreeTime(String option, boolean isFree) throws Exception {
+    long post = ask("Match", START);
+    update(post, "options { position: 0 text: '%s' }".formatted(option));
+    answer(post, 0);
+
+    assertThat(ParsedCalendar.events(calendar(token("CALENDAR"))).get(0).get("TRANSP"))
+        .isEqualTo(isFree ? "TRANSPARENT" : null);
   }
 
   @Test
@@ -127,8 +266,8 @@ class CalendarsTest {
     String token = token("CALENDAR");
 
     assertThat(calendar(token) + get("/v1/users/bob/upcoming?forCalendar=true", token).body())
-        .contains("SUMMARY:Match (Drive)", "/posts/" + post, "ownChoices")
-        .doesNotContain("Door", "Cake", "Bake", "ann", "class5b");
+        .contains("SUMMARY:[class5b] Match (Drive)", "/posts/" + post, "ownChoices")
+        .doesNotContain("Door", "Cake", "Bake", "ann");
     assertThat(
             List.of(
                 "/v1/users/bob/upcoming",
@@ -139,8 +278,6 @@ class CalendarsTest {
         .map(path -> get(path, token).statusCode())
         .containsOnly(403);
     assertThat(calendar(token("READ"))).contains(ENDED).doesNotContain("Match");
-    ann.remove("bob");
-    assertThat(calendar(token)).contains("VCALENDAR").doesNotContain("VEVENT");
   }
 
   @ParameterizedTest
@@ -158,7 +295,9 @@ class CalendarsTest {
       default -> turnOff(true);
     }
 
-    assertThat(calendar(token, tag).body())
+    String notice = calendar(token, tag).body();
+    assertThat(ParsedCalendar.events(notice)).hasSize(1);
+    assertThat(notice)
         .contains(end.contains("off") ? "addresses are turned off" : ENDED, "DATE:20270115")
         .doesNotContain("Match", token);
   }
