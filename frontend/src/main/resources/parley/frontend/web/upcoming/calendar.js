@@ -13,7 +13,7 @@ async function create() {
   let token = '';
   const consequences = [
     t(
-      'Your calendar’s provider, such as Google or Apple, will read each event’s title, time and place, and your own answer, also from private groups. So can anyone who has the address.',
+      'Your calendar’s provider, such as Google or Apple, will read each event’s title, group, time and place, and your own answer, also from private groups. So can anyone who has the address.',
     ),
     t('A new password, or signing out on all devices, ends the address. Your calendar then says so.'),
   ].map(text => h('p', {}, text));
