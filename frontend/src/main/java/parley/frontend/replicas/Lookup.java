@@ -201,6 +201,22 @@ public final class Lookup extends Query<Lookup.Found> {
     return lookup.map(found -> found.reply.getSheet());
   }
 
+  /**
+   * Asks for the sheets that concern the caller.
+   *
+   * @param closedSinceMs also for those that were closed from this cluster time on; 0 for none
+   */
+  public static Query<SheetReply> upcoming(long closedSinceMs, int limit) {
+    Lookup lookup = new Lookup();
+    lookup
+        .request
+        .getSheetBuilder()
+        .setPart(SheetRequest.Part.UPCOMING)
+        .setClosedSinceMs(closedSinceMs)
+        .setLimit(limit);
+    return lookup.map(found -> found.reply.getSheet());
+  }
+
   /** Asks for one post, and how each of at most 1,024 users sees it. Only a host may ask. */
   public Lookup postFor(long index, List<String> readers) {
     request.addAllPostReaders(readers);

@@ -14,7 +14,7 @@ public final class PostingKeys {
    * Raise this when the keys of stored entries change. Replicas then build their posting index
    * again.
    */
-  public static final int VERSION = 6;
+  public static final int VERSION = 7;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
@@ -55,10 +55,10 @@ public final class PostingKeys {
       case EDIT_POST -> ofEdit((Command.EditPost) command, group, ids);
       case REACT -> ofReaction((React) command, group, ids);
       case VOTE -> ofVote((Command.Vote) command, ids);
-      case ANSWER -> ofAnswer((Command.Answer) command, ids);
+      case ANSWER -> ofAnswer((Command.Answer) command, group, ids);
       case SHEET_STEP ->
           command instanceof Command.SheetStep step && step.kind() == Command.SheetStep.Kind.CLOSE
-              ? new long[] {PostingKind.SHEET_TOTALS.key(step.index())}
+              ? ofClosing(step, group, ids)
               : noticesOf(command, group, ids).distinct().toArray();
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
       case ADD_PICTURE -> ofUpload((Command.AddPicture) command, ids);
@@ -327,12 +327,28 @@ public final class PostingKeys {
     return keys.build().toArray();
   }
 
-  private static long[] ofAnswer(Command.Answer answer, ToIntFunction<String> ids) {
-    return answer.choices().isEmpty()
-        ? NONE
-        : new long[] {
-          PostingKind.VOTES.key(answer.index()),
-          PostingKind.MY_VOTES.mine(ids.applyAsInt(answer.name()), answer.index())
-        };
+  private static long[] ofAnswer(Command.Answer answer, GroupRef group, ToIntFunction<String> ids) {
+    if (answer.choices().isEmpty()) {
+      return NONE;
+    }
+    int user = ids.applyAsInt(answer.name());
+    LongStream.Builder keys = LongStream.builder();
+    keys.add(PostingKind.VOTES.key(answer.index()))
+        .add(PostingKind.MY_VOTES.mine(user, answer.index()));
+    if (group.isNone() || group.isFollowers()) {
+      keys.add(PostingKind.ANSWERED.key(user));
+    }
+    return keys.build().toArray();
+  }
+
+  private static long[] ofClosing(
+      Command.SheetStep step, GroupRef group, ToIntFunction<String> ids) {
+    LongStream.Builder keys = LongStream.builder();
+    keys.add(PostingKind.SHEET_TOTALS.key(step.index()))
+        .add(PostingKind.CLOSED_SHEETS.key(ids.applyAsInt(step.author())));
+    if (!group.isNone() && !group.isFollowers()) {
+      keys.add(PostingKind.CLOSED_SHEETS.key(group.id()));
+    }
+    return keys.build().toArray();
   }
 }

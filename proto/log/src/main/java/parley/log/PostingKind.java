@@ -125,7 +125,11 @@ public enum PostingKind {
   /** The same for a group. Under a user's id: that user's own followers-only posts. */
   GROUP_MEDIA,
   /** The step that has closed the sign-up sheet at an index, with its totals. */
-  SHEET_TOTALS;
+  SHEET_TOTALS,
+  /** The same steps for all sheets of a group, or of an author. */
+  CLOSED_SHEETS,
+  /** A user's answers on sheets that are in no group. */
+  ANSWERED;
 
   /**
    * Each notification of a user is in exactly one of these lists, so that a frequent kind cannot
@@ -203,9 +207,14 @@ public enum PostingKind {
     return OPTION_VOTES.key(post << OPTION_BITS | option);
   }
 
-  /** Tells whether a list has votes. Comparing such lists would reveal who chose what. */
+  /** Tells whether a list has votes or totals. Comparing such lists would reveal who chose what. */
   public static boolean hasVotes(long key) {
-    return VOTES.has(key) || OPTION_VOTES.has(key) || MY_VOTES.has(key) || SHEET_TOTALS.has(key);
+    return VOTES.has(key)
+        || OPTION_VOTES.has(key)
+        || MY_VOTES.has(key)
+        || SHEET_TOTALS.has(key)
+        || CLOSED_SHEETS.has(key)
+        || ANSWERED.has(key);
   }
 
   /** Tells whether a list has replies or quotes. Its length leaves out the deleted ones. */

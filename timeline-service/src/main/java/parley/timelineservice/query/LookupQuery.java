@@ -225,18 +225,9 @@ final class LookupQuery {
           Deed.isHost(request.getCaller())
               ? new SheetStepQuery(request, reads, visibility).answer().build()
               : forbidden;
-      case UPCOMING -> upcoming(wanted.getLimit());
+      case UPCOMING -> new UpcomingQuery(request, reads, visibility).answer();
       case UNRECOGNIZED -> forbidden;
     };
-  }
-
-  private SheetReply upcoming(int limit) {
-    List<Integer> groups =
-        visibility.groupsOf(visibility.callerId()).stream().map(own -> own.group().id()).toList();
-    return SheetReply.newBuilder()
-        .addAllIndexes(
-            reads.graph().community().sheets().concerning(request.getCaller(), groups, limit))
-        .build();
   }
 
   private HistoryReply.Builder page(PageQuery details) {

@@ -199,6 +199,7 @@ class StoredSheetsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theVersionOfAnAnswerCountsErasedOnes() throws IOException {
     Supplier<Integer> version =
         () ->
@@ -267,6 +268,55 @@ class StoredSheetsTest {
     assertThat(sheets().posts(0, 9)).isEmpty();
     done(new Command.RemoveUser("cy"));
     assertThat(bobsView()).isEqualTo("final [0, 1, 1] by [bob[1]], own [1]");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aClosedSheetConcernsItsAuthorItsGroupAndThoseWhoAnswered() throws IOException {
+    long open = post;
+    done(answer("bob", 0), answer("cy", 1));
+    done(answer("cy"));
+    close(GroupRef.NONE);
+    askTeam();
+    commit(TEAM, answer("dee", 0));
+    close(TEAM);
+    commit(TEAM, new Command.SetMembership("dee", "dee", GroupRole.NONE));
+
+    assertLasting(
+        () -> Stream.of("ann", "bob", "cy", "dee").map(user -> closedFor(user, 9)).toList(),
+        List.of(List.of(post, open), List.of(post, open), List.of(post), List.of()));
+    assertThat(closedFor("bob", 1)).containsExactly(post);
+  }
+
+  private void close(GroupRef group) {
+    Sheets.Snapshot sheet = sheets().at(post, "");
+    long readIndex = replica.reads.appliedIndex();
+    assertThat(
+            commit(
+                group,
+                new SheetStep(
+                    "ann",
+                    post,
+                    Kind.CLOSE,
+                    0,
+                    readIndex,
+                    0,
+                    List.of(),
+                    sheet.totals(),
+                    sheet.voters(),
+                    LATER_MS),
+                new SheetStep("ann", post, Kind.RELEASE, 0, 0)))
+        .containsOnly(DONE);
+  }
+
+  private List<Long> closedFor(String user, int limit) {
+    var request = LookupRequest.newBuilder().setCaller(user).setWithGroups(true);
+    request
+        .getSheetBuilder()
+        .setPart(SheetRequest.Part.UPCOMING)
+        .setClosedSinceMs(LATER_MS)
+        .setLimit(limit);
+    return new TimelineQueries(1, replica.reads).lookup(request.build()).getSheet().getClosedList();
   }
 
   @Test

@@ -1,10 +1,12 @@
 package parley.frontend.v1.posts;
 
 import com.google.common.collect.Lists;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.replicas.LoggedPost;
@@ -18,7 +20,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.store.PollResults;
-import parley.proto.store.SheetRequest;
+import parley.proto.store.SheetReply;
 import parley.proto.v1.ListUpcomingRequest;
 import parley.proto.v1.ListUpcomingResponse;
 import parley.proto.v1.ListUpcomingResponse.Entry;
@@ -42,6 +44,9 @@ public record UpcomingMethod() {
 
   private static final int SHEETS_MAX = 500;
 
+  /** How long a calendar keeps an event after its sheet was closed. */
+  private static final Duration PAST = Duration.ofDays(60);
+
   /** This many posts of any length fit into one answer of a replica. */
   private static final int POSTS_AT_ONCE = 50;
 
@@ -64,13 +69,13 @@ public record UpcomingMethod() {
     NamedUser user = call.user("user", request.getUser());
     call.sync();
     call.requireOwnToken(user, "use sign-up sheets");
-    return request.getForCalendar() ? calendar(call) : read(call, request.getAny());
+    return request.getForCalendar() ? calendar(call) : read(call, request.getAny(), false);
   }
 
   /** Copies field by field, so that a new field does not reach calendars' providers by accident. */
   private static ListUpcomingResponse calendar(Call call) {
     call.requireCalendars();
-    ListUpcomingResponse all = read(call, false);
+    ListUpcomingResponse all = read(call, false, true);
     var calendar =
         all.toBuilder().clearEntries().setCalendarName(call.services().settings().name());
     for (Entry entry : all.getEntriesList()) {
@@ -93,13 +98,17 @@ public record UpcomingMethod() {
   }
 
   /** Reads the entries of a signed-in reader, or only one of them. Blocks. */
-  private static ListUpcomingResponse read(Call call, boolean any) {
+  private static ListUpcomingResponse read(Call call, boolean any, boolean withPast) {
     if (!call.knows(EntryCodec.ORGANIZER_FORMAT)) {
       return ListUpcomingResponse.getDefaultInstance();
     }
-    List<Long> posts =
-        call.ask(Lookup.sheet(0, SheetRequest.Part.UPCOMING, 0, SHEETS_MAX)).getIndexesList();
     long nowMs = call.services().time().nowMs();
+    SheetReply sheets =
+        call.ask(Lookup.upcoming(withPast ? nowMs - PAST.toMillis() : 0, SHEETS_MAX));
+    List<Long> posts =
+        Stream.concat(sheets.getIndexesList().stream(), sheets.getClosedList().stream())
+            .distinct()
+            .toList();
     List<Entry> entries = new ArrayList<>();
     for (List<Long> some : Lists.partition(posts, any ? POSTS_FOR_ANY : POSTS_AT_ONCE)) {
       Lookup lookup = new Lookup().commands(some);
@@ -112,7 +121,7 @@ public record UpcomingMethod() {
               (index, results) ->
                   found
                       .logged(index)
-                      .flatMap(post -> entry(post, results, nowMs))
+                      .flatMap(post -> entry(post, results, nowMs, withPast))
                       .ifPresent(entries::add));
       if (any && !entries.isEmpty()) {
         return ListUpcomingResponse.newBuilder().addEntries(entries.get(0)).build();
@@ -121,15 +130,17 @@ public record UpcomingMethod() {
     entries.sort(BY_DATE);
     return ListUpcomingResponse.newBuilder()
         .addAllEntries(entries)
-        .setIncomplete(posts.size() == SHEETS_MAX)
+        .setIncomplete(
+            sheets.getIndexesCount() == SHEETS_MAX || sheets.getClosedCount() == SHEETS_MAX)
         .build();
   }
 
-  private static Optional<Entry> entry(LoggedPost found, PollResults results, long nowMs) {
+  private static Optional<Entry> entry(
+      LoggedPost found, PollResults results, long nowMs, boolean withPast) {
     Post post = PostMapping.encode(found);
     Poll poll = PollMapping.withResults(post.getPoll(), results, true, nowMs);
     Sheet sheet = poll.getSheet();
-    if (sheet.getIsFinal() || poll.getEnded() && !sheet.getEvent().hasStartTime()) {
+    if (sheet.getIsFinal() && !withPast || poll.getEnded() && !sheet.getEvent().hasStartTime()) {
       return Optional.empty();
     }
     Entry.Builder entry =

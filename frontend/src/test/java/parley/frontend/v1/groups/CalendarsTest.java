@@ -22,6 +22,9 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParsedCalendar;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
+import parley.log.Command.SheetStep;
+import parley.log.Deed;
+import parley.log.GroupRef;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
@@ -38,13 +41,14 @@ class CalendarsTest {
   private final FakeStore store = cluster.store();
   private Person ann;
   private Person bob;
+  private GroupRef group;
 
   @BeforeEach
   void createGroup() {
     store.setTime(1_800_000_000_000L);
     ann = Person.signUp(cluster, "ann", 1);
     bob = Person.signUp(cluster, "bob", 1);
-    store.createGroup("class5b", "ann", "bob");
+    group = store.createGroup("class5b", "ann", "bob");
   }
 
   private long ask(String text, String event) {
@@ -244,6 +248,45 @@ class CalendarsTest {
     ann.call(ParleyGrpc.getDeletePostMethod(), "author: ME index: " + post);
     assertThat(app.sync()).isEmpty();
     assertThat(event(post, token("READ")).statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void aPastEventLeavesUpcomingAndStaysInTheCalendarUnchanged() throws Exception {
+    Subscriber app = new Subscriber();
+    long post = ask("Match", START);
+    app.follow(post);
+    answer(post, 0);
+    List<Map<String, String>> before = app.sync();
+
+    reach(3);
+    assertThat(bob.call(ParleyGrpc.getListUpcomingMethod(), "user: ME").getEntriesList()).isEmpty();
+    assertThat(app.sync()).hasSize(1).isEqualTo(before);
+    // Hosts would first wait six hours for a steady clock.
+    store.commitIn(
+        group,
+        Deed.NONE,
+        new SheetStep(
+            "ann",
+            post,
+            SheetStep.Kind.CLOSE,
+            0,
+            store.index(),
+            0,
+            List.of(),
+            List.of(1),
+            1,
+            store.timeMs()));
+    assertThat(app.sync()).isEqualTo(before);
+    store.commitIn(group, Deed.NONE, new SheetStep("ann", post, SheetStep.Kind.RELEASE, 0, 0));
+    reach(62);
+    assertThat(app.sync()).isEqualTo(before);
+    reach(64);
+    assertThat(app.sync()).isEmpty();
+  }
+
+  private void reach(int day) {
+    store.setTime(1_800_000_000_000L + Duration.ofDays(day).toMillis());
+    Simulation.advance(Duration.ofSeconds(3));
   }
 
   @ParameterizedTest
