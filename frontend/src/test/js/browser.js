@@ -27,6 +27,18 @@ const PRELUDE = `${ARRAY_METHODS}
     constructor(type, { detail }) { super(type); this.detail = detail; }
   };`;
 
+const SESSION_STORAGE = {
+  getItem(key) {
+    return this[key] ?? null;
+  },
+  setItem(key, value) {
+    this[key] = value;
+  },
+  removeItem(key) {
+    delete this[key];
+  },
+};
+
 /** Resolves when all work that waits for no timer and no request is done. */
 export const settle = () => new Promise(setImmediate);
 
@@ -80,8 +92,8 @@ class Tab {
   #observed = new Map();
   isOpen = true;
 
-  /** @param {Browser} browser */
-  constructor(browser) {
+  /** @param {Browser} browser @param {Record<string, string>} session what its session storage begins with */
+  constructor(browser, session) {
     const { clock } = browser;
     const whileOpen = schedule => (work, ms) => schedule(() => this.isOpen && work(), ms);
     const setTimeout = whileOpen(clock.setTimeout);
@@ -92,6 +104,7 @@ class Tab {
       location: new URL(HOSTS[0]),
       navigator: { onLine: true, language: 'en' },
       localStorage: browser.storageFor(this),
+      sessionStorage: Object.assign(Object.create(SESSION_STORAGE), session),
       crypto: { getRandomValues: bytes => bytes.fill(++browser.draws) },
       addEventListener: this.#events.addEventListener.bind(this.#events),
       removeEventListener: this.#events.removeEventListener.bind(this.#events),
@@ -183,8 +196,9 @@ export class Browser {
   requests = [];
   draws = 0;
 
-  open() {
-    this.#tabs.push(new Tab(this));
+  /** @param {Tab} [original] the tab that is reloaded or duplicated */
+  open(original) {
+    this.#tabs.push(new Tab(this, original?.window.sessionStorage));
     return this.#tabs.at(-1);
   }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
+import { completeDom } from '../forms.js';
 
 const file = (name, type) => ({ name, type, size: 1_000, slice: () => ({}) });
 const VIDEO = file('trip.mov', 'video/quicktime');
@@ -12,7 +13,7 @@ async function open(browser = new Browser()) {
   const { document } = tab.window;
   const uploads = [];
   Object.assign(document.documentElement.dataset, { pictureTypes: 'image/png', textBytesMax: '4096' });
-  completeDom(document);
+  completeDom(tab);
   Object.assign(tab.window, {
     TextEncoder,
     matchMedia: () => ({}),
@@ -84,27 +85,6 @@ async function open(browser = new Browser()) {
   };
   await page.run(0);
   return page;
-}
-
-/** Adds what the test's DOM lacks of forms, dialogs and the focus. */
-function completeDom(document) {
-  const create = document.createElement.bind(document);
-  Object.defineProperty(Object.getPrototypeOf(create('select')), 'value', { writable: true });
-  document.createElement = tag => {
-    const element = create(tag);
-    element.focus = () => Object.assign(document, { activeElement: element });
-    if (tag === 'form') {
-      element.scrollIntoView = () => {};
-      element.elements = new Proxy({}, { get: (_, name) => element.querySelector(`[name=${name}]`) });
-    } else if (tag === 'dialog') {
-      element.showModal = () => element.setAttribute('open', '');
-      element.close = returnValue => {
-        Object.assign(element, { returnValue }).removeAttribute('open');
-        element.dispatchEvent(new document.defaultView.Event('close'));
-      };
-    }
-    return element;
-  };
 }
 
 /** Chooses Post while a file uploads. */

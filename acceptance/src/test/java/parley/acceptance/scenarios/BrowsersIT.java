@@ -16,4 +16,5 @@ class BrowsersIT extends SharedHosts
         Messages,
         OwnTimelines,
         Ringing,
-        SignUpSheets {}
+        SignUpSheets,
+        UnsavedInput {}

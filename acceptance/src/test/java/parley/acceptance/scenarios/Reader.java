@@ -305,6 +305,19 @@ final class Reader implements AutoCloseable {
     driver.navigate().refresh();
   }
 
+  /** Opens a view in a second tab, acts there, closes that tab, and returns to this one. */
+  void inSecondTab(String path, Runnable actions) {
+    String first = driver.getWindowHandle();
+    driver.switchTo().newWindow(WindowType.TAB);
+    try {
+      goTo(path);
+      actions.run();
+    } finally {
+      driver.close();
+      driver.switchTo().window(first);
+    }
+  }
+
   /** Takes a new name, as a stranger does. */
   void signUp(String name, String password) {
     goTo("/signup");
@@ -338,6 +351,11 @@ final class Reader implements AutoCloseable {
   /** Presses the mouse in the middle of an element, and releases it so many pixels away. */
   void drag(String selector, int right, int down) {
     new Actions(driver).dragAndDropBy(await(selector), right, down).perform();
+  }
+
+  /** Clicks at a point of the window. */
+  void clickAt(int x, int y) {
+    new Actions(driver).moveToLocation(x, y).click().perform();
   }
 
   /** Puts fingers on the screen, moves them, or lifts them. Each is an x and a y in the window. */

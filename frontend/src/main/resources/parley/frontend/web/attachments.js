@@ -7,7 +7,7 @@ import { t } from './i18n/translate.js';
 import { image } from './pictures.js';
 import { load } from './shell/modules.js';
 import { formatPercent } from './text.js';
-import { isClip, isExpired, readPicture, uploadPicture } from './upload.js';
+import { isClip, isExpired, NEEDED_ELSEWHERE, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
@@ -144,6 +144,11 @@ export class Attachments {
       }
     }
     this.#draw();
+  }
+
+  /** Stops waiting for conversions, but lets them continue, because another tab has their draft. */
+  leaveToOtherTab() {
+    this.#items.forEach(item => item.upload?.abort(NEEDED_ELSEWHERE));
   }
 
   /** Lets the reader choose files. */

@@ -95,7 +95,7 @@ function rules() {
     if (!reworded.length) {
       await send();
     } else if (!(await ask(t('Change what earlier reasons say?'), rewording(reworded), t('Change rules'), send))) {
-      return;
+      return false;
     }
     draw();
     say(t('Rules saved'));
@@ -196,6 +196,7 @@ function admission() {
         place.replaceChildren(isClosed() ? readers() : place.firstChild);
         say(t('Saved'));
       }
+      return isSaved;
     },
   );
 }

@@ -1,8 +1,8 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
-import { Attachments } from './attachments.js';
 import { community } from './community.js';
+import { draftIn, filesIn, isEmpty } from './compose/draft.js';
 import { handOver, takeBack } from './compose/pending.js';
-import { h, icon, openDialog, say, sure } from './dom.js';
+import { dismiss, h, icon, openDialog, say, sure } from './dom.js';
 import { Audience } from './group/audience.js';
 import { t } from './i18n/translate.js';
 import { nameCompletion } from './names.js';
@@ -11,8 +11,9 @@ import { displayName } from './people.js';
 import { PolicyChoice } from './policy/choice.js';
 import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
-import { bus, me } from './session.js';
+import { me } from './session.js';
 import { load } from './shell/modules.js';
+import { guard } from './shell/unsaved.js';
 import { keys, recall, remember } from './storage.js';
 import { bytes, isBlank } from './text.js';
 
@@ -52,22 +53,18 @@ function draftOf({ open, inGroup, forFollowers }) {
 }
 
 /** Returns whether the reader has begun a reply. @param {import('./post/post.js').Post} post */
-export const hasReplyDraft = post => Boolean(draftOf(draftKeys(post, post.group)).text);
+export const hasReplyDraft = post => Boolean(draftFor(post, post.group).open().text);
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft({ open, inGroup, forFollowers }, draft = {}) {
-  const { text, warning, pictures, documents, poll, quoteOf, announce, group, followersOf, replyPolicy, quotePolicy } = draft;
-  const whole = { text, warning: warning || undefined, ...filesIn(draft), poll, quoteOf, announce, group, followersOf };
-  Object.assign(whole, { replyPolicy, quotePolicy });
+function keepDraft({ open, inGroup, forFollowers }, draft) {
   if (open) {
-    const hasMore = warning || pictures?.length || documents || poll || quoteOf || announce || replyPolicy || quotePolicy;
-    remember(open, isLimited(draft) ? null : hasMore ? whole : text || null);
+    remember(open, isLimited(draft) || isEmpty(draft) ? null : draft);
   }
   if (forFollowers) {
-    rememberOwn(forFollowers, followersOf ? whole : null);
+    rememberOwn(forFollowers, draft.followersOf ? draft : null);
   }
   if (inGroup) {
-    rememberOwn(inGroup, group ? whole : null);
+    rememberOwn(inGroup, draft.group ? draft : null);
   }
   const answers = [`draft.${me()} `, privateKey('group-draft '), privateKey('followers-draft ')]
     .flatMap(keys)
@@ -75,20 +72,11 @@ function keepDraft({ open, inGroup, forFollowers }, draft = {}) {
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
 
-/** Returns what belongs to the pictures and documents of a draft or post. */
-const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sensitive, documents });
-
-const attached = new Map();
-bus.addEventListener('session', () => attached.clear()); // pictures must not outlast the audience of their draft
-
-/** Returns the pictures of a draft. Their upload continues in any form that shows them, and also in none. */
-export function attachmentsOf(stored) {
+/** Returns this tab's draft of a new post or reply. @param {{index: string}} [answered] @param {string} [group] */
+function draftFor(answered, group) {
+  const stored = draftKeys(answered, group);
   const name = stored.open ?? stored.inGroup ?? stored.forFollowers;
-  if (!attached.has(name)) {
-    attached.set(name, new Attachments());
-    Object.assign(attached.get(name), filesIn(draftOf(stored)));
-  }
-  return attached.get(name);
+  return draftIn({ name, read: () => draftOf(stored), write: draft => keepDraft(stored, draft) });
 }
 
 /**
@@ -207,8 +195,8 @@ export function postForm(options) {
     left.textContent =
       problem || t('{count, plural, one {# character left} other {# characters left}}', { count: room });
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
-    const isEmpty = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
-    const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
+    const hasNoText = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
+    const isComplete = (poll?.validate(!hasNoText) ?? true) && (!hasNoText || attachments.count || mayBeEmpty);
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
     const waiting = attachments.isConverting ? t('Preparing…') : t('Uploading…');
     button.textContent = isWaiting ? waiting : isSending && deliver === submit ? t('Saving…') : verb;
@@ -306,8 +294,8 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const addressees = new Set(answered ? [answered.author, ...(answered.mentions ?? [])] : []);
   const beginning = [...addressees].map(name => (name === me() ? '' : `@${name} `)).join('');
   const label = answered ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
-  const stored = draftKeys(answered, group);
-  const attachments = attachmentsOf(stored);
+  const kept = draftFor(answered, group);
+  const { attachments } = kept;
   const audience = new Audience(group, Boolean(answered), answered?.followersOf);
   const policy = new PolicyChoice(() => ({ ...audience.chosen, replyTo: answered?.index }), keep);
   const poll = new PollEditor();
@@ -324,7 +312,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     const { text, warning } = form.elements;
     const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft && !quoteOf;
     const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...filesIn(attachments) };
-    keepDraft(stored, isNew ? emptyDraft() : { ...draft, ...policy.chosen, poll: poll.draft, quoteOf });
+    kept.write(isNew ? emptyDraft() : { ...draft, ...policy.chosen, poll: poll.draft, quoteOf });
   }
 
   const withQuotes = action => load('quote').then(action).catch(error => say(error.message));
@@ -369,7 +357,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
 
   function clear() {
     Object.assign(attachments, filesIn({}));
-    keepDraft(stored, emptyDraft());
+    kept.markSent(emptyDraft());
     show(emptyDraft());
     done();
   }
@@ -401,7 +389,8 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
       withQuotes(module => module.quotePasted(form, pasted));
     }
   });
-  form.refresh = () => show(draftOf(stored));
+  guard(form, () => kept.isUnsaved);
+  form.refresh = (draft = kept.open()) => show(draft);
   // A dialog may have changed the draft and its audience while this form was not in the page.
   form.resume = () => form.contains(attachments.element) || form.refresh();
   form.refresh();
@@ -419,12 +408,12 @@ const formInView = (answered, group) =>
 /** Makes a pending or refused post the draft again, and opens its form. @param {Record<string, any>} post */
 export async function rewrite(post) {
   const answered = post.replyTo && { index: post.replyTo, author: post.replyToAuthor, followersOf: post.followersOf };
-  const stored = draftKeys(answered, post.group);
-  const attachments = attachmentsOf(stored);
-  const isWanted = !(draftOf(stored).text || attachments.count) || (await mayReplaceDraft());
+  const kept = draftFor(answered, post.group);
+  const { attachments } = kept;
+  const isWanted = !(kept.open().text || attachments.count) || (await mayReplaceDraft());
   if (isWanted && unsent().some(entry => entry.key === post.key)) {
     takeBack(post, attachments);
-    keepDraft(stored, { ...post, ...filesIn(attachments) });
+    kept.write({ ...post, ...filesIn(attachments) });
     formInView(answered, post.group)?.refresh();
     openForm(answered, post.group);
   }
@@ -432,12 +421,12 @@ export async function rewrite(post) {
 
 /** Opens the form for a new post with a prepared draft. @param {Record<string, any>} draft */
 export async function startDraft(draft) {
-  const stored = draftKeys(undefined, draft.group);
-  const attachments = attachmentsOf(stored);
-  const { text, poll } = draftOf(stored);
+  const kept = draftFor(undefined, draft.group);
+  const { attachments } = kept;
+  const { text, poll } = kept.open();
   if (!(text || poll || attachments.count) || (await mayReplaceDraft())) {
     Object.assign(attachments, filesIn({}));
-    keepDraft(stored, draft);
+    kept.write(draft);
     formInView(undefined, draft.group)?.refresh();
     openForm(undefined, draft.group);
   }
@@ -460,7 +449,7 @@ function openForm(answered, group) {
   }
   const form = composer({ answered, group, done: () => dialog.close() });
   const title = answered ? t('verb|Reply') : t('New post');
-  const close = { class: 'quiet', 'data-action': 'close', 'aria-label': t('Close'), onclick: () => dialog.close() };
+  const close = { class: 'quiet', 'data-action': 'close', 'aria-label': t('Close'), onclick: () => dismiss(dialog) };
   const header = h('div', { class: 'dialog-title' }, h('h2', {}, title), h('button', close, icon('close')));
   const { dialog, closed } = openDialog(title, header, form);
   form.elements.text.focus();

@@ -1,5 +1,6 @@
 /** Creates elements from data, so that no text is ever read as markup. */
 import { locale, rich, t } from './i18n/translate.js';
+import { discardUnsaved, hasUnsaved, saving, savesEnded } from './shell/unsaved.js';
 
 /** These show names, codes and times. A browser that translates the page would make others of them. */
 const AS_IT_IS = ['bdi', 'code', 'kbd', 'pre', 'time'];
@@ -64,31 +65,105 @@ export function say(message, unseen = false) {
   silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * status.textContent.length);
 }
 
-/** Closes a dialog as Escape does, so one with unsaved content can refuse. @param {HTMLDialogElement} dialog */
+/** Closes a dialog as Escape does, so unsaved input gets a question. @param {HTMLDialogElement} dialog */
 export function dismiss(dialog) {
   if (dialog.dispatchEvent(new Event('cancel', { cancelable: true }))) {
     dialog.close();
   }
 }
 
-/** Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page. */
+/** Creates the button that dismisses the dialog around it. */
+export const cancelButton = (label = t('Cancel')) =>
+  h('button', { type: 'button', onclick: ({ currentTarget }) => dismiss(currentTarget.closest('dialog')) }, label);
+
+/** @returns {HTMLDialogElement[]} the open dialogs, ending with the one on top */
+export const openDialogs = () => [...document.querySelectorAll('dialog[open]')];
+
+export const confirmDiscarding = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
+
+const asked = new WeakSet();
+
+/**
+ * Asks before the unsaved input in a part of the page is lost, and returns whether the caller may remove that part.
+ * It first waits a moment for running saves, which may make the question needless.
+ *
+ * @param {Element} scope
+ */
+export async function mayDiscard(scope) {
+  if (asked.has(scope)) {
+    return false;
+  }
+  asked.add(scope);
+  await Promise.race([savesEnded(), soon()]);
+  let isAllowed = !hasUnsaved(scope);
+  if (!isAllowed) {
+    const answer = confirmDiscarding();
+    const question = openDialogs().at(-1);
+    savesEnded().then(() => hasUnsaved(scope) || question.close('yes'));
+    isAllowed = await answer;
+  }
+  asked.delete(scope);
+  if (isAllowed) {
+    discardUnsaved(scope);
+  }
+  return isAllowed;
+}
+
+/** Returns whether a pointer is beside a dialog. Its padding and its scroll bar have the same target as its backdrop. */
+function isBeside(dialog, { target, clientX, clientY }) {
+  const { left, right, top, bottom } = dialog.getBoundingClientRect();
+  return target === dialog && (clientX < left || clientX > right || clientY < top || clientY > bottom);
+}
+
+/**
+ * Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page.
+ * If it has unsaved input, only its `close` method and a button with a value close it without a question.
+ */
 export function openDialog(label, ...content) {
   const dialog = h('dialog', { 'aria-label': label }, ...content);
+  let isForced = false; // the browser closes the dialog although it has unsaved input
+  let isPressedBeside = false;
+  const closeIfWanted = async () => (await mayDiscard(dialog)) && dialog.close();
+
+  function keepInput(event) {
+    if (hasUnsaved(dialog)) {
+      event.preventDefault();
+      isForced = !event.cancelable;
+      if (!isForced) {
+        closeIfWanted();
+      }
+    }
+  }
+
   document.body.append(dialog);
   dialog.showModal();
   const closed = new Promise(resolve =>
     dialog.addEventListener('close', () => {
-      dialog.remove();
-      resolve(dialog.returnValue);
+      if (isForced) {
+        isForced = false;
+        dialog.showModal();
+        closeIfWanted();
+      } else {
+        dialog.remove();
+        resolve(dialog.returnValue);
+      }
     }),
   );
-  dialog.addEventListener('click', event => {
-    if (event.target === dialog) {
-      dismiss(dialog);
-    }
-  });
+  dialog.addEventListener('cancel', event => event.target === dialog && keepInput(event)); // that of a file picker bubbles
+  dialog.addEventListener('submit', event => event.target.method === 'dialog' && !event.submitter?.value && keepInput(event));
+  // A selection that ends beside the dialog is a click, too.
+  dialog.addEventListener('pointerdown', event => (isPressedBeside = isBeside(dialog, event)));
+  dialog.addEventListener('click', event => isPressedBeside && isBeside(dialog, event) && dismiss(dialog));
   return { dialog, closed };
 }
+
+// At a second Escape, Chrome closes a dialog and its question together, whatever their listeners for `cancel` do.
+addEventListener('keydown', event => {
+  if (event.key === 'Escape' && !event.defaultPrevented && openDialogs().some(hasUnsaved)) {
+    event.preventDefault();
+    dismiss(openDialogs().at(-1));
+  }
+});
 
 /** Asks whether the reader wants something that cannot be undone. */
 export async function sure(question, explanation, action) {
@@ -129,7 +204,7 @@ export async function ask(question, fields, button, action, look = 'danger', ref
   const submit = element.lastChild.firstChild;
   submit.className = look;
   submit.dataset.action = 'confirm';
-  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, refusal));
+  submit.before(cancelButton(refusal));
   const { dialog, closed } = openDialog(heading.textContent, element);
   await closed;
   return outcome; // the reader may have closed the dialog while the action ran
@@ -198,7 +273,7 @@ export const changesOf = (values, shown) =>
 
 /**
  * Creates a form. While its action runs, it ignores clicks. After an error, it moves to the wrong field, and shows the
- * message below it. The action gets the values of the fields by name.
+ * message below it. The action gets the values of the fields by name. It returns false if it has saved nothing.
  */
 export function form(fields, button, action) {
   const problem = h('p', { class: 'problem', role: 'alert' });
@@ -207,6 +282,7 @@ export function form(fields, button, action) {
     'form',
     {
       novalidate: true,
+      'data-saves': true,
       onsubmit: async event => {
         event.preventDefault();
         const hadFocus = document.activeElement === submit;
@@ -216,7 +292,7 @@ export function form(fields, button, action) {
           input.removeAttribute('aria-invalid');
         }
         try {
-          await action(Object.fromEntries(new FormData(element)));
+          await saving(element, () => action(Object.fromEntries(new FormData(element))));
         } catch (error) {
           const wrong = [...element.elements].find(input => input.name && input.name === error.field);
           const above = wrong?.closest('.field') ? wrong : wrong?.closest('fieldset, .choice');

@@ -5,7 +5,7 @@
 import { Attachments } from './attachments.js';
 import { postForm } from './composer.js';
 import { administers } from './community.js';
-import { h, say, sure } from './dom.js';
+import { confirmDiscarding, h, say } from './dom.js';
 import { learnEdit } from './edits.js';
 import { limitedAudience } from './group/audience.js';
 import { groupNamed, isManager } from './group/memberships.js';
@@ -14,6 +14,7 @@ import { linksIn } from './links.js';
 import { call, path } from './net.js';
 import { introduce, metNames, nameLabel } from './people.js';
 import { tell } from './session.js';
+import { guard, review, saving } from './shell/unsaved.js';
 import { textOf } from './text.js';
 
 const PROBLEMS = {
@@ -127,14 +128,23 @@ function editor(post, close) {
     }
   }
 
+  /** An edit that waits for its files is saved even if the reader goes to another view. */
+  const isUnsaved = () => !attachments.isAwaited && isChanged();
+  const isChanged = () => attachments.isBusy || JSON.stringify(requestOf(form.written())) !== before;
+
   async function cancel() {
-    const isChanged = attachments.isBusy || JSON.stringify(requestOf(form.written())) !== before;
-    const confirm = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
-    if (form.isSending() || (isChanged && !(await confirm()))) {
+    if (form.isSending()) {
       return;
     }
+    if (!isChanged() || (await confirmDiscarding())) {
+      discard();
+    }
+  }
+
+  function discard() {
     attachments.pictures = []; // ends the uploads
     close();
+    review();
     if (isDeleted) {
       tell('removed', { author, index: Number(index) });
     }
@@ -151,9 +161,10 @@ function editor(post, close) {
     buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, t('Cancel')),
     onchange: () => mentions.draw(form.elements.text.value),
     waitsForFiles: true,
-    submit: save,
+    submit: written => saving(form, () => save(written)),
   });
   form.dataset.edit = index;
+  guard(form, isUnsaved, discard);
   form.addEventListener('keydown', event => {
     if (event.key === 'Escape' && !event.defaultPrevented) {
       event.preventDefault(); // otherwise the same key would close the question

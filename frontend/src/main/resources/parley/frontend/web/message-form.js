@@ -1,12 +1,14 @@
 /** The form for a message. */
+import { draftIn, filesIn, isEmpty } from './compose/draft.js';
 import { handOver, takeBack } from './compose/pending.js';
-import { attachmentsOf, mayReplaceDraft, postForm } from './composer.js';
+import { mayReplaceDraft, postForm } from './composer.js';
 import { h } from './dom.js';
 import { list, rich, t } from './i18n/translate.js';
 import { inOrder } from './message.js';
 import { sendMessage, unsentMessages } from './outbox.js';
 import { nameLabel } from './people.js';
 import { privateKey, rememberOwn } from './private.js';
+import { guard } from './shell/unsaved.js';
 import { recall } from './storage.js';
 
 const NAMED_MAX = 4;
@@ -30,8 +32,11 @@ export function readersWords({ people, hiddenPeople = 0 }) {
 
 const draftKey = talk => privateKey(`draft ${talk}`);
 
-/** Deletes the draft for a talk. */
-export const dropDraft = talk => rememberOwn(draftKey(talk), null);
+const draftAt = key =>
+  draftIn({ name: key, read: () => recall(key) ?? {}, write: draft => rememberOwn(key, isEmpty(draft) ? null : draft) });
+
+/** Deletes the drafts for a talk. */
+export const dropDraft = talk => draftAt(draftKey(talk)).drop();
 
 /**
  * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` makes a message of the
@@ -47,18 +52,9 @@ export function messageForm({ talk, destination, done = () => {} }) {
   const readers = h('span', { 'data-readers': true });
   const enterSends = !matchMedia('(pointer: coarse)').matches; // a phone's keyboard has no Shift+Enter
   const hint = enterSends && h('span', { 'data-enter-hint': true }, t('Enter sends. Shift+Enter starts a new line.'));
-  const attachments = attachmentsOf({ open: key });
-
-  function keep() {
-    const draft = form.written();
-    rememberOwn(key, draft.text || draft.warning || draft.pictures || draft.documents ? draft : null);
-  }
-
-  function show({ text = '', warning, pictures, sensitive, documents }) {
-    Object.assign(attachments, { pictures, sensitive, documents });
-    form.fill({ text, warning });
-    keep();
-  }
+  const kept = draftAt(key);
+  const { attachments } = kept;
+  const keep = () => kept.write(form.written());
 
   async function submit() {
     const to = await destination();
@@ -66,7 +62,9 @@ export function messageForm({ talk, destination, done = () => {} }) {
     if (to && key === draftKey(talk)) {
       const written = form.written(); // an upload may have ended meanwhile
       const pending = handOver(attachments, fileNames => sendMessage(to, written, fileNames));
-      show({});
+      Object.assign(attachments, filesIn({}));
+      kept.markSent();
+      form.refresh({});
       done();
       if (document.activeElement !== form.elements.text) {
         pending?.focus();
@@ -101,13 +99,9 @@ export function messageForm({ talk, destination, done = () => {} }) {
     form.elements.text.focus();
     return true;
   };
-  form.resume = () => {
-    if (!form.contains(attachments.element)) {
-      const draft = recall(key) ?? {};
-      // The stored draft has neither an upload that continues nor the reason for a failed one.
-      attachments.isBusy || attachments.hasFailed ? form.fill({ text: '', ...draft }) : show(draft);
-    }
-  };
+  guard(form, () => kept.isUnsaved);
+  form.refresh = (draft = kept.open()) => form.fill({ text: '', ...draft });
+  form.resume = () => form.contains(attachments.element) || form.refresh();
   form.resume();
   return form;
 }

@@ -12,12 +12,14 @@ export const privateKey = name => `${PRIVATE}${me()} ${name}`; // names have no 
 export const isForeign = key => key.startsWith(PRIVATE) && !(me() && key.startsWith(privateKey('')));
 
 /** Stores a value as `remember` does, unless its user has signed out. An upload or a call may end after that. */
-export const rememberOwn = (key, value) => remember(key, isForeign(key) ? null : value);
+export const rememberOwn = (key, value, storage) => remember(key, isForeign(key) ? null : value, storage);
 
 function dropForeign() {
-  keys(PRIVATE)
-    .filter(isForeign)
-    .forEach(key => remember(key, null));
+  for (const storage of ['localStorage', 'sessionStorage']) {
+    keys(PRIVATE, storage)
+      .filter(isForeign)
+      .forEach(key => remember(key, null, storage));
+  }
 }
 
 bus.addEventListener('session', dropForeign);

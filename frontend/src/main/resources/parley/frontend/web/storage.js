@@ -23,9 +23,9 @@ export function remember(key, value, storage = 'localStorage') {
 }
 
 /** Returns the keys that begin with a prefix. */
-export function keys(prefix) {
+export function keys(prefix, storage = 'localStorage') {
   try {
-    return Object.keys(localStorage)
+    return Object.keys(window[storage])
       .filter(key => key.startsWith(`parley.${prefix}`))
       .map(key => key.slice(7));
   } catch {

@@ -4,6 +4,9 @@ import { t } from './i18n/translate.js';
 import { path, upload } from './net.js';
 import { me, token } from './session.js';
 
+/** The reason for an abort that does not cancel a clip's conversion. */
+export const NEEDED_ELSEWHERE = 'needed elsewhere';
+
 const KEPT_PIXELS = 2_048 * 2_048; // hosts keep no more; they count the area, so that a long chat stays readable
 const KEPT_LONG = 16_384;
 const PREVIEW_LONG = 320;

@@ -4,6 +4,7 @@ import { h } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, Refused, upload } from '../net.js';
 import { me, token } from '../session.js';
+import { NEEDED_ELSEWHERE } from '../upload.js';
 
 /** @typedef {{id: string, clip: {state: string, ahead?: number}}} Upload a Picture of parley.proto */
 /** @typedef {{signal: AbortSignal, report: (status: string, part?: number) => void}} Observer */
@@ -77,6 +78,7 @@ export async function converted(pending, { signal, report }) {
   const user = me();
   const isWanted = () => !signal.aborted && me() === user;
   const cancel = () =>
+    signal.reason !== NEEDED_ELSEWHERE &&
     me() === user && // after a sign-out, a pending post still needs its clip
     call('DELETE', path`/v1/users/${user}/clips/${pending.id}`).catch((/** @type {Error} */ error) =>
       console.info('The conversion continues, and hosts will remove its unused result.', error),

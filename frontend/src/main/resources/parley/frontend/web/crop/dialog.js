@@ -1,5 +1,5 @@
 /** Lets the reader choose the part of a picture to keep, by touch, mouse or keyboard. */
-import { field, h, openDialog } from '../dom.js';
+import { cancelButton, field, h, openDialog } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { CropArea, ZOOM_MAX } from './area.js';
 
@@ -108,10 +108,10 @@ export async function chooseCrop(image, ratio) {
   const buttons = h(
     'div',
     { class: 'buttons' },
-    h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')),
+    cancelButton(),
     h('button', { value: 'apply', class: 'primary', 'data-action': 'confirm' }, t('Apply')),
   );
-  const { dialog, closed } = openDialog(
+  const { closed } = openDialog(
     title,
     h('form', { method: 'dialog', class: 'crop' }, h('h2', {}, title), stage, hint, field(t('Zoom'), slider), buttons),
   );

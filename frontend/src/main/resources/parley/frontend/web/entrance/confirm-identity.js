@@ -1,6 +1,6 @@
 /** Signs the reader in again, for changes that need a fresh sign-in. The view and its dialogs stay as they are. */
 import { community, refreshCommunity } from '../community.js';
-import { field, form, h, openDialog, wrong } from '../dom.js';
+import { cancelButton, field, form, h, openDialog, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, replaceToken, token } from '../session.js';
@@ -59,9 +59,7 @@ async function byDialog() {
     t('Continue'),
     submit,
   );
-  element
-    .querySelector('.buttons')
-    .prepend(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
+  element.querySelector('.buttons').prepend(cancelButton());
   const { dialog, closed } = openDialog(
     title,
     h('h2', {}, title),

@@ -1,6 +1,6 @@
 /** The dialog that asks for a second factor, after the cluster has accepted a password. */
 import { community } from '../community.js';
-import { field, form, h, openDialog, wrong } from '../dom.js';
+import { cancelButton, field, form, h, openDialog, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { Refused } from '../net.js';
 import { Cancelled, passkeyChallenge } from './credentials.js';
@@ -108,12 +108,10 @@ export async function askForSecondFactor({ name, ticket, methods }, send, note) 
     dialog.close();
   }
 
-  const cancel = () => h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel'));
-
   /** @param {string} method */
   function draw(method) {
     const element = form([METHODS[method].content()], t('Continue'), submit);
-    element.querySelector('.buttons').prepend(cancel());
+    element.querySelector('.buttons').prepend(cancelButton());
     step.replaceChildren(element, ...usable.filter(other => other !== method).map(offer));
     element.querySelector('input, .primary').focus();
     return element;
@@ -137,7 +135,7 @@ export async function askForSecondFactor({ name, ticket, methods }, send, note) 
   if (usable.length) {
     draw(usable[0]);
   } else {
-    step.append(h('div', { class: 'buttons' }, cancel()));
+    step.append(h('div', { class: 'buttons' }, cancelButton()));
   }
   await closed;
   return outcome ?? Promise.reject(new Cancelled(t('To sign in, you also need your second factor.')));

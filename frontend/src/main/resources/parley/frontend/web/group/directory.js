@@ -1,7 +1,7 @@
 /** The view in which people find, join and create groups. */
 import { groupLetters } from '../avatar/letters.js';
 import { communityKnown } from '../community.js';
-import { actionButton, choice, field, form, h, openDialog, say, wrong } from '../dom.js';
+import { actionButton, cancelButton, choice, field, form, h, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -140,7 +140,7 @@ export function openCreation(created) {
       created(group);
     },
   );
-  element.lastChild.prepend(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
+  element.lastChild.prepend(cancelButton());
   const { dialog } = openDialog(t('New group'), element);
 }
 

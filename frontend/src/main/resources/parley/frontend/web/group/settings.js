@@ -54,7 +54,7 @@ function settingsForm(group) {
       closed &&
       !(await sure(t('Close this group?'), t('All members stay. It can never be opened again.'), t('Close group')))
     ) {
-      return;
+      return false;
     }
     const body = {
       user: me(),

@@ -14,6 +14,7 @@ import { linked } from '../links.js';
 import { call } from '../net.js';
 import { privateKey, rememberOwn } from '../private.js';
 import { tell } from '../session.js';
+import { guard } from '../shell/unsaved.js';
 import { recall } from '../storage.js';
 import { exactly } from '../text.js';
 
@@ -74,6 +75,7 @@ function editor(kind, saved) {
   }
 
   function leave() {
+    saved = text.value;
     rememberOwn(key, null);
     tell('redraw', `/${kind}`);
   }
@@ -103,6 +105,7 @@ function editor(kind, saved) {
   const hint = t('Everyone can read this text, also without signing in. To remove the notice, empty it.');
   const element = form([field(t('Text'), text, hint), ...(kind === 'privacy' ? start : [])], t('Save'), save);
   element.lastChild.prepend(h('button', { type: 'button', 'data-action': 'cancel', onclick: leave }, t('Cancel')));
+  guard(element, () => text.value !== saved && text.value !== recall(key)); // another tab may have replaced the draft
   return h('section', { class: 'notice-editor' }, element);
 }
 

@@ -5,6 +5,7 @@ import { managedAlone, titleOf } from '../group/memberships.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, setSession, token } from '../session.js';
+import { disposable } from '../shell/unsaved.js';
 import { downloadArchive } from './download.js';
 
 /** Returns whether the reader may leave. The only administrator has to confirm that nobody takes over. */
@@ -65,7 +66,9 @@ export async function deleteOwnAccount() {
     ...(token() ? archiveOffer() : []),
     field(
       rich('Type {name} to confirm.', { name }),
-      h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
+      disposable(
+        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
+      ),
     ),
   ];
   await ask(t('Delete your account?'), fields, t('Delete account'), async (/** @type {{name: string}} */ typed) => {

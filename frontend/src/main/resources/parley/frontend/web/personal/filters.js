@@ -1,5 +1,5 @@
 /** The settings in which the reader adds, edits and deletes filters. */
-import { ask, changesOf, choice, field, h, say, sure, wrong } from '../dom.js';
+import { ask, changesOf, choice, field, h, say, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
@@ -100,23 +100,7 @@ function edit(filter) {
       ? call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true })
       : call('POST', address(), { body: { change, requestId }, limited: true });
   }
-  const inputs = fields(filter);
-  const saved = ask(filter ? t('Edit filter') : t('New filter'), inputs, t('Save'), save, 'primary');
-  confirmDiscarding(inputs[0].closest('dialog'));
-  return saved;
-}
-
-/** Asks before Escape, or a tap beside the dialog, discards an edit. @param {HTMLDialogElement} dialog */
-function confirmDiscarding(dialog) {
-  /** @param {Event} event */
-  async function confirm(event) {
-    event.preventDefault();
-    if (await sure(t('Discard your changes?'), t('This filter is not saved yet.'), t('Discard'))) {
-      dialog.close();
-    }
-  }
-  const onCancel = (/** @type {Event} */ event) => event.cancelable && confirm(event);
-  dialog.addEventListener('input', () => dialog.addEventListener('cancel', onCancel), { once: true });
+  return ask(filter ? t('Edit filter') : t('New filter'), fields(filter), t('Save'), save, 'primary');
 }
 
 /** @param {Filter} filter */

@@ -25,6 +25,8 @@ export function draftStore() {
     },
     /** @param {Draft} draft */
     write: draft => rememberOwn(key, isEmpty(draft) ? null : draft),
+    /** Returns whether the browser has this draft. Another tab may have replaced it. @param {Draft} draft */
+    has: draft => JSON.stringify(recall(key)) === JSON.stringify(draft),
   };
 }
 

@@ -4,6 +4,7 @@ import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { meet } from '../people.js';
 import { tell } from '../session.js';
+import { guard } from '../shell/unsaved.js';
 import { draftStore, isEmpty } from './draft.js';
 import { pictureChoice } from './picture-choice.js';
 
@@ -145,6 +146,7 @@ export function profileSettings(mine) {
   meet([mine]);
   element.lastChild.prepend(status, discard);
   element.addEventListener('input', keep);
+  guard(element, () => !isEmpty(draft) && !store.has(draft));
   fill();
   return h('section', { class: 'profile-editor' }, element);
 }

@@ -5,6 +5,7 @@ import { actionButton, ask, choice, field, h, say, wrong } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path, query, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
+import { disposable } from '../shell/unsaved.js';
 import { until } from '../text.js';
 import { isSuspended } from './notice.js';
 
@@ -33,7 +34,9 @@ const confirmation = name =>
     h('p', { class: 'caution' }, t('This can’t be undone, and no one can use the name again.')),
     field(
       rich('Type {name} to confirm.', { name }),
-      h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
+      disposable(
+        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
+      ),
     ),
   );
 

@@ -92,7 +92,7 @@ function ruleForm(retention, group, redraw) {
       const effect = t('Deleting starts in a day, and can’t be undone. Members see the rule from now on.');
       const content = [...(await totals(wanted, group)), h('p', { class: 'caution' }, effect)];
       if (!(await ask(t('Delete old posts automatically?'), content, t('Set rule'), () => set(wanted)))) {
-        return;
+        return false;
       }
     }
     await redraw();

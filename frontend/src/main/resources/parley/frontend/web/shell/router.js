@@ -1,6 +1,6 @@
 /** Shows the view for the page's address, follows links, and restores the reader's position after the back button. */
 import { access, community, communityKnown } from '../community.js';
-import { dismiss, h, say, soon } from '../dom.js';
+import { dismiss, h, mayDiscard, openDialogs, say, soon } from '../dom.js';
 import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { listen } from '../inbox.js';
@@ -9,6 +9,7 @@ import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
 import { LoadError, load, loadAll, painted, restart } from './modules.js';
 import { drawAround, drawWaiting, useAvatars } from './navigation.js';
 import { isEntrance, routeOf } from './routes.js';
+import { hasUnsaved, whenSaved } from './unsaved.js';
 
 /** @typedef {import('./routes.js').View & {address?: string, y?: number}} View */
 
@@ -31,6 +32,8 @@ export let madeFor;
 export let reading;
 /** @type {string | undefined} the address at which a new member is being welcomed. The welcome outlasts a redraw */
 let welcomedAt;
+/** @type {ResizeObserver | undefined} watches a view that is still too short for the reader's earlier position */
+let growth;
 
 /** @param {string} address */
 function drop(address) {
@@ -47,6 +50,28 @@ function leaveMark() {
     history.replaceState({ ...history.state, y: scrollY, place: scrollY > 200 ? shown.feed?.place : null }, '');
   }
 }
+
+/** Scrolls to a position. A list may still be loading, so this goes on while it grows, until the reader acts. @param {number} top */
+function returnTo(top) {
+  stopReturning();
+  scrollTo({ top, behavior: 'instant' });
+  let reached = scrollY;
+  if (reached < top - 1) {
+    growth = new ResizeObserver(() => {
+      const hasMoved = scrollY !== reached;
+      if (!hasMoved) {
+        scrollTo({ top, behavior: 'instant' });
+        reached = scrollY;
+      }
+      if (hasMoved || reached >= top - 1) {
+        stopReturning();
+      }
+    });
+    growth.observe(main);
+  }
+}
+
+const stopReturning = () => growth?.disconnect();
 
 async function loadReading() {
   if (!reading) {
@@ -123,17 +148,17 @@ function errorView(error, retry) {
  * Shows the view of an address. With `back`, the view is as the reader left it, if it is still kept.
  *
  * @param {URL} url
- * @param {{back?: boolean, place?: object}} [options]
+ * @param {{back?: boolean, place?: object, top?: number}} [options] `place` and `top` say where the reader had left it
  * @returns {Promise<void>}
  */
-export async function show(url, { back = false, place } = {}) {
+export async function show(url, { back = false, place, top = 0 } = {}) {
   const address = addressOf(url);
   const turn = ++going;
   if (!back && address !== '/') {
     drop(address);
   }
   let view = views.get(address);
-  const y = view?.y ?? 0;
+  const keptTop = view && (view.y ?? 0);
   if (!view) {
     main.setAttribute('aria-busy', 'true');
     try {
@@ -185,7 +210,8 @@ export async function show(url, { back = false, place } = {}) {
   reading?.refresh(view.element);
   main.removeAttribute('aria-busy');
   main.replaceChildren(view.element);
-  scrollTo({ top: y, behavior: 'instant' });
+  // A feed that has started at a place finds it by itself. It has no `ready` then.
+  returnTo(keptTop ?? (view.feed && place && !view.feed.ready ? 0 : top));
   view.element.querySelector('h1')?.focus({ preventScroll: true });
   revealTab();
   drawWelcome(view);
@@ -202,10 +228,19 @@ export async function show(url, { back = false, place } = {}) {
   }
 }
 
-/** Makes the view again, and all others when the reader returns to them. */
-function redraw() {
+function redrawNow() {
   [...views.keys()].forEach(drop);
   show(new URL(location.href));
+}
+
+/** Makes the view again once it has no unsaved input, and all others when the reader returns to them. */
+const redraw = () => whenSaved(main, redrawNow);
+
+function redrawHome() {
+  drop('/');
+  if (location.pathname === '/') {
+    show(new URL(location.href));
+  }
 }
 
 /** Takes away all that was shown to the previous reader, or under the previous access. */
@@ -223,6 +258,13 @@ export function changeReader() {
   }
 }
 
+/** Asks before the view's unsaved input is lost. @param {() => void} leave */
+async function leaveIfWanted(leave) {
+  if (await mayDiscard(main)) {
+    leave();
+  }
+}
+
 /** Goes to an address of this page. With `replace`, the back button skips the present one. @param {string} address */
 export function go(address, { replace = false } = {}) {
   const url = new URL(address, location.href);
@@ -235,6 +277,10 @@ export function go(address, { replace = false } = {}) {
   const isUnreachable = !navigator.onLine && isCut() && !replace && !OFFLINE_PATHS.includes(url.pathname);
   if (isUnreachable && !views.has(addressOf(url))) {
     say(t('This device is offline.'));
+    return;
+  }
+  if (hasUnsaved(main)) {
+    leaveIfWanted(() => go(address, { replace }));
     return;
   }
   leaveMark();
@@ -276,27 +322,36 @@ addEventListener('submit', event => {
   }
 });
 
-const topDialog = () => [...document.querySelectorAll('dialog')].findLast(dialog => dialog.open);
+const isBackHeld = () => openDialogs().length > 0 || hasUnsaved(main);
+
+/** Dismisses the dialog on top, or else asks about the view's input. @param {() => void} goBack */
+function onHeldBack(goBack) {
+  const dialog = openDialogs().at(-1);
+  if (dialog) {
+    dismiss(dialog);
+  } else {
+    leaveIfWanted(goBack);
+  }
+}
 
 // Back closes a dialog. Dialogs have no history entries, because removing one would race with the next navigation.
 // Cancelling is better than restoring the entry: Chrome's button skips entries that a page adds without a click.
-Reflect.get(window, 'navigation')?.addEventListener(
+const browserNavigation = Reflect.get(window, 'navigation');
+browserNavigation?.addEventListener(
   'navigate',
-  (/** @type {Event & {navigationType: string}} */ event) => {
-    const dialog = event.navigationType === 'traverse' && event.cancelable && topDialog();
-    if (dialog) {
+  (/** @type {Event & {navigationType: string, destination: {key: string}}} */ event) => {
+    if (event.navigationType === 'traverse' && event.cancelable && isBackHeld()) {
       event.preventDefault();
-      dismiss(dialog);
+      onHeldBack(() => browserNavigation.traverseTo(event.destination.key));
     }
   },
 );
 addEventListener('popstate', event => {
-  const dialog = topDialog();
-  if (dialog && shown) {
+  if (shown && isBackHeld()) {
     history.pushState({ hasPrevious: true }, '', shown.address);
-    dismiss(dialog);
+    onHeldBack(() => history.back());
   } else {
-    show(new URL(location.href), { back: true, place: event.state?.place });
+    show(new URL(location.href), { back: true, place: event.state?.place, top: event.state?.y });
   }
 });
 // Store the position while the reader rests. When the page is left, some browsers store nothing more.
@@ -309,6 +364,9 @@ addEventListener(
   },
   { passive: true },
 );
+for (const type of ['pointerdown', 'keydown']) {
+  addEventListener(type, stopReturning);
+}
 history.scrollRestoration = 'manual';
 
 /** @type {Record<string, (event: CustomEvent) => void>} */
@@ -326,16 +384,16 @@ const listeners = {
   outdated: () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop),
   redraw: ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()),
   removed: ({ detail }) => {
-    if (location.pathname === `/@${detail.author}/${detail.index}`) {
-      history.replaceState(null, '', `/@${detail.author}`);
-      show(new URL(location.href));
+    const isShown = () => location.pathname === `/@${detail.author}/${detail.index}`;
+    if (isShown()) {
+      whenSaved(main, () => {
+        if (isShown()) {
+          history.replaceState(null, '', `/@${detail.author}`);
+          show(new URL(location.href));
+        }
+      });
     }
   },
-  stale: () => {
-    drop('/');
-    if (location.pathname === '/') {
-      show(new URL(location.href));
-    }
-  },
+  stale: () => (location.pathname === '/' ? whenSaved(main, redrawHome) : redrawHome()),
 };
 hear(listeners);

@@ -5,6 +5,7 @@ import { t } from '../i18n/translate.js';
 import { hear, me, setSession, tell } from '../session.js';
 import { changeReader, go, madeFor } from './router.js';
 import { DOCUMENT } from './routes.js';
+import { whenSaved } from './unsaved.js';
 
 /** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
 function expired() {
@@ -29,9 +30,22 @@ function askToSignIn({ detail: name }) {
   }
 }
 
+let reader = me();
+
+/** A new token for the same reader, as from another tab, leaves unsaved input alone. */
+function onSession() {
+  const isSameReader = reader === me();
+  reader = me();
+  if (isSameReader) {
+    whenSaved(document, changeReader);
+  } else {
+    changeReader();
+  }
+}
+
 hear({
   unproven: expired,
   login: askToSignIn,
-  session: changeReader,
+  session: onSession,
   community: () => madeFor && madeFor !== access() && changeReader(),
 });
