@@ -6,6 +6,7 @@ import { list, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { followPoll } from '../poll/refresh.js';
 import { me, tell, token } from '../session.js';
+import { guard } from '../shell/unsaved.js';
 import { formatNumber, until } from '../text.js';
 import { nextDraft } from './again.js';
 import { changeList } from './changes.js';
@@ -26,13 +27,6 @@ export const styled = new Promise(resolve => {
 
 /** @type {WeakMap<object, SheetState>} by post, because edits and scrolling replace a post's elements */
 const states = new WeakMap();
-
-/** @param {Event} event */
-function warnOfUnsaved(event) {
-  if (document.querySelector('.sign-up-sheet .unsaved')) {
-    event.preventDefault();
-  }
-}
 
 /** The host's own sentence is in the language of the post. @param {{names: string}} sheet */
 const noticeText = ({ names }) =>
@@ -265,7 +259,6 @@ function answerForm(state, post) {
     if (!state.isSending) {
       state.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
       rows.find(({ input }) => input === target)?.element.after(saveBar);
-      addEventListener('beforeunload', warnOfUnsaved);
     }
     draw();
     saveBar.scrollIntoView({ block: 'nearest' });
@@ -281,6 +274,11 @@ function answerForm(state, post) {
     footer,
     tools.element,
   );
+  function discard() {
+    state.selected = state.held;
+    draw();
+  }
+  guard(form, () => state.isChanged && !state.isSending, discard);
   draw();
   rows[state.isChanged ? (state.selected.at(-1) ?? state.held[0]) : rows.length - 1].element.after(saveBar);
   state.onchange = draw;
