@@ -45,7 +45,25 @@ add_pom parley .
 add_module parley-api proto/api src/main/java src/main/proto target/generated-sources/protobuf
 add_module parley-library client/library src/main/java
 
-for file in "$repository"/parley/*/"$version"/*.{pom,jar}; do
+# Version ranges and tools that look for updates read this list. The folder may also hold earlier releases.
+for folder in "$repository"/parley/*; do
+  mapfile -t versions < <(find "$folder" -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | sort -V)
+  cat >"$folder/maven-metadata.xml" <<EOF
+<?xml version="1.0" encoding="UTF-8"?>
+<metadata>
+  <groupId>parley</groupId>
+  <artifactId>${folder##*/}</artifactId>
+  <versioning>
+    <latest>${versions[-1]}</latest>
+    <release>${versions[-1]}</release>
+    <versions>$(printf '<version>%s</version>' "${versions[@]}")</versions>
+    <lastUpdated>$(date -u +%Y%m%d%H%M%S)</lastUpdated>
+  </versioning>
+</metadata>
+EOF
+done
+
+for file in "$repository"/parley/*/{maven-metadata.xml,"$version"/*.{pom,jar}}; do
   sha1sum <"$file" | cut -d ' ' -f 1 >"$file.sha1"
 done
 echo "$2"

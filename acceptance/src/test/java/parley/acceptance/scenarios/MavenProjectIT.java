@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -76,11 +77,16 @@ class MavenProjectIT extends SharedHosts {
 
     String program =
         example(hosts.frontends()).replace("System.out", KILL_OWN_FRONTEND + "System.out");
-    assertThat(build(listing("xml"), program))
+    // Maven resolves a range only if the repository lists its versions.
+    String range = listing("xml").replace(">" + release + "<", ">[" + release + ",)<");
+    assertThat(range).contains(",)<");
+    assertThat(build(range, program))
         .noneMatch(jar -> jar.startsWith("picocli"))
         .filteredOn(jar -> jar.startsWith("parley"))
         .containsExactlyInAnyOrder(
             "parley-api-" + release + ".jar", "parley-library-" + release + ".jar");
+    assertThat(moduleName("parley-api-" + release)).isEqualTo("parley.api");
+    assertThat(moduleName("parley-library-" + release)).isEqualTo("parley.library");
 
     assertThat(runProgram()).contains("killed: true", "posted at index ");
     hosts.awaitServing();
@@ -109,6 +115,13 @@ class MavenProjectIT extends SharedHosts {
   private void requireEntry(String jar, String name) throws IOException {
     try (ZipFile zip = new ZipFile(project.resolve(jar).toFile())) {
       assertThat(zip.getEntry(name)).as("%s in %s", name, jar).isNotNull();
+    }
+  }
+
+  private String moduleName(String artifact) throws IOException {
+    try (JarFile jar =
+        new JarFile(project.resolve("target/dependency/" + artifact + ".jar").toFile())) {
+      return jar.getManifest().getMainAttributes().getValue("Automatic-Module-Name");
     }
   }
 
