@@ -106,6 +106,34 @@ class WebhooksIT extends SingleHost {
 
   @Test
   void nginxLogsAllButWebhooks() throws Exception {
+    postThrough(startNginx(), "nginx", folder.resolve("access.log"));
+    assertThat(folder.resolve("error.log")).content().contains("GET /livez");
+  }
+
+  @Test
+  void oneWorkerOfNginxServesMoreTabsThanItsDefaultAllows() throws Exception {
+    String address = startNginx();
+    List<Path> outputs = new ArrayList<>();
+    for (String user : List.of("ada", "ben", "cem")) {
+      operate("POST", "/v1/users", "{'name': '%s'}".formatted(user));
+      String streams = "'https://%s/v1/users/%s/home/events#[1-200]'".formatted(address, user);
+      String options =
+          "-i --http1.1 --no-buffer --parallel --parallel-immediate --parallel-max 200 ";
+      CommandRun tabs =
+          CommandRun.start(List.of("sh", "-c", "exec " + CURL + options + streams), folder);
+      servers.add(tabs);
+      outputs.add(tabs.outputFile());
+    }
+
+    for (Path output : outputs) {
+      PATIENCE.await(
+          "200 streams are open",
+          () -> Files.readString(output).split("HTTP/1.1 200 OK", -1).length > 200);
+    }
+  }
+
+  /** Returns the address of the web UI. */
+  private String startNginx() throws Exception {
     Apps.assumeInstalled("nginx", "test -x /usr/sbin/nginx", folder);
     String address = freeAddress();
     // Without max_fails, only the first request would meet the hosts that are down.
@@ -116,8 +144,8 @@ class WebhooksIT extends SingleHost {
     Path file =
         Files.writeString(
             folder.resolve("nginx.conf"),
-            "daemon off; master_process off; pid %s/nginx.pid; events {} http { access_log off; %s }"
-                .formatted(folder, onLoopback(site)));
+            "daemon off; master_process off; pid %s/nginx.pid; %s http { access_log off; %s }"
+                .formatted(folder, example(PROXIES, "worker_rlimit_nofile"), onLoopback(site)));
     Path errors = folder.resolve("error.log");
     start(
         "https://" + address + "/livez",
@@ -128,9 +156,7 @@ class WebhooksIT extends SingleHost {
         "error_log " + errors + ";",
         "-c",
         file.toString());
-
-    postThrough(address, "nginx", folder.resolve("access.log"));
-    assertThat(errors).content().contains("GET /livez");
+    return address;
   }
 
   /** Sends good and bad requests, and then an ordinary one, which must be logged. */
