@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Lints and type-checks the page's JavaScript in feature folders, and runs the page's unit tests.
 # --lint, --test and --exhaustive select the part of that make target, and --test NAME.js the tests of one file.
+# --run SCRIPT runs a script that loads the page's modules, for a test in Java.
 # With --write, Biome first formats these files and applies its safe fixes.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 only=
-if [[ ${1:-} == --lint || ${1:-} == --test || ${1:-} == --exhaustive ]]; then
+if [[ ${1:-} == --lint || ${1:-} == --test || ${1:-} == --exhaustive || ${1:-} == --run ]]; then
   only=$1
   shift
 fi
@@ -26,6 +27,9 @@ if ! cmp -s package-lock.json node_modules/.installed; then
   npm ci --include=dev --no-audit --no-fund --prefer-offline >/dev/null || skip "The checks of the page need the packages that npm could not install."
   cp package-lock.json node_modules/.installed
 fi
+
+node=(node --experimental-vm-modules --no-warnings)
+[[ $only != --run ]] || exec "${node[@]}" "$@"
 
 if [[ -z $only || $only == --lint ]]; then
   node_modules/.bin/biome check --error-on-warnings "$@"
@@ -52,7 +56,7 @@ if [[ $only != --lint ]]; then
   fi
   mkdir -p "target/reports/$suite"
   echo "web UI: testing"
-  node --experimental-vm-modules --no-warnings --test --test-reporter=spec "${files[@]}" |
+  "${node[@]}" --test --test-reporter=spec "${files[@]}" |
     tee "target/reports/$suite/page-tests.txt" | sed -u -e '/^ *✔/d' -e '/^ℹ /d'
   echo "web UI: finished in $SECONDS s"
 fi

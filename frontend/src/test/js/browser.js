@@ -124,6 +124,7 @@ class Tab {
         browser.requests.push(new Request(address, options));
         return browser.requests.at(-1).response;
       },
+      reportError: error => browser.onError(error),
       innerHeight: 800,
       scrollY: 0,
       scrollBy() {},
@@ -195,6 +196,10 @@ export class Browser {
   /** @type {Request[]} those that the test has not taken yet */
   requests = [];
   draws = 0;
+  /** Takes the errors that a page survives. Unless a test expects them, they fail it. @param {Error} error */
+  onError = error => {
+    setImmediate(assert.ifError, error);
+  };
 
   /** @param {Tab} [original] the tab that is reloaded or duplicated */
   open(original) {

@@ -1,24 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
+import '../views.js';
 
 /** @typedef {(tab: ReturnType<Browser['open']>) => Promise<{element: Element}>} View */
-
-// The test's DOM has no layout, no fields of forms, and no focus.
-const { Element, HTMLElement, HTMLSelectElement } = new Browser().open().window.document.defaultView;
-const { querySelector } = Element.prototype;
-Object.assign(Element.prototype, {
-  getBoundingClientRect: () => ({ top: 100, bottom: 200 }),
-  querySelector(selector) {
-    return querySelector.call(this, selector.replace(':focus-visible', '.focused'));
-  },
-});
-Object.defineProperty(HTMLSelectElement.prototype, 'value', { value: '', writable: true });
-Object.defineProperty(HTMLElement.prototype, 'elements', {
-  get() {
-    return Object.fromEntries([...this.querySelectorAll('[name]')].map(field => [field.getAttribute('name'), field]));
-  },
-});
 
 /** @type {View} */
 const home = async tab => (await tab.load('home.js')).homeView({ onwaiting() {} });

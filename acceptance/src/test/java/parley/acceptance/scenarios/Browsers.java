@@ -254,6 +254,22 @@ interface Browsers extends Scenario {
   }
 
   @Test
+  default void pastedLineBreaksAndControlsStopNoOpenPage() throws Exception {
+    List<String> texts =
+        List.of(
+            "one\u2028two", "three\u2029four\u0085five", "\u001B\u200F\uFFFF\u2028data: }", "next");
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends());
+        Outbox author = newUser(client, "paster");
+        Reader reader = Reader.open(hosts().web(2), PATIENCE)) {
+      reader.signIn("paster");
+      reader.await("#connection[data-state=live]");
+      post(author, texts);
+      reader.awaitRead(newestFirst(texts));
+      reader.await("#connection[data-state=live]");
+    }
+  }
+
+  @Test
   default void whoComesBackFindsThePlaceAndTheDraftAsTheyWere() throws Exception {
     try (ParleyClient client = ParleyClient.connect(hosts().frontends());
         Outbox diary = newUser(client, "diarist");

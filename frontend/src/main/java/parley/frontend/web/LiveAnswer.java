@@ -66,9 +66,19 @@ final class LiveAnswer implements Response.Outlet {
   @Override
   public void add(String text) {
     if (!closed && !text.isEmpty()) {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      byte[] bytes = escapeLineBreaks(text).getBytes(StandardCharsets.UTF_8);
       context.writeAndFlush(framing.text(context.alloc().ioBuffer(bytes.length).writeBytes(bytes)));
     }
+  }
+
+  /**
+   * Escapes the line breaks that JSON allows in a string. Many clients split a stream at them, such
+   * as the web UI up to release 1.4. What users write is always inside such a string.
+   */
+  private static String escapeLineBreaks(String text) {
+    return text.replace("\u0085", "\\u0085")
+        .replace("\u2028", "\\u2028")
+        .replace("\u2029", "\\u2029");
   }
 
   @Override

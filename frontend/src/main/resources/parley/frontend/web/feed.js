@@ -12,6 +12,7 @@
  */
 import { h, say } from './dom.js';
 import { t } from './i18n/translate.js';
+import { withPlaceholder } from './live/placeholder.js';
 import { call, query } from './net.js';
 import { moment } from './text.js';
 
@@ -61,7 +62,7 @@ export class Feed {
    * @param stillLoading stands in a gap after a page that was empty but not the last
    */
   constructor({ label, load, render, nothing = t('Nothing here yet.'), key = placeOf, stillLoading = '' }) {
-    Object.assign(this, { load, render, nothing, key, stillLoading });
+    Object.assign(this, { load, render: withPlaceholder(render), nothing, key, stillLoading });
     this.#list = h('div', { class: 'list', role: 'feed', 'aria-label': label });
     this.element = h('div', { class: 'feed' }, h('div', { class: 'fresh' }, this.#button), this.#list);
   }

@@ -8,6 +8,7 @@
  * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
  * `inbox` comes with each report of the unread numbers, also after a reconnection. `inboxChanged` follows if they differ.
  */
+import { unreadablePost } from './live/placeholder.js';
 import { call, hasGroups, path, watch } from './net.js';
 import { noteCursor } from './refresh/schedule.js';
 import { bus, me, tell, token } from './session.js';
@@ -58,7 +59,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
   let hasBegun = false;
   const withHiddenGroups = hasGroups; // older hosts refuse this parameter
   onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });
-  const take = ({ id, data }) => {
+  const take = ({ type, id, data = type === 'post' ? { post: unreadablePost(id) } : {} }) => {
     if (id) {
       cursor = id;
       noteCursor(id);

@@ -4,6 +4,7 @@
  */
 import { h } from './dom.js';
 import { t } from './i18n/translate.js';
+import { withPlaceholder } from './live/placeholder.js';
 import { messageElement } from './message.js';
 import { me } from './session.js';
 
@@ -95,7 +96,7 @@ export class MessageLog {
       const index = Number(message.index);
       const at = this.#items.findLastIndex(item => item.index <= index) + 1;
       if (this.#items[at - 1]?.index !== index && !this.#deleted.has(index)) {
-        const element = messageElement(message);
+        const element = withPlaceholder(messageElement)(message);
         if (areOlder && !at) {
           this.#earlier.prepend(element);
         } else {

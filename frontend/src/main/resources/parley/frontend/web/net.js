@@ -8,6 +8,7 @@
  */
 import { explain } from './i18n/errors.js';
 import { t } from './i18n/translate.js';
+import { EventStreamParser } from './live/event-stream.js';
 import { isUrl } from './shell/url.js';
 import { dropPrefetched, prefetched } from './startup/prefetched.js';
 import { recall, remember } from './storage.js';
@@ -394,27 +395,26 @@ export async function cluster() {
   return answer;
 }
 
-/** Yields server-sent events. Throws if nothing arrives for a while, not even a heartbeat. */
+/** Yields server-sent events, each with the host's `retryMs`. Throws if nothing arrives for a while, not even a heartbeat. */
 async function* eventsOf(response, abort) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = '';
+  const parser = new EventStreamParser();
   for (;;) {
     const watchdog = setTimeout(abort, SILENCE_MS);
     const { done, value } = await reader.read().finally(() => clearTimeout(watchdog));
     if (done) {
       return;
     }
-    const events = (rest + value).split(/\r?\n\r?\n/);
-    rest = events.pop();
-    for (const event of events) {
-      const fields = {};
-      for (const [, name, text] of event.matchAll(/^(\w+): ?(.*)$/gm)) {
-        fields[name] = name in fields ? `${fields[name]}\n${text}` : text;
-      }
-      if (fields.data) {
-        yield { ...fields, data: JSON.parse(fields.data) };
-      }
-    }
+    yield* parser.push(value).map(event => ({ ...event, retryMs: parser.retryMs }));
+  }
+}
+
+/** Runs the page's own code for an event. A fault in it is no failure of the connection, and a retry would repeat it. */
+function isolated(work) {
+  try {
+    return work();
+  } catch (error) {
+    reportError(error);
   }
 }
 
@@ -434,6 +434,8 @@ const NEWER_OPTIONS = ['knownKinds', 'withSheets', 'fewerNotices'];
  *
  * A host with many streams gives each a `retry` delay. Such a stream waits for a restart of the page's own host, because
  * a crowd would overload the others. Calls fail over at once, and a click or a key restores the usual rules.
+ *
+ * No event ends the stream. One that is not JSON comes without `data`.
  *
  * `lost` is called if the cluster cannot resume at the cursor. A reader whose token has ended must sign in again.
  * `optional` has further parameters, which are left out at a host that does not know them.
@@ -511,17 +513,18 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       if (stopped) {
         return;
       }
-      if (event.event === 'lost') {
+      if (event.type === 'lost') {
         stopped = true;
         return lost();
       }
       report('live');
       dropPrefetched();
       failures = attempt = timeouts = 0;
-      retryMs = Number(event.retry ?? retryMs);
+      retryMs = event.retryMs;
       leaveCrowd();
-      take(event);
-      cursor = event.id ?? cursor;
+      cursor = event.id || cursor;
+      const data = isolated(() => JSON.parse(event.data));
+      isolated(() => take({ type: event.type, id: event.id, data }));
     }
   }
 

@@ -91,7 +91,7 @@ export async function threadView({ index }) {
   const facts = h('p', { class: 'facts' });
   article.classList.add('large');
   article.removeAttribute('data-opens');
-  article.querySelector('.reactions').before(facts);
+  article.querySelector('.reactions')?.before(facts);
   article.append(rule.note, replyBox(post, article) ?? '');
 
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });

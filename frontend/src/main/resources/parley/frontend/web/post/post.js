@@ -8,6 +8,7 @@ import { followEdits, learnEdit } from '../edits.js';
 import { groupNamed, isManager } from '../group/memberships.js';
 import { rich, t } from '../i18n/translate.js';
 import { linked } from '../links.js';
+import { withPlaceholder } from '../live/placeholder.js';
 import { call, query } from '../net.js';
 import { avatar, introduce, meet, nameLabel, userLink } from '../people.js';
 import { filterWarnings, isFilteredOut } from '../personal/matches.js';
@@ -209,7 +210,7 @@ function openReply(article, post, button) {
  * @param {string} [options.context] see {@link contentOf}
  * @param {HTMLElement[]} [options.menuItems] see {@link postMenu}
  */
-export function postElement(post, { why, inThread, decorate, context = 'HOME', menuItems = [] } = {}) {
+function createPost(post, { why, inThread, decorate, context = 'HOME', menuItems = [] } = {}) {
   if (isFilteredOut(post, context)) {
     return h('div', { hidden: true });
   }
@@ -243,6 +244,8 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME', m
   article.append(row);
   return article;
 }
+
+export const postElement = withPlaceholder(createPost);
 
 /**
  * Returns a function that loads pages of posts for a {@link Feed}.

@@ -2,6 +2,7 @@
 
 import { h } from '../dom.js';
 import { image } from '../pictures.js';
+import { isUrl } from '../shell/url.js';
 
 /**
  * @typedef {object} LinkPreview a LinkPreview of parley.proto
@@ -12,12 +13,16 @@ import { image } from '../pictures.js';
  */
 
 /**
- * Creates the card. Its size does not depend on the picture, so nothing moves while that loads.
+ * Creates the card. Its size does not depend on the picture, so nothing moves while that loads. There is no card for
+ * an address that hosts can fetch but browsers refuse, such as http://web.1/.
  *
  * @param {LinkPreview} preview
  * @param {boolean} hidesPicture
  */
 export function previewCard({ url, title, description, picture }, hidesPicture) {
+  if (!isUrl(url)) {
+    return undefined;
+  }
   return h(
     'a',
     { class: 'link-preview', href: url, target: '_blank', rel: 'noopener noreferrer nofollow ugc' },

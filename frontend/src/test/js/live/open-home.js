@@ -1,0 +1,61 @@
+/** A tab that shows Home, and whose stream the test writes. */
+import { Browser, settle } from '../browser.js';
+import '../views.js';
+
+const TOGETHER_MS = 300;
+
+export class OpenHome {
+  browser = new Browser();
+  /** @type {Error[]} those that the page has survived */
+  errors = [];
+  /** @type {object[]} the requests for a stream */
+  streams = [];
+
+  static async open() {
+    const home = new OpenHome();
+    home.browser.onError = error => home.errors.push(error);
+    home.tab = home.browser.open();
+    const { document } = home.tab.window;
+    Object.assign(home.tab.window, { requestAnimationFrame() {}, matchMedia: () => ({}) });
+    document.documentElement.dataset.pictureTypes = 'image/png';
+    home.net = await home.tab.load('net.js');
+    // With these modules loaded, a post is drawn whole in one step.
+    await home.tab.load('quote/embed.js');
+    await home.tab.load('sheet/view.js');
+    document.querySelector('link').dispatchEvent(new document.defaultView.Event('load'));
+    await (await home.tab.load('poll/view.js')).loadSheets();
+    home.view = (await home.tab.load('home.js')).homeView({ place: undefined, onwaiting() {} });
+    document.body.append(home.view.element);
+    await home.#serve();
+    home.view.shown();
+    return home;
+  }
+
+  /** Sends parts of the stream, and shows the posts that they bring. @param {(string | Uint8Array)[]} parts */
+  async receive(...parts) {
+    for (const part of parts) {
+      await this.streams.at(-1).emit(part);
+    }
+    await this.browser.advance(TOGETHER_MS);
+    await this.#serve();
+    this.view.feed.reveal();
+    await this.#serve();
+  }
+
+  /** The texts of the timeline's posts and placeholders, newest first. */
+  get texts() {
+    const articles = [...this.view.feed.element.querySelectorAll('article')];
+    return articles.map(article => (article.querySelector('.text') ?? article).textContent);
+  }
+
+  async #serve() {
+    for (await settle(); this.browser.requests.length; ) {
+      const request = this.browser.requests.shift();
+      if (request.url.pathname.endsWith('/events')) {
+        this.streams.push(request);
+      } else {
+        await request.answer({ posts: [], users: [], groups: [], cursor: 'c1.0.0' });
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+/**
+ * Plays a host's stream to the page, for AwkwardEventsTest. Each line of the file in the argument has one piece of the
+ * stream in Base64. For each piece, one line of JSON tells what the page has made of it.
+ */
+import { readFileSync } from 'node:fs';
+import { Browser, settle } from '../browser.js';
+import { OpenHome } from './open-home.js';
+
+/** Finds the data of events as tabs of releases 1.3 and 1.4 do. @param {Buffer} piece */
+const dataOfReleasedTabs = piece => [...String(piece).matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data);
+
+const parsed = [];
+const plain = new Browser();
+(await plain.open().load('net.js')).watch('/events', {}, { event: ({ data }) => parsed.push(JSON.stringify(data)) });
+await settle();
+const stream = plain.take();
+
+const home = await OpenHome.open();
+const { MessageLog } = await home.tab.load('message-log.js');
+(await home.tab.load('session.js')).hear({ message: ({ detail }) => new MessageLog().add([detail]) });
+
+for (const line of readFileSync(process.argv[2], 'ascii').trim().split('\n')) {
+  const piece = Buffer.from(line, 'base64');
+  // A network splits a stream anywhere, also inside a character.
+  const parts = [piece.subarray(0, piece.length >> 1), piece.subarray(piece.length >> 1)];
+  for (const part of parts) {
+    await stream.emit(part);
+  }
+  await home.receive(...parts);
+  const result = {
+    parsed: parsed.splice(0),
+    parsedByReleasedTabs: dataOfReleasedTabs(piece),
+    newestText: home.texts[0],
+    errors: home.errors.splice(0).map(error => error.stack),
+    connections: home.streams.length,
+  };
+  console.log(JSON.stringify(result));
+  home.view.feed.remove('bob', 0);
+}
