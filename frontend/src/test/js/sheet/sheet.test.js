@@ -120,15 +120,19 @@ test('an answer that reached no host says so until it turns out to be saved', as
   assert.ok(bar.hidden);
 });
 
-test('the reason for a refusal stays on the sheet', async () => {
+test('the reason for a refusal stays on the sheet until a place becomes free', async () => {
+  const full = { ...OPEN, options: [{ text: 'Yes', places: 1, voteCount: 1 }, OPEN.options[1]] };
   const { browser, form, bar, submit } = await choose();
   submit();
   await browser.take().answer({ reason: 'OPTION_FULL' }, 412);
-  await browser.take().answer(OPEN);
+  await browser.take().answer(full);
   await browser.advance(2_000);
-  await browser.take().answer(OPEN);
+  await browser.take().answer(full);
   assert.ok(!bar.hidden && !form.querySelector('input').checked);
   assert.match(bar.textContent, /Not saved: No place is free/);
+  await browser.advance(2_000);
+  await browser.take().answer(OPEN);
+  assert.ok(bar.hidden);
 });
 
 test('counts are refreshed after the end, until the sheet is final', async () => {
@@ -226,6 +230,40 @@ test('after the end, a reader can give up one of two choices, and take no other'
   assert.deepEqual(state.selected, [1]);
   state.selected = [1, 2];
   assert.deepEqual(state.selected, [0, 1]);
+});
+
+test('after the end, a reader can change Yes to No, but not back', async () => {
+  const options = [{ text: 'Yes' }, { text: 'No', declines: true }, { text: 'Maybe' }];
+  for (const [held, offered] of [
+    [0, [0, 1]],
+    [1, []],
+  ]) {
+    const { state } = await open(
+      withSheet({ ...OPEN, options, ended: true, ownChoices: [held] }, { mayWithdraw: true }),
+    );
+    assert.deepEqual(
+      [0, 1, 2].filter(position => state.mayToggle(position)),
+      offered,
+    );
+  }
+});
+
+test('notifications about one sheet say what happened, and to which option', async () => {
+  const { tab } = await show(OPEN);
+  const { reasonFor } = await tab.load('notification/view.js');
+  const sheetChanges = [{ kind: 'TIME' }, { kind: 'PLACES', option: 1 }];
+  for (const [notification, expected, post] of [
+    [{ kind: 'SHEET_CHANGED', sheetChanges }, /changed a sign-up · Time changed · Number of places changed: I drive$/],
+    [{ kind: 'SHEET_CHANGED', sheetChanges }, /changed a sign-up$/, { warning: 'Surprise' }],
+    [{ kind: 'SHEET_PLACE_FREED', freedOptions: [1] }, /^A place became free on your sign-up · I drive$/],
+    [{ kind: 'SHEET_PLACE_FREED', freedOptions: [0] }, /^Somebody withdrew an answer from your sign-up · Yes$/],
+    [{ kind: 'SHEET_REMINDER' }, /is waiting for your answer/],
+    [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: answered(0, '9') }],
+    [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: { ...OPEN, ended: true } }],
+  ]) {
+    const [, words] = reasonFor({ ...notification, user: 'coach', post: { ...POST, ...post } });
+    assert.match(words.map(word => word.textContent ?? word).join(''), expected);
+  }
 });
 
 test('only a web address as the place becomes a link', async () => {

@@ -99,7 +99,7 @@ interface SignUpSheets extends Operated {
           .contains(MOVED, "LOCATION:Town hall", "SEQUENCE:2000");
       assertThat(downloaded(downloads.resolve("answers.csv"), UTF_16))
           .contains(
-              "\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"", "Answered an earlier wording");
+              "\"Jana Koch\"\t\"jana\"\t\"Yes, and I can drive\"", "Answered before a change");
       coach.has("dialog [data-user=jana] .outdated").checkDocument("sheet-outdated-names");
       coach
           .tap("[data-user=jana] [data-action=remove-answer]")

@@ -18,6 +18,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import parley.proto.v1.Notification;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Sheet;
@@ -29,7 +31,23 @@ public final class SheetText {
   private static final Pattern WEB_ADDRESS = Pattern.compile("(?i)https?://\\S+");
   private static final int TITLE_CHARS_MAX = 200;
 
+  /** A push message has little room. */
+  private static final int SUBJECTS_MAX = 3;
+
+  /** A space alone does not end the word, because "No meat" accepts an invitation. */
+  private static final Pattern NO =
+      Pattern.compile(
+          Language.offered().stream()
+              .map(tag -> Pattern.quote(Text.of("No").in(Language.accepted(tag))))
+              .collect(
+                  Collectors.joining("|", "(?iu)(?:", ")(?:[.!]|\\s*[,;:(،].*|\\s+[-–—].*)?")));
+
   private SheetText() {}
+
+  /** Returns whether an option is "No" in any language, alone or as in "No, sorry". */
+  public static boolean declines(String option) {
+    return NO.matcher(option).matches();
+  }
 
   /** Returns whether an event's location is nothing but a web address. */
   public static boolean isWebAddress(String location) {
@@ -82,9 +100,43 @@ public final class SheetText {
                 Text.of("Changed by {name}: {parts}", name, String.join(" · ", parts))
                     .in(language)));
     if (sheet.getOwnAnswerOutdated()) {
-      lines.add(Text.of("You answered before the wording changed.").in(language));
+      lines.add(Text.of("You answered before this change.").in(language));
     }
     return lines;
+  }
+
+  /** Words a SHEET_PLACE_FREED. An option without a limit has no place that could become free. */
+  public static Text vacancy(Notification notification) {
+    List<Poll.Option> freed = freedOptions(notification);
+    boolean freesPlace =
+        freed.isEmpty()
+            ? notification.getPost().getPoll().getOptionsList().stream()
+                .anyMatch(it -> it.getPlaces() > 0)
+            : freed.stream().allMatch(it -> it.getPlaces() > 0);
+    return freesPlace
+        ? Text.of("A place became free on your sign-up")
+        : Text.of("Somebody withdrew an answer from your sign-up");
+  }
+
+  /**
+   * Follows a text with the changes or options that a notification names, unless a content warning
+   * hides them.
+   */
+  public static Text withSubjects(Text text, Notification notification) {
+    Post post = notification.getPost();
+    return Stream.concat(
+            notification.getSheetChangesList().stream()
+                .map(change -> subject(change, post.getPoll())),
+            freedOptions(notification).stream().map(option -> Text.verbatim(option.getText())))
+        .filter(any -> post.getWarning().isEmpty())
+        .limit(SUBJECTS_MAX)
+        .reduce(text, Text::and);
+  }
+
+  private static List<Poll.Option> freedOptions(Notification notification) {
+    return notification.getFreedOptionsList().stream()
+        .map(notification.getPost().getPoll()::getOptions)
+        .toList();
   }
 
   private static Text subject(Sheet.Change change, Poll poll) {

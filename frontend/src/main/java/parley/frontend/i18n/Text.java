@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 public record Text(String key, Map<String, Object> values) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final String VERBATIM = "{verbatim}";
+  private static final String PAIR = "{first} · {second}";
 
   /**
    * Creates a text of the catalogue.
@@ -39,6 +40,11 @@ public record Text(String key, Map<String, Object> values) {
   /** Creates a text that is the same in all languages, such as a user's post. */
   public static Text verbatim(String text) {
     return of(VERBATIM, text);
+  }
+
+  /** Continues this text with another one in the same line. */
+  Text and(Text next) {
+    return of(PAIR, this, next);
   }
 
   /**

@@ -271,7 +271,7 @@ class SheetsInAppsTest extends MastodonTest {
       vote(alice, id, "0");
       removeAnswer(alice, "alice", id);
       assertThat(notified(events, phone, 2))
-          .startsWith("mention private @team A place became free");
+          .startsWith("mention private @team A place became free on your sign-up · Drive");
 
       correct(id, "'options': [{'position': 0, 'places': 2}]");
       assertThat(notified(events, phone, 3)).isEqualTo("update private @team Match");
@@ -282,8 +282,8 @@ class SheetsInAppsTest extends MastodonTest {
         .extracting(ring -> ring.text("title") + ": " + ring.text("body"))
         .containsExactly(
             "alice removed your answer from a sign-up: Match",
-            "A place became free on your sign-up: Match",
-            "alice changed a sign-up: Match",
+            "A place became free on your sign-up: Match · Drive",
+            "alice changed a sign-up: Match · number of places",
             "alice cancelled a sign-up: Match");
     JsonElement newest = json(bob, "GET /api/v1/notifications").getAsJsonArray().get(0);
     assertThat(fields(newest, "account.username", "status.poll.expired", "status.content"))

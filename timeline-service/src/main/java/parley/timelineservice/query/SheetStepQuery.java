@@ -2,10 +2,12 @@ package parley.timelineservice.query;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
@@ -36,6 +38,9 @@ final class SheetStepQuery {
 
   /** Nor does one report that all hosts are upgraded. */
   private static final long UPGRADE_RECHECK_MS = Duration.ofMinutes(1).toMillis();
+
+  /** Added to a user's id in the progress of a round, which then lies after all answers. */
+  private static final long AFTER_ANSWERS = 1L << 62;
 
   private final LookupRequest request;
   private final TimelineReads reads;
@@ -75,10 +80,14 @@ final class SheetStepQuery {
     }
     Optional<Poll> poll = readPost().flatMap(entry -> Poll.in(entry.command()));
     long closesMs = poll.map(it -> it.closesMs() + Poll.GRACE_MS).orElse(Long.MAX_VALUE);
+    long nextMs =
+        poll.filter(it -> !it.hasEnded(request.getNowMs()) && endsBeforeEvent(it))
+            .map(Poll::endsMs)
+            .orElse(closesMs);
     return poll.flatMap(this::notice)
         .or(() -> request.getNowMs() < closesMs ? Optional.empty() : Optional.of(closing()))
         .map(this::due)
-        .orElse(reply.setDueMs(Math.min(closesMs, recheckMs())))
+        .orElse(reply.setDueMs(Math.min(nextMs, recheckMs())))
         .setFinalByHand(
             poll.filter(it -> it.endedEarly() && it.closesMs() == it.endsMs()).isPresent());
   }
@@ -120,19 +129,38 @@ final class SheetStepQuery {
         : SheetReply.newBuilder().setDueMs(recheckMs());
   }
 
-  /** Reports a place that has become free, or tells the state machine which places are limited. */
+  private static boolean endsBeforeEvent(Poll poll) {
+    return !poll.isCancelled()
+        && poll.endsMs() < poll.sheet().orElseThrow().getEvent().getStartMs();
+  }
+
+  /**
+   * Reports a place that has become free, or tells the state machine which places are limited. The
+   * author relies on all answers once they have ended, so every option then counts as limited.
+   */
   private Optional<SheetStep> watchPlaces(Poll poll) {
-    List<Integer> places = poll.sheet().orElseThrow().getPlacesList();
+    int least = poll.hasEnded(request.getNowMs()) && endsBeforeEvent(poll) ? 1 : 0;
+    List<Integer> places =
+        poll.sheet().orElseThrow().getPlacesList().stream().map(it -> Math.max(it, least)).toList();
     Optional<List<Integer>> listed = sheet.last(Kind.LIST).map(SheetStep::totals);
     if (sheet.indexOf(Kind.FREED) == 0) {
-      boolean isNews = listed.isPresent() && !poll.isCancelled();
-      return Optional.of(
-          step(Kind.FREED, request.getAppliedIndex())
-              .telling(isNews ? List.of(sheet.author()) : List.of(), 0));
+      return listed
+          .filter(any -> !poll.isCancelled())
+          .map(this::vacancy)
+          .or(() -> Optional.of(step(Kind.FREED, request.getAppliedIndex())));
     }
     return listed.equals(Optional.of(places))
         ? Optional.empty()
         : Optional.of(counted(Kind.LIST, places, 0));
+  }
+
+  private SheetStep vacancy(List<Integer> listed) {
+    List<Integer> freed = sheets.freed(post);
+    List<Integer> limited =
+        IntStream.range(0, listed.size())
+            .mapToObj(i -> listed.get(i) == 0 ? 0 : freed.get(i))
+            .toList();
+    return counted(Kind.FREED, limited, 0).telling(List.of(sheet.author()), 0);
   }
 
   /** A cancellation comes first, because a later edit of the post must not take its place. */
@@ -142,9 +170,7 @@ final class SheetStepQuery {
         present.getChangesList().stream()
             .filter(it -> it.getKind() == Sheet.Change.Kind.CANCELLED)
             .findFirst();
-    Optional<SheetStep> cancelled =
-        cancellation.flatMap(
-            it -> tellChange(step(Kind.CANCELLED, it.getRevision()).causedBy(it.getBy())));
+    Optional<SheetStep> cancelled = cancellation.flatMap(it -> tellAll(Kind.CANCELLED, it));
     if (cancelled.isPresent()
         || revision == cancellation.map(Sheet.Change::getRevision).orElse(0)) {
       return cancelled;
@@ -159,7 +185,51 @@ final class SheetStepQuery {
             .map(Sheet.Change::getBy)
             .findFirst()
             .orElse(sheet.author());
-    return tellChange(step(Kind.CHANGED, revision).causedBy(organizer));
+    return tellMove(present).or(() -> tellChange(step(Kind.CHANGED, revision).causedBy(organizer)));
+  }
+
+  /** After a reminder, a move finishes its own round, because a later edit notifies fewer users. */
+  private Optional<SheetStep> tellMove(Sheet present) {
+    long lastRound = sheet.last(Kind.CHANGED).map(SheetStep::round).orElse(0L);
+    return present.getChangesList().stream()
+        .filter(
+            it ->
+                it.getKind() == Sheet.Change.Kind.TIME
+                    || it.getKind() == Sheet.Change.Kind.LOCATION)
+        .max(Comparator.comparingInt(Sheet.Change::getRevision))
+        .filter(
+            move ->
+                !present.getCancelled() && move.getRevision() >= lastRound && followsReminder(move))
+        .flatMap(move -> tellAll(Kind.CHANGED, move));
+  }
+
+  /** Notifies those who have answered. After a reminder, it then notifies the other members. */
+  private Optional<SheetStep> tellAll(Kind kind, Sheet.Change change) {
+    SheetStep step = step(kind, change.getRevision()).causedBy(change.getBy());
+    long member = Math.max(0, progress(step) - AFTER_ANSWERS);
+    return tellChange(step)
+        .or(
+            () ->
+                followsReminder(change) && member < IdSet.END
+                    ? Optional.of(tellUnanswered(step, member, AFTER_ANSWERS))
+                    : Optional.empty());
+  }
+
+  /** A step of round 0 reminds only a user whose vote was refused. */
+  private boolean followsReminder(Sheet.Change change) {
+    return sheet
+        .last(Kind.REMIND)
+        .filter(last -> last.round() != 0 && last.round() <= change.getTimeMs())
+        .isPresent();
+  }
+
+  /** Returns where the round of this step continues; 0 if it has not begun. */
+  private long progress(SheetStep step) {
+    return sheet
+        .last(step.kind())
+        .filter(last -> last.round() == step.round())
+        .map(SheetStep::next)
+        .orElse(0L);
   }
 
   /** A manager's change first reaches the author, whether or not she has answered. */
@@ -188,14 +258,8 @@ final class SheetStepQuery {
 
   /** Revisions grow with the index, so the outdated answers come first. */
   private Optional<SheetStep> tellAnswered(SheetStep step, Predicate<Command.Answer> isOutdated) {
-    long from =
-        sheet
-            .last(step.kind())
-            .filter(last -> last.round() == step.round())
-            .map(SheetStep::next)
-            .orElse(0L);
     List<Sheets.Held> batch =
-        sheets.answers(post, from, limit).stream()
+        sheets.answers(post, progress(step), limit).stream()
             .takeWhile(held -> isOutdated.test(held.answer()))
             .toList();
     if (batch.isEmpty()) {
@@ -206,19 +270,23 @@ final class SheetStepQuery {
   }
 
   private SheetStep remind(SheetStep last) {
+    return tellUnanswered(
+        step(Kind.REMIND, last.round()).causedBy(last.organizer()), last.next(), 0);
+  }
+
+  /** Notifies the next members from an id on. The step's progress is an id plus the offset. */
+  private SheetStep tellUnanswered(SheetStep step, long fromId, long offset) {
     SocialGraph graph = reads.graph();
     int[] batch =
         graph
             .groups()
-            .users(sheet.group().id(), GroupRole.MEMBER, (int) last.next())
+            .users(sheet.group().id(), GroupRole.MEMBER, (int) fromId)
             .filter(member -> sheets.answerOf(graph.name(member), post).isEmpty())
             .limit(limit)
             .toArray();
-    return step(Kind.REMIND, last.round())
-        .causedBy(last.organizer())
-        .telling(
-            others(last, Arrays.stream(batch).mapToObj(graph::name)),
-            batch.length < limit ? IdSet.END : batch[limit - 1] + 1L);
+    return step.telling(
+        others(step, Arrays.stream(batch).mapToObj(graph::name)),
+        offset + (batch.length < limit ? IdSet.END : batch[limit - 1] + 1L));
   }
 
   private static List<String> others(SheetStep step, Stream<String> users) {

@@ -83,7 +83,10 @@ public final class NotificationTypes {
             Text.of("{name} removed your answer from a sign-up", removal.getUser()));
       }
       case SHEET_PLACE_FREED ->
-          withHint(language, notification, Text.of("A place became free on your sign-up"));
+          withHint(
+              language,
+              notification,
+              SheetText.withSubjects(SheetText.vacancy(notification), notification));
       default -> notification;
     };
   }

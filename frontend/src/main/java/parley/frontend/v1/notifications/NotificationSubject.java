@@ -1,8 +1,13 @@
 package parley.frontend.v1.notifications;
 
+import java.util.stream.IntStream;
 import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.SheetMapping;
 import parley.log.Command;
+import parley.log.Command.SheetStep;
 import parley.proto.v1.Notification;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Post;
 import parley.proto.v1.Report;
 
 /** What a notification is about. That decides which fields it has. */
@@ -11,7 +16,7 @@ enum NotificationSubject {
   ACTOR,
   /**
    * A poll or a sheet, its author, and a manager who has acted. The notification ends with the
-   * post.
+   * post, and a reminder also when the event is moved or cancelled.
    */
   POLL,
   /** A member of a group, and who has added that member. */
@@ -23,7 +28,38 @@ enum NotificationSubject {
   NOTHING;
 
   boolean isGone(Posting posting) {
-    return this == POLL && posting.post().isEmpty();
+    return this == POLL
+        && posting.post().map(post -> isObsolete(posting.command(), post)).orElse(true);
+  }
+
+  /**
+   * The reminded user is notified of the change instead. That is not so for round 0, which follows
+   * a refused vote.
+   */
+  private static boolean isObsolete(Command command, Post post) {
+    return command instanceof SheetStep step
+        && step.kind() == SheetStep.Kind.REMIND
+        && (post.getPoll().getSheet().getCancelled()
+            || step.round() != 0
+                && post.getPoll().getSheet().getChangesList().stream()
+                    .anyMatch(
+                        it ->
+                            SheetMapping.isMove(it)
+                                && SheetMapping.millis(it.getTime()) >= step.timeMs()));
+  }
+
+  private static Notification.Builder ofSheet(SheetStep step, Poll poll) {
+    Notification.Builder notification = Notification.newBuilder().setAbout(step.by());
+    if (step.kind() == SheetStep.Kind.CHANGED) {
+      poll.getSheet().getChangesList().stream()
+          .filter(change -> change.getRevision() == step.round())
+          .forEach(notification::addSheetChanges);
+    } else if (step.kind() == SheetStep.Kind.FREED) {
+      IntStream.range(0, Math.min(step.totals().size(), poll.getOptionsCount()))
+          .filter(option -> step.totals().get(option) > 0)
+          .forEach(notification::addFreedOptions);
+    }
+    return notification;
   }
 
   /** Begins the notification for an entry of a kind with this subject. */
@@ -32,9 +68,10 @@ enum NotificationSubject {
     return switch (this) {
       case ACTOR -> notification.setUser(posting.user());
       case POLL ->
-          notification
-              .setUser(posting.user())
-              .setAbout(posting.command() instanceof Command.SheetStep step ? step.by() : "");
+          (posting.command() instanceof SheetStep step
+                  ? ofSheet(step, posting.post().orElseThrow().getPoll())
+                  : notification)
+              .setUser(posting.user());
       case MEMBER -> {
         var set = (Command.SetMembership) posting.command();
         boolean isByManager = !set.name().equals(set.member());

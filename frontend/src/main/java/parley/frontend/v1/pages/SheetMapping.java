@@ -125,7 +125,9 @@ public final class SheetMapping {
 
   static void encode(Sheet sheet, String language, parley.proto.v1.Poll.Builder poll) {
     for (int i = 0; i < sheet.getPlacesCount(); i++) {
-      poll.getOptionsBuilder(i).setPlaces(sheet.getPlaces(i));
+      poll.getOptionsBuilder(i)
+          .setPlaces(sheet.getPlaces(i))
+          .setDeclines(SheetText.declines(poll.getOptions(i).getText()));
     }
     poll.setEnded(sheet.getEndedEarly())
         .getSheetBuilder()
@@ -171,8 +173,8 @@ public final class SheetMapping {
   }
 
   /**
-   * Returns whether an answer to this revision predates a new wording of the text or of its
-   * choices.
+   * Returns whether an answer to this revision predates a move of the event, or a new wording of
+   * the text or of its choices.
    */
   public static boolean isOutdated(SheetOrBuilder sheet, int revision, List<Integer> choices) {
     return !choices.isEmpty()
@@ -180,9 +182,15 @@ public final class SheetMapping {
             .filter(change -> change.getRevision() > revision)
             .anyMatch(
                 change ->
-                    change.getKind() == Change.Kind.TEXT_REWORDED
+                    isMove(change)
+                        || change.getKind() == Change.Kind.TEXT_REWORDED
                         || change.getKind() == Change.Kind.OPTION_REWORDED
                             && choices.contains(change.getOption()));
+  }
+
+  /** Returns whether a change gives the event another time or location. */
+  public static boolean isMove(Change change) {
+    return change.getKind() == Change.Kind.TIME || change.getKind() == Change.Kind.LOCATION;
   }
 
   static void addResults(

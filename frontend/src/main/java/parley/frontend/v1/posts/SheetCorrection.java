@@ -62,6 +62,10 @@ final class SheetCorrection {
     }
     if (request.hasEndTime()) {
       endAt(SheetMapping.millis(request.getEndTime()));
+    } else if (call.knows(EntryCodec.ORGANIZER_FORMAT)
+        && !tally.hasEnded(call)
+        && !request.getEnd()) {
+      keepEndBeforeEvent();
     }
     changeOptions(request.getOptionsList());
     boolean corrects = !changes.isEmpty();
@@ -130,6 +134,15 @@ final class SheetCorrection {
       add(Kind.LOCATION).getOldEventBuilder().setLocation(old.getLocation());
     }
     poll = poll.withEvent(event);
+  }
+
+  /** Moves the end along if the event has moved from after it to before it. */
+  private void keepEndBeforeEvent() {
+    long startMs = poll.sheet().orElseThrow().getEvent().getStartMs();
+    long leadMs = before.getEvent().getStartMs() - poll.endsMs();
+    if (leadMs >= 0 && nowMs < startMs && startMs < poll.endsMs()) {
+      endAt(startMs - leadMs > nowMs + Poll.DURATION_MIN.toMillis() ? startMs - leadMs : startMs);
+    }
   }
 
   private void endAt(long endsMs) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PageSize;
@@ -94,7 +95,7 @@ public record SheetMethods() {
       if (choices.equals(present.getOwnChoicesList()) && !confirms) {
         return present;
       }
-      if (!present.getSheet().getMayWithdraw() || !takesNoPlace(tally, choices)) {
+      if (!present.getSheet().getMayWithdraw() || !backsOut(tally, choices)) {
         tally.requireOpen(call);
       }
       if (!choices.isEmpty()) {
@@ -107,9 +108,18 @@ public record SheetMethods() {
     return Tally.current(call, tally.post().index(), user.name());
   }
 
-  private static boolean takesNoPlace(Tally tally, List<Integer> choices) {
+  /** Returns whether a user who has answered promises nothing new. She may until the event. */
+  private static boolean backsOut(Tally tally, List<Integer> choices) {
+    List<String> options = tally.poll().options();
     return tally.results().getCorrectable()
-        && tally.results().getOwnChoicesList().containsAll(choices);
+        && tally.results().getOwnAnswer() != 0
+        && choices.stream()
+            .filter(choice -> !tally.results().getOwnChoicesList().contains(choice))
+            .allMatch(
+                choice ->
+                    choice >= 0
+                        && choice < options.size()
+                        && SheetText.declines(options.get(choice)));
   }
 
   static ApiError conflict() {
@@ -137,7 +147,7 @@ public record SheetMethods() {
             Lists.transform(sorted, sheet::getPlaces),
             Math.max(
                 tally.poll().endsMs(),
-                takesNoPlace(tally, choices) ? sheet.getEvent().getStartMs() : 0),
+                backsOut(tally, choices) ? sheet.getEvent().getStartMs() : 0),
             sheet.getRevision(),
             replaces,
             tally.checkedIndex(),

@@ -75,8 +75,7 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
     String name = label(actor);
     Words words = new Words(notification.getIndex(), actor);
     Post post = notification.getPost();
-    boolean isByAuthor = notification.getAbout().isEmpty();
-    String organizer = isByAuthor ? name : notification.getAbout();
+    String organizer = notification.getAbout().isEmpty() ? name : notification.getAbout();
     return switch (notification.getKind()) {
       case REPLY ->
           words.mention(
@@ -124,10 +123,8 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
       case SHEET_CHANGED ->
           words.sheet(
               UPDATE,
-              isByAuthor
-                  ? Text.of("{name} changed a sign-up that you answered", name)
-                  : Text.of("{name} changed a sign-up", organizer),
-              body(post),
+              Text.of("{name} changed a sign-up", organizer),
+              SheetText.withSubjects(body(post), notification),
               url(post));
       case SHEET_CANCELLED ->
           words.sheet(
@@ -143,7 +140,10 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
               url(post));
       case SHEET_PLACE_FREED ->
           words.sheet(
-              MENTION, Text.of("A place became free on your sign-up"), body(post), url(post));
+              MENTION,
+              SheetText.vacancy(notification),
+              SheetText.withSubjects(body(post), notification),
+              url(post));
       case SHEET_DELETED ->
           words.sheet(MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
       case SCHEDULE_FAILED ->

@@ -15,6 +15,7 @@ import { mediaName } from '../pictures.js';
 import { meetPosts, postElement } from '../post/post.js';
 import { reportClosedText } from '../report/notice.js';
 import { bus, me } from '../session.js';
+import { describe } from '../sheet/changes.js';
 import { dayOf, textOf, timeOf } from '../text.js';
 import { requestsElement } from './follow-requests.js';
 
@@ -28,14 +29,14 @@ import { requestsElement } from './follow-requests.js';
  * @property {string} [warning]
  * @property {boolean} [announcement]
  * @property {{post?: {author: string}}} [quote]
- * @property {{sheet?: object}} [poll]
+ * @property {import('../poll/ballot.js').Poll & {sheet?: object}} [poll]
  * @property {string[]} [viewerReactions]
  * @property {number} [likeCount]
  * @property {number} [boostCount]
  * @property {{description?: string}[]} [pictures]
  * @property {{name: string}[]} [documents]
  */
-/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: Post, rule?: number, time?: string}} Notice */
+/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: Post, rule?: number, time?: string, sheetChanges?: import('../sheet/changes.js').Change[], freedOptions?: number[]}} Notice */
 /** @typedef {Notice & {users: Set<string>, draw?: () => void}} Line The newest notification of a line, and all its people. */
 /** @typedef {(Node | string)[]} Words */
 
@@ -135,21 +136,38 @@ const OFFICIAL = {
 /**
  * The kinds that show a poll or a sheet. Each takes a link to who has acted, and returns its icon and its words.
  *
- * @type {Record<string, (name: Node, post: Post) => [string, Words | string]>}
+ * @type {Record<string, (name: Node, notification: Notice) => [string, Words | string]>}
  */
 const ABOUT_POLLS = {
-  POLL_CLOSED: (_, post) => ['poll', post.poll?.sheet ? t('A sign-up has ended') : t('A poll has ended')],
-  SHEET_REMINDER: name => ['bell', rich('{name} is waiting for your answer', { name })],
-  SHEET_CHANGED: (name, post) => [
-    'poll',
-    post.author === me()
-      ? rich('{name} changed a sign-up', { name })
-      : rich('{name} changed a sign-up that you answered', { name }),
+  POLL_CLOSED: (_, { post }) => ['poll', post.poll?.sheet ? t('A sign-up has ended') : t('A poll has ended')],
+  SHEET_REMINDER: (name, { post: { poll } }) => [
+    'bell',
+    poll?.ended || poll?.ownChoices?.length
+      ? rich('{name} reminded you of a sign-up', { name })
+      : rich('{name} is waiting for your answer', { name }),
   ],
+  SHEET_CHANGED: name => ['poll', rich('{name} changed a sign-up', { name })],
   SHEET_CANCELLED: name => ['remove', rich('{name} cancelled a sign-up', { name })],
   SHEET_ANSWER_REMOVED: name => ['remove', rich('{name} removed your answer from a sign-up', { name })],
-  SHEET_PLACE_FREED: () => ['people', t('A place became free on your sign-up')],
+  SHEET_PLACE_FREED: (_, notification) => ['people', vacancyWords(notification)],
 };
+
+/** An option without a limit has no place that could become free. @param {Notice} notification */
+function vacancyWords({ post, freedOptions }) {
+  const options = post.poll?.options ?? [];
+  const freesPlace = freedOptions?.length ? freedOptions.every(i => options[i].places) : options.some(it => it.places);
+  return freesPlace ? t('A place became free on your sign-up') : t('Somebody withdrew an answer from your sign-up');
+}
+
+/** Returns the changes or options that a notification names, unless a content warning hides them. @param {Notice} notification */
+function sheetSubjects({ post: { poll, warning }, sheetChanges = [], freedOptions = [] }) {
+  const option = (position = 0) => poll?.options[position].text ?? '';
+  const subjects = [
+    ...sheetChanges.map(it => describe(it, option(it.option))[0]),
+    ...freedOptions.map(it => option(it)),
+  ];
+  return warning ? [] : subjects.flatMap(subject => [' · ', h('bdi', {}, subject)]);
+}
 
 /** @param {Notice} notification */
 function deletionWords({ rule, group }) {
@@ -233,10 +251,12 @@ const fileWords = ({ pictures = [], documents = [] }) =>
   (pictures.length ? mediaName(pictures) : '');
 
 /** Returns the icon and the words above a post. @param {Notice} notification */
-function reasonFor({ kind, index, user: name, about, post }) {
+export function reasonFor(notification) {
+  const { kind, index, user: name, about, post } = notification;
   const user = userLink(name);
   if (kind in ABOUT_POLLS) {
-    return ABOUT_POLLS[kind](about ? userLink(about) : user, post);
+    const [picture, words] = ABOUT_POLLS[kind](about ? userLink(about) : user, notification);
+    return [picture, [words, sheetSubjects(notification)].flat()];
   }
   if (post.announcement) {
     return ['announce', headline({ ...post, corrected: index !== post.index }, user)];

@@ -3,6 +3,7 @@ import { choice, h, icon, say, setText } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { load } from '../shell/modules.js';
 import { formatNumber, isBlank } from '../text.js';
+import { cleanInput, markProblems, oneLine } from './input.js';
 
 /** @typedef {import('../sheet/fields.js').NewSheet} NewSheet */
 /** @typedef {{options: string[], durationSeconds: number, multiple?: boolean, hideTotals?: boolean, sheet?: NewSheet}} NewPoll */
@@ -29,12 +30,22 @@ const durationOptions = () =>
     ),
   );
 
-/** Returns what is wrong with the wording of options, or an empty string. @param {string[]} options */
-export function optionsProblem(options) {
-  if (options.some(option => [...option].length > OPTION_CHARACTERS_MAX)) {
-    return t('An option can have up to {limit} characters.', { limit: OPTION_CHARACTERS_MAX });
-  }
-  return new Set(options).size < options.length ? t('Two options are the same. Change one of them.') : '';
+/**
+ * Marks the options whose wording is wrong, and returns the first problem, or an empty string.
+ *
+ * @param {HTMLInputElement[]} inputs
+ * @param {number} published how many of them the post already has
+ */
+export function optionsProblem(inputs, published = 0) {
+  const options = inputs.map(input => oneLine(input.value));
+  return markProblems(inputs, (_, i) => {
+    if (isBlank(options[i])) {
+      return i < published && t('An option can be reworded, but not removed.');
+    } else if ([...options[i]].length > OPTION_CHARACTERS_MAX) {
+      return t('An option can have up to {limit} characters.', { limit: OPTION_CHARACTERS_MAX });
+    }
+    return options.indexOf(options[i]) < i && t('Two options are the same. Change one of them.');
+  });
 }
 
 /**
@@ -153,7 +164,7 @@ export class PollEditor {
         places: draft.sheet.places.filter((_, i) => !isBlank(draft.options[i])),
       };
     }
-    return draft && { ...draft, options: draft.options.filter(text => !isBlank(text)).map(text => text.trim()) };
+    return draft && { ...draft, options: draft.options.filter(text => !isBlank(text)).map(oneLine) };
   }
 
   /**
@@ -164,7 +175,8 @@ export class PollEditor {
   validate(hasQuestion) {
     const { written } = this;
     const sheetProblem = this.#sheetFields?.problem ?? (this.#sheet ? t('Loading…') : '');
-    const problem = written ? sheetProblem || optionsProblem(written.options) || problemOf(written, hasQuestion) : '';
+    const wordingProblem = optionsProblem(this.#inputs());
+    const problem = written ? sheetProblem || wordingProblem || problemOf(written, hasQuestion) : '';
     setText(this.#problem, problem);
     return !problem;
   }
@@ -224,6 +236,7 @@ export class PollEditor {
         dir: 'auto',
         autocomplete: 'off',
         enterkeyhint: 'next',
+        oninput: cleanInput,
         onpaste: this.#onPaste.bind(this),
       }),
       h('button', { type: 'button', class: 'quiet', 'data-action': 'remove-option', onclick }, icon('close')),
@@ -259,7 +272,7 @@ export class PollEditor {
     const isReplaced = isBlank(
       target.value.slice(0, target.selectionStart ?? 0) + target.value.slice(target.selectionEnd ?? 0),
     );
-    const rows = lines.slice(0, ROWS_MAX).map(line => this.#row(line.trim().replace(/\t+/g, ' ')));
+    const rows = lines.slice(0, ROWS_MAX).map(line => this.#row(oneLine(line)));
     row.after(...rows);
     this.#draw(); // the new rows inherit their places before the old one goes
     for (const input of isSuggested ? inputs : isReplaced ? [target] : []) {

@@ -11,7 +11,7 @@ import { timeText } from './event.js';
  */
 
 /** Returns what has changed, and its old value if it had one. @param {Change} change @param {string} option */
-function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }, option) {
+export function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }, option) {
   switch (kind) {
     case 'OPTION_REWORDED':
       return [t('New wording: {option}', { option }), oldText];

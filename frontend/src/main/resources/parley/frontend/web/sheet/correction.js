@@ -2,10 +2,11 @@
 import { ask, changesOf, field, h, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { optionsProblem, SHEET_OPTIONS_MAX } from '../poll/editor.js';
+import { cleanInput, markProblems, oneLine } from '../poll/input.js';
 import { me } from '../session.js';
 import { isBlank, textOf } from '../text.js';
 import { endField, eventFields } from './event.js';
-import { drawPlaces, placesProblem } from './fields.js';
+import { drawPlaces, placesIn, placesProblem } from './fields.js';
 
 /** @param {import('./state.js').Poll['options']} options */
 function optionFields(options) {
@@ -14,7 +15,14 @@ function optionFields(options) {
   const add = h('button', { type: 'button', class: 'link', 'data-action': 'add-option', onclick }, t('Add option'));
   function addRow(value = '') {
     const label = t('Option {number}', { number: list.children.length + 1 });
-    const input = h('input', { name: 'option', value, dir: 'auto', autocomplete: 'off', 'aria-label': label });
+    const input = h('input', {
+      name: 'option',
+      value,
+      dir: 'auto',
+      autocomplete: 'off',
+      'aria-label': label,
+      oninput: cleanInput,
+    });
     list.append(h('li', {}, input));
     drawPlaces(
       list,
@@ -28,14 +36,16 @@ function optionFields(options) {
   }
   const written = () =>
     [...list.children]
-      .map(({ children: [text, places] }) => ({ text: text.value.trim(), places: Number(places.value) }))
+      .map(({ children: [text, places] }) => ({ text: oneLine(text.value), places: Number(places.value) }))
       .filter(({ text }, i) => i < options.length || !isBlank(text));
-  function problem() {
-    const texts = written().map(({ text }) => text);
-    return texts.some(isBlank)
-      ? t('An option can be reworded, but not removed.')
-      : optionsProblem(texts) || placesProblem(list);
-  }
+  const problem = () =>
+    optionsProblem([...list.querySelectorAll('[name=option]')], options.length) || placesProblem(list);
+  /** Marks the places that are fewer than their answers. @param {typeof options} counted @param {string} message */
+  const markTaken = (counted, message) =>
+    markProblems(
+      placesIn(list),
+      ({ value }, i) => (Number(value) || Infinity) < (counted[i]?.voteCount ?? 0) && message,
+    );
   /** @param {number} count how many options the sheet has by now. New ones follow those of other organizers */
   const changes = count =>
     written().flatMap((option, i) => {
@@ -43,7 +53,7 @@ function optionFields(options) {
       const position = i < options.length ? i : count + i - options.length;
       return Object.keys(changed).length ? [{ position, ...changed }] : [];
     });
-  return { element: h('div', { class: 'poll-editor' }, list, h('div', {}, add)), problem, changes };
+  return { element: h('div', { class: 'poll-editor' }, list, h('div', {}, add)), problem, markTaken, changes };
 }
 
 /** @param {import('./state.js').SheetState} state @param {import('../post/post.js').Content} post */
@@ -57,23 +67,34 @@ export function correct(state, post) {
   const before = { text: text.value, endTime: end?.read(), event: event.read() };
   let replaced = shown;
 
+  /** Moves to the marked field. The form cannot find it, because all rows have the same names. @param {string} message */
+  function refusal(message) {
+    event.element.closest('form').querySelector('[aria-invalid]')?.focus();
+    return new Error(message);
+  }
+
   async function send() {
     const change = changesOf({ text: text.value, endTime: end?.read() }, before);
     const problem = event.problem() || ('endTime' in change && end?.problem()) || options.problem();
     if (problem) {
-      throw new Error(problem);
+      throw refusal(problem);
     }
     const moved = changesOf(event.read(), before.event);
     const changedOptions = options.changes(replaced.options.length);
     try {
       await state.update({
+        // Without an end, the host could move it along with the event, although the form shows otherwise.
+        endTime: end && 'startTime' in moved ? replaced.endTime : undefined,
         ...change,
         event: Object.keys(moved).length ? { ...replaced.sheet.event, ...moved } : undefined,
         options: changedOptions.length ? changedOptions : undefined,
         replaces: replaced.sheet.revision ?? 0,
       });
     } catch (/** @type {any} */ error) {
-      if (error.reason !== 'EDIT_CONFLICT') {
+      if (error.reason === 'PLACES_TAKEN') {
+        options.markTaken(state.poll.options, error.message);
+        throw refusal(error.message);
+      } else if (error.reason !== 'EDIT_CONFLICT') {
         // In this form, endTime is the end of the event.
         throw error.field === 'endTime' ? wrong('openUntil', error.message) : error;
       }

@@ -16,7 +16,7 @@ const CSV_PAGE_SIZE = 1_000;
 function people(answers, tool) {
   const rows = answers.map(answer => {
     const { user, outdated } = answer;
-    const mark = outdated && h('small', { class: 'outdated' }, t('Answered an earlier wording'));
+    const mark = outdated && h('small', { class: 'outdated' }, t('Answered before a change'));
     return h('li', { 'data-user': user }, avatar(user), h('div', {}, nameLink(user), mark), tool?.(answer));
   });
   return h('ul', {}, rows);

@@ -1,6 +1,7 @@
 /** Shows and edits the time and place of a sign-up sheet, in the browser's time zone. */
 import { field, h, icon } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
+import { cleanInput, markProblems, oneLine } from '../poll/input.js';
 import { webLink } from '../shell/url.js';
 import { inputTime } from '../text.js';
 
@@ -49,14 +50,23 @@ function timeField(name, time) {
   return { input, read, isValid };
 }
 
+/** Reads a field's value as if clocks never changed, so that a moved time keeps its hour. @param {string} value */
+const clockMs = value => Date.parse(`${value}Z`);
+
+/** @param {string} value of a field @param {number} ms on the clock */
+const shifted = (value, ms) => new Date(clockMs(value) + ms).toISOString().slice(0, 16);
+
+/** @param {string} value of a field */
+const isFuture = value => Date.parse(value) > Date.now();
+
 /** Moves an event's end along with its start. @param {HTMLInputElement} start @param {HTMLInputElement} end */
 function keepLength(start, end) {
-  const measure = () => Date.parse(end.value) - Date.parse(start.value);
+  const measure = () => clockMs(end.value) - clockMs(start.value);
   let lengthMs = measure();
   end.addEventListener('input', () => (lengthMs = measure()));
   start.addEventListener('input', () => {
     if (start.value && start.validity.valid && lengthMs > 0) {
-      end.value = inputTime(new Date(Date.parse(start.value) + lengthMs).toJSON());
+      end.value = shifted(start.value, lengthMs);
     }
   });
 }
@@ -67,26 +77,27 @@ export function eventFields(event = {}) {
   const end = timeField('endTime', event.endTime);
   keepLength(start.input, end.input);
   // A maxlength would cut a pasted address without a word.
-  const place = h('input', { name: 'location', value: event.location, dir: 'auto' });
+  const place = h('input', { name: 'location', value: event.location, dir: 'auto', oninput: cleanInput });
 
   /** @returns {SheetEvent} */
   function read() {
     const startTime = start.read();
     // Another zone alone would count as a change, and notify everybody.
     const timeZone = startTime === event.startTime ? event.timeZone : ownZone();
-    return { startTime, endTime: end.read(), location: place.value, timeZone };
+    return { startTime, endTime: end.read(), location: oneLine(place.value), timeZone };
   }
 
   function problem() {
-    if (!(start.isValid() && end.isValid())) {
-      return t('Enter a full date and time, or leave the field empty.');
-    }
-    const limit = WEB_ADDRESS.test(place.value.trim()) ? ADDRESS_CHARACTERS_MAX : LOCATION_CHARACTERS_MAX;
-    if ([...place.value].length > limit) {
-      return t('The place can have up to {limit} characters.', { limit });
-    }
-    const { startTime = '', endTime } = read();
-    return !endTime || Date.parse(startTime) < Date.parse(endTime) ? '' : t('Enter a start that is before the end.');
+    const { startTime = '', endTime, location = '' } = read();
+    const incomplete = t('Enter a full date and time, or leave the field empty.');
+    const isOrdered = !endTime || Date.parse(startTime) < Date.parse(endTime);
+    const limit = WEB_ADDRESS.test(location) ? ADDRESS_CHARACTERS_MAX : LOCATION_CHARACTERS_MAX;
+    const problems = [
+      start.isValid() ? !isOrdered && t('Enter a start that is before the end.') : incomplete,
+      !end.isValid() && incomplete,
+      [...location].length > limit && t('The place can have up to {limit} characters.', { limit }),
+    ];
+    return markProblems([start.input, end.input, place], (_, i) => problems[i]);
   }
 
   const fields = [
@@ -103,7 +114,22 @@ export function eventFields(event = {}) {
 }
 
 /**
- * Creates the field for the end of a sheet. An end at the event's start moves with it, and so does a suggested one.
+ * Moves the end of a sheet by as many days as its event. If it would then have passed, or newly follow the event's start,
+ * it moves to that start. All times are values of fields.
+ *
+ * @param {{start: string, end: string}} chosen the two times when the author last chose the end
+ * @param {string} start
+ */
+function movedEnd(chosen, start) {
+  const end = shifted(chosen.end, Date.parse(start.slice(0, 10)) - Date.parse(chosen.start.slice(0, 10)));
+  if (!isFuture(end)) {
+    return isFuture(chosen.end) ? start : chosen.end;
+  }
+  return chosen.end <= chosen.start && end > start ? start : end;
+}
+
+/**
+ * Creates the field for the end of a sheet, which moves with the event. A suggested end stays at the event's start.
  *
  * @param {HTMLInputElement} start
  * @param {string} time
@@ -111,14 +137,21 @@ export function eventFields(event = {}) {
 export function endField(start, time, isSuggested = false) {
   const { input, read } = timeField('openUntil', time);
   let follows = isSuggested || input.value === start.value;
-  input.addEventListener('input', () => (follows = input.value === start.value));
+  let chosen = { start: start.value, end: input.value };
+  input.addEventListener('input', () => {
+    follows = input.value === start.value;
+    chosen = { start: start.value, end: input.value };
+  });
+  // While the author types a first start, the field passes through dates that she does not mean.
+  start.addEventListener('blur', () => (chosen.start ||= start.value));
   start.addEventListener('input', () => {
-    if (follows && Date.parse(start.value) > Date.now()) {
-      input.value = start.value;
+    if (start.validity.valid && isFuture(start.value) && (follows || [chosen.start, chosen.end].every(clockMs))) {
+      input.value = follows ? start.value : movedEnd(chosen, start.value);
     }
   });
   const daysLeft = () => Math.ceil((Date.parse(read() ?? '') - Date.now()) / 86_400_000);
+  const isInRange = () => daysLeft() > 0 && daysLeft() <= OPEN_DAYS_MAX;
   const problem = () =>
-    daysLeft() > 0 && daysLeft() <= OPEN_DAYS_MAX ? '' : t('The sign-up must end in the future, within a year.');
+    markProblems([input], () => !isInRange() && t('The sign-up must end in the future, within a year.'));
   return { element: field(t('Open for answers until'), input), read, daysLeft, problem, isChosen: () => !follows };
 }

@@ -1,6 +1,7 @@
 /** The fields that a sign-up sheet adds to the form of a poll. */
 import { choice, h } from '../dom.js';
 import { t } from '../i18n/translate.js';
+import { markProblems } from '../poll/input.js';
 import { endField, eventFields } from './event.js';
 
 /** @typedef {{names: string, places: number[], endTime?: string, event?: import('./event.js').SheetEvent}} NewSheet */
@@ -9,13 +10,14 @@ const PLACES_MAX = 10_000;
 const DAY_SECONDS = 86_400;
 
 /** @param {HTMLElement} list */
-const placesIn = list => [...list.querySelectorAll('input')].filter(input => input.name === 'places');
+export const placesIn = list => [...list.querySelectorAll('input')].filter(input => input.name === 'places');
 
 /** @param {HTMLElement} list the rows of the options */
 export const placesProblem = list =>
-  placesIn(list).every(input => input.validity.valid)
-    ? ''
-    : t('Enter 1 to {limit} places, or nothing for no limit.', { limit: PLACES_MAX });
+  markProblems(
+    placesIn(list),
+    input => !input.validity.valid && t('Enter 1 to {limit} places, or nothing for no limit.', { limit: PLACES_MAX }),
+  );
 
 /**
  * Gives each new row its field, and numbers all. A row without given places inherits those of the row above it.
@@ -87,7 +89,7 @@ export class SheetFields {
 
   /** What the author must still change, or an empty string. */
   get problem() {
-    return placesProblem(this.#list) || this.#event.problem() || this.#end.problem();
+    return [placesProblem(this.#list), this.#event.problem(), this.#end.problem()].find(Boolean) ?? '';
   }
 
   drawPlaces() {

@@ -31,7 +31,7 @@ export function csvOf(options, answers) {
       .map(({ user, displayName, time, outdated }) => [
         ...[displayName || user, user, text].map(cell),
         time && inputTime(time).replace('T', ' '),
-        ...notes.map(() => (outdated ? cell(t('Answered an earlier wording')) : '')),
+        ...notes.map(() => (outdated ? cell(t('Answered before a change')) : '')),
       ]),
   );
   return utf16(`\uFEFF${[header, ...rows].map(row => `${row.join('\t')}\r\n`).join('')}`);

@@ -27,6 +27,8 @@ import { me, tell } from '../session.js';
 /** @typedef {import('../poll/ballot.js').Poll & {sheet: Sheet}} Poll */
 /** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean}} Answer */
 
+const ANSWERS_MAX = 10_000;
+
 /** @param {Poll} poll */
 const textRevision = ({ sheet }) =>
   sheet.changes?.findLast(({ kind }) => kind === 'TEXT_REWORDED' || kind === 'POST_EDITED')?.revision;
@@ -41,7 +43,7 @@ export class SheetState {
   #lastAccepted = 0;
   /** @type {{choices: number[], replaces?: string} | undefined} an unsent selection, and the answer that it began with */
   #draft;
-  /** @type {{choices: number[], error: Error} | undefined} the last answer, if it failed */
+  /** @type {{choices: number[], error: Error & {reason?: string}} | undefined} the last answer, if it failed */
   #failed;
 
   /** Whether the post was deleted, or the reader has lost access to it. */
@@ -65,22 +67,34 @@ export class SheetState {
     return this.held.length > 0 && (this.isOpen || Boolean(this.poll.sheet.mayWithdraw && !this.isGone));
   }
 
-  /** After the end, the reader can only give up some of several choices. @param {number} position */
+  /** After the end, the reader can only decline, or give up some of several choices. @param {number} position */
   mayToggle(position) {
-    return this.isOpen || (this.mayWithdraw && this.held.length > 1 && this.held.includes(position));
+    const offered = this.poll.options.flatMap(({ declines }, i) => (declines || this.held.includes(i) ? [i] : []));
+    return this.isOpen || (this.mayWithdraw && offered.length > 1 && offered.includes(position));
   }
 
   get held() {
     return this.poll.ownChoices ?? [];
   }
 
+  /** @param {number} position */
+  isFull(position) {
+    const { voteCount = 0, places } = this.poll.options[position];
+    return voteCount >= (places || Infinity);
+  }
+
   get isChanged() {
     return this.selected.join() !== this.held.join();
   }
 
-  /** Why the last answer is not saved. It lasts until the reader chooses or sends again. */
+  /** Why the last answer is not saved. It lasts while it is true, until the reader chooses or sends again. */
   get failure() {
-    return this.#failed?.error;
+    const { choices = [], error } = this.#failed ?? {};
+    const hasRoom =
+      (this.poll.voterCount ?? 0) < ANSWERS_MAX &&
+      choices.every(position => this.held.includes(position) || !this.isFull(position));
+    const isOver = error?.reason === 'OPTION_FULL' ? hasRoom : error?.reason === 'POLL_ENDED' && this.isOpen;
+    return isOver ? undefined : error;
   }
 
   /** The positions of the checked options, in ascending order. */

@@ -115,7 +115,7 @@ function optionRow(state, position, lang) {
   function draw() {
     const { voteCount = 0, places } = state.poll.options[position];
     setText(text, state.poll.options[position].text);
-    const isFull = voteCount >= (places || Infinity);
+    const isFull = state.isFull(position);
     const isHeld = state.held.includes(position);
     input.checked = state.selected.includes(position);
     input.hidden = !(state.mayToggle(position) && token());
@@ -184,7 +184,7 @@ function answerForm(state, post) {
   const tools = toolRow(state, post, () => sendFromTool([]));
   const confirm = link('confirm-answer', t('Confirm answer'), () => sendFromTool(state.held));
   confirm.className = 'primary';
-  const outdated = h('div', { class: 'sheet-outdated' }, h('b', {}, t('You answered an earlier wording.')), confirm);
+  const outdated = h('div', { class: 'sheet-outdated' }, h('b', {}, t('You answered before this change.')), confirm);
   const button = h('button', { 'data-action': 'answer-sheet' });
   const hint = h('span');
   const status = h('small');
@@ -232,7 +232,7 @@ function answerForm(state, post) {
 
   /** @param {number[]} choices */
   async function send(choices) {
-    const isForGood = !state.isOpen && choices.length < state.held.length;
+    const isForGood = !state.isOpen && state.held.some(position => !choices.includes(position));
     const effect = t('The sign-up has ended, so you can’t take it again.');
     if (!state.isSending && (!isForGood || (await sure(t('Give up your place?'), effect, t('Give up place'))))) {
       const warn = (/** @type {Event} */ event) => event.preventDefault();

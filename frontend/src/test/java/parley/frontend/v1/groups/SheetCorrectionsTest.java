@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
 import parley.log.EntryCodec;
@@ -225,7 +227,8 @@ class SheetCorrectionsTest {
     assertThat(LongStream.rangeClosed(post, store.index()).mapToObj(store::command))
         .noneMatch(Command.EndPoll.class::isInstance);
     reach(4);
-    assertThat(store.command(store.index())).isInstanceOf(Command.EndPoll.class);
+    assertThat(LongStream.rangeClosed(post, store.index()).mapToObj(store::command))
+        .anyMatch(Command.EndPoll.class::isInstance);
   }
 
   @Test
@@ -298,15 +301,84 @@ class SheetCorrectionsTest {
     answer(cy, 0);
     answer(dee, 0);
     answer(ann, 1);
+    answer(ann);
+    assertThat(told(SheetStep.Kind.FREED)).as("an unlimited option").isEmpty();
     reach(4);
 
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(cy, 1));
-    answer(ann);
-    assertThat(told(SheetStep.Kind.FREED)).as("an unlimited option").isEmpty();
     answer(cy);
     assertThat(told(SheetStep.Kind.FREED)).containsExactly("bob");
     reach(5);
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(dee));
+  }
+
+  @Test
+  void afterTheEndAMemberCanDropOutAndTheAuthorLearnsFromWhat() {
+    ask();
+    update(bob, "options { position: 2 text: 'No' }");
+    answer(cy, 1);
+    answer(dee, 0);
+    settle();
+    reach(3);
+
+    assertThat(answer(cy, 2).getOwnChoicesList()).containsExactly(2);
+    settle();
+    answer(dee);
+    settle();
+
+    assertThat(
+            bob.call(
+                    ParleyGrpc.getListNotificationsMethod(),
+                    "user: ME known_kinds: 'SHEET_PLACE_FREED' kinds: SHEET_PLACE_FREED")
+                .getNotificationsList())
+        .map(it -> SheetText.withSubjects(SheetText.vacancy(it), it).in(Language.ENGLISH))
+        .containsExactly(
+            "A place became free on your sign-up · Drive",
+            "Somebody withdrew an answer from your sign-up · Come");
+    assertRefused(ErrorReason.POLL_ENDED, () -> answer(cy, 1));
+    assertRefused(ErrorReason.POLL_ENDED, () -> answer(ann, 2));
+  }
+
+  @Test
+  void onlyAPlainNoDeclines() {
+    assertThat(List.of("No", "no!", "Nein, leider nicht", "Non – désolé", "Hayır", "لا"))
+        .allMatch(SheetText::declines);
+    assertThat(List.of("Yes", "No meat", "Noon", "No. 5", "Non-member"))
+        .noneMatch(SheetText::declines);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 2, 1", "5, 1, 1", "5, 4, 3", "4, 9, 3", "2, 1, 3"})
+  void theEndMovesAlongWithAnEventThatWouldPrecedeIt(int day, int newDay, int endDay) {
+    ask("Match", "AUTHOR", day);
+
+    assertThat((update(bob, event(newDay)).getEndTime().getSeconds() - START_S) / DAY_S)
+        .isEqualTo(endDay);
+  }
+
+  @Test
+  void anEndThatTheOrganizerNamesStaysAfterTheEvent() {
+    ask();
+    assertThat(update(bob, event(1) + " end_time " + time(2)).getEndTime().getSeconds())
+        .isEqualTo(START_S + 2 * DAY_S);
+  }
+
+  @Test
+  void anotherTimeOrLocationMarksAnswersInUpcomingAndAmongTheNames() {
+    ask();
+    for (String event :
+        List.of(event(6), "event { location: 'Gym' start_time %s }".formatted(time(6)))) {
+      assertThat(answer(cy, 1).getSheet().getOwnAnswerOutdated()).isFalse();
+      update(bob, event);
+
+      assertThat(
+              cy.call(ParleyGrpc.getListUpcomingMethod(), "user: ME")
+                  .getEntries(0)
+                  .getOwnAnswerOutdated())
+          .isTrue();
+      assertThat(call(bob, ParleyGrpc.getListSheetAnswersMethod(), "").getAnswers(0).getOutdated())
+          .isTrue();
+    }
   }
 
   @Test

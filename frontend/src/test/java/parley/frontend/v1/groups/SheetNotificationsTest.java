@@ -7,6 +7,7 @@ import static parley.proto.v1.ParleyGrpc.getDeletePostMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getRemindSheetMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateSheetMethod;
 import static parley.proto.v1.ParleyGrpc.getVoteMethod;
 
@@ -77,6 +78,8 @@ class SheetNotificationsTest {
     switch (kind) {
       case SHEET_REMINDER -> ann.client().call(getRemindSheetMethod(), "user: " + request);
       case SHEET_CHANGED -> ann.client().call(getUpdateSheetMethod(), "user: " + request + moved);
+      case SHEET_CANCELLED ->
+          ann.client().call(getUpdateSheetMethod(), "cancel: true user: " + request);
       default -> ann.client().call(getDeletePostMethod(), "author: " + request);
     }
   }
@@ -101,7 +104,7 @@ class SheetNotificationsTest {
 
   @Test
   void aClientGetsOnlyTheKindsThatItNames() {
-    cause(Kind.SHEET_REMINDER, Kind.SHEET_CHANGED);
+    cause(Kind.SHEET_CHANGED, Kind.SHEET_REMINDER);
     String known = "known_kinds: ['SHEET_CHANGED', 'OF_A_LATER_RELEASE']";
     var changed = bob.call(getListNotificationsMethod(), known);
     assertThat(changed.getNotificationsList())
@@ -152,7 +155,7 @@ class SheetNotificationsTest {
   @Sampled
   void remindersAndChangesVanishWithTheirPost() {
     WatchStream inbox = cy.watch("with_inbox: true with_sheets: true");
-    cause(Kind.SHEET_REMINDER, Kind.SHEET_CHANGED);
+    cause(Kind.SHEET_CHANGED, Kind.SHEET_REMINDER);
     assertThat(kinds(bob)).containsExactly(Kind.SHEET_CHANGED);
     assertThat(kinds(cy)).containsExactly(Kind.SHEET_REMINDER);
     assertThat(kinds(cy.withoutHeader())).isEmpty();
@@ -208,6 +211,43 @@ class SheetNotificationsTest {
     assertThat(team).allSatisfy(player -> assertThat(kinds(player)).containsExactly(kind));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"SHEET_CHANGED", "SHEET_CANCELLED"})
+  void aMoveOrACancellationTakesThePlaceOfAReminder(Kind kind) {
+    cluster.frontend(2);
+    List<Classmate> team = IntStream.range(0, 45).mapToObj(i -> member("player" + i)).toList();
+    WatchStream inbox = cy.watch("with_inbox: true with_sheets: true");
+    cause(Kind.SHEET_REMINDER);
+
+    begin(kind);
+    ann.client()
+        .call(getUpdatePostMethod(), "author: 'ann' text: 'Match!' index: %d".formatted(sheet));
+    store.changePrimary(2);
+    pass(1);
+    pass(1);
+
+    assertThat(team)
+        .allSatisfy(player -> assertThat(kinds(player)).containsExactly(Kind.SHEET_CHANGED));
+    assertThat(Iterables.getLast(inbox.inboxes()).getUnread()).isOne();
+    assertThat(kinds(bob)).as("the change and the edit").hasSize(2);
+  }
+
+  @Test
+  void eachChangeSaysWhatItWasAndOnlyAMoveReachesTheReminded() {
+    cause(Kind.SHEET_CHANGED, Kind.SHEET_REMINDER);
+    ann.call(getUpdateSheetMethod(), "options { position: 1 text: 'Later' } index: " + sheet);
+    pass(1);
+
+    assertThat(bob.call(getListNotificationsMethod(), "with_sheets: true").getNotificationsList())
+        .map(
+            it ->
+                it.getSheetChangesList().stream()
+                    .map(one -> one.getKind() + " " + one.getOption())
+                    .toList())
+        .containsExactly(List.of("OPTION_REWORDED 1"), List.of("LOCATION 0"));
+    assertThat(kinds(cy)).containsExactly(Kind.SHEET_REMINDER);
+  }
+
   @Test
   void aDeletionNotifiesAfterTheAnswersHaveEnded() {
     pass(48 * 60);
@@ -249,7 +289,7 @@ class SheetNotificationsTest {
     assertThat(phone.rings())
         .extracting(ring -> ring.text("title") + ": " + ring.text("body"))
         .containsExactly(
-            "ann changed a sign-up that you answered: Match",
+            "ann changed a sign-up: Match · location",
             "A sign-up by ann that you answered was deleted: class5b");
   }
 }

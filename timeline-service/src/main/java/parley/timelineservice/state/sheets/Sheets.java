@@ -89,6 +89,7 @@ public final class Sheets {
     final GroupRef group;
     final NavigableMap<Long, Held> answers = new TreeMap<>();
     final int[] totals = new int[Poll.SHEET_OPTIONS_MAX];
+    final int[] freed = new int[Poll.SHEET_OPTIONS_MAX];
     final Map<Kind, Taken> steps = new EnumMap<>(Kind.class);
 
     Sheet(String author, GroupRef group) {
@@ -129,6 +130,17 @@ public final class Sheets {
 
   public synchronized Optional<Held> answerOf(String user, long post) {
     return Optional.ofNullable(byUser.getOrDefault(user, Map.of()).get(post));
+  }
+
+  /**
+   * Returns how many answers each option has lost from the end of the step FREED on. A restart
+   * forgets this, so no outcome may depend on it.
+   */
+  public synchronized List<Integer> freed(long post) {
+    Sheet sheet = byPost.get(post);
+    return Arrays.stream(sheet == null ? new int[Poll.SHEET_OPTIONS_MAX] : sheet.freed)
+        .boxed()
+        .toList();
   }
 
   /** Returns the first answers on a sheet from an index on. */
@@ -195,13 +207,13 @@ public final class Sheets {
   /** Replaces the user's answer at once, so that no reader counts both. Returns what ends it. */
   private synchronized Runnable begin(long index, GroupRef group, Command.Answer answer) {
     long post = answer.index();
-    answerOf(answer.name(), post).ifPresent(this::end);
+    answerOf(answer.name(), post).ifPresent(old -> end(old, answer.choices()));
     Sheet sheet = add(post, answer.author(), group);
     Held held = new Held(index, answer);
     sheet.answers.put(index, held);
     answer.choices().forEach(option -> sheet.totals[option]++);
     byUser.computeIfAbsent(answer.name(), first -> new TreeMap<>()).put(post, held);
-    return () -> end(held);
+    return () -> end(held, List.of());
   }
 
   private synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
@@ -211,11 +223,18 @@ public final class Sheets {
     return () -> end(taken);
   }
 
-  private synchronized void end(Held held) {
+  private synchronized void end(Held held, List<Integer> kept) {
     Command.Answer answer = held.answer();
     Sheet sheet = byPost.get(answer.index());
     if (sheet.answers.remove(held.index(), held)) {
       answer.choices().forEach(option -> sheet.totals[option]--);
+      // An answer ends before the step FREED that it ends, so earlier losses were not news.
+      if (sheet.steps.containsKey(Kind.FREED)) {
+        Arrays.fill(sheet.freed, 0);
+      }
+      answer.choices().stream()
+          .filter(option -> !kept.contains(option))
+          .forEach(option -> sheet.freed[option]++);
       byUser.get(answer.name()).remove(answer.index());
       byUser.remove(answer.name(), Map.of());
       reindex(answer.index());

@@ -61,10 +61,7 @@ public record NotificationPrinter(PostPrinter posts) {
                   ? user + " has joined " + details.group()
                   : "%s has added %s to %s".formatted(details.about(), user, details.group());
           case SHEET_REMINDER -> organizer + " is waiting for your answer";
-          case SHEET_CHANGED ->
-              organizer
-                  + " has changed a sign-up"
-                  + (details.about().isEmpty() ? " that you answered" : "");
+          case SHEET_CHANGED -> organizer + " has changed a sign-up";
           case SHEET_CANCELLED -> organizer + " has cancelled a sign-up";
           case SHEET_ANSWER_REMOVED -> organizer + " has removed your answer";
           case SHEET_PLACE_FREED -> "a place has become free on your sign-up";

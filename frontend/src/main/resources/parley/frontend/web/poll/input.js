@@ -1,0 +1,35 @@
+/** Cleans and marks the one-line fields of polls and sign-up sheets. */
+
+/** A row of a spreadsheet has tabs. Hosts refuse these, like all control characters. */
+const BREAKS = /[\p{Cc}\u2028\u2029]+/gu;
+
+/** @param {string} text */
+export const oneLine = text => text.replace(BREAKS, ' ').trim();
+
+/** Shows pasted text as it will be sent, and keeps the caret. @param {{target: HTMLInputElement}} event */
+export function cleanInput({ target }) {
+  const clean = target.value.replace(BREAKS, ' ');
+  if (clean !== target.value) {
+    const caret = target.value.slice(0, target.selectionEnd ?? 0).replace(BREAKS, ' ').length;
+    target.value = clean;
+    target.selectionStart = target.selectionEnd = caret;
+  }
+}
+
+/**
+ * Marks each field that has a problem, and no other. Returns the first problem, or an empty string.
+ *
+ * @param {HTMLInputElement[]} inputs
+ * @param {(input: HTMLInputElement, position: number) => string | false} problemOf
+ */
+export function markProblems(inputs, problemOf) {
+  const problems = inputs.map(problemOf);
+  inputs.forEach((input, i) => {
+    if (problems[i]) {
+      input.setAttribute('aria-invalid', 'true');
+    } else {
+      input.removeAttribute('aria-invalid');
+    }
+  });
+  return problems.find(Boolean) || '';
+}
