@@ -9,8 +9,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.ListUpcomingResponse.Entry;
 
@@ -106,12 +106,9 @@ final class CalendarFile {
     time("LAST-MODIFIED", changed);
   }
 
-  /** Options are free text, so only the "No" that the composer suggests has a known meaning. */
+  /** Options are free text, so only a "No" has a known meaning. */
   private static boolean isDeclined(Entry entry) {
-    return entry.getOwnChoicesCount() == 1
-        && Stream.of(Language.values())
-            .map(Text.of("No")::in)
-            .anyMatch(entry.getOwnChoices(0)::equalsIgnoreCase);
+    return entry.getOwnChoicesCount() == 1 && SheetText.declines(entry.getOwnChoices(0));
   }
 
   /**
