@@ -26,7 +26,9 @@ interface GroupsOnThePage extends Operated {
       assertThat(operate("GET", "/v1/users/father/posts", ""))
           .contains("Hello, all")
           .doesNotContain("cake", "boots", "Too late");
-      openTab(tutor, "settings");
+      tutor.choose("main [href$='?show=settings']");
+      tutor.awaitShown("Discard your changes?"); // the name that could not be added
+      tutor.choose(Communities.CONFIRM);
       tutor.choose("[data-action=delete-group]");
       tutor.fill("dialog [name=now]", " ");
       tutor.fill("dialog [name=name]", "class5\n");

@@ -52,8 +52,10 @@ interface UnsavedInput extends Operated {
     Reader reader = umpire.reader();
     umpire.act("correct-sheet").has(EDITED_TEXT);
     reader.type(EDITED_TEXT, " in the park");
-    reader.drag(EDITED_TEXT, -168, 0);
+    reader.useDesktop();
+    reader.drag(EDITED_TEXT, -350, 0);
     umpire.has("dialog", 1);
+    reader.usePhone();
 
     Runnable escape = () -> reader.press(Keys.ESCAPE.toString());
     Runnable back = () -> reader.run("history.back()");
