@@ -212,6 +212,7 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
         "/community?show=settings");
     head.until("document.querySelector('.views').offsetHeight < 55");
     head.tap("[name=joiners][value=EVERYBODY]").submit().checkDialog("admission");
+    head.open("/community?show=links").confirm();
     visit(head, "/community?show=links");
     head.act("withdraw").checkDialog("withdraw");
     visit(head, "/community?show=members");

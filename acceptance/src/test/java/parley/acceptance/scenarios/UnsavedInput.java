@@ -51,7 +51,7 @@ interface UnsavedInput extends Operated {
   private static void slipWhileEditing(Phone umpire) {
     Reader reader = umpire.reader();
     umpire.act("correct-sheet").has(EDITED_TEXT);
-    reader.type(EDITED_TEXT, " in the park");
+    reader.type(EDITED_TEXT, Keys.END + " in the park");
     reader.useDesktop();
     reader.drag(EDITED_TEXT, -350, 0);
     umpire.has("dialog", 1);
