@@ -302,6 +302,7 @@ class CallErrorTest {
       EditScheduledPost  | publish_time         | user: 'ann' id: 1 publish_time { nanos: -1 }
       EditScheduledPost  | text                 | user: 'ann' id: 1 text: 'x{4097}'
       EditScheduledPost  | warning              | user: 'ann' id: 1 text: 'x{4000}' warning: 'w{97}'
+      EditScheduledPost  | sheet_end_time       | user: 'ann' id: 1 sheet_end_time { nanos: -1 }
       CancelScheduledPost | user                | user: ''
       CancelScheduledPost | id                  | user: 'ann'
       PinPost            | user                 | user: ''

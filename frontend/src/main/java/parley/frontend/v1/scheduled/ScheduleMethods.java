@@ -19,6 +19,7 @@ import parley.frontend.replicas.Denial;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PostReferences;
 import parley.frontend.replicas.Verdict;
+import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -208,6 +209,9 @@ public record ScheduleMethods(PersonalRulesCache personal) {
   private ScheduledPost edit(Call call, EditScheduledPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
     call.rules().checkPost("", request.getText(), request.getWarning());
+    if (request.hasSheetEndTime() && SheetMapping.millis(request.getSheetEndTime()) <= 0) {
+      throw PollMapping.invalid("sheet_end_time", "the sign-up must end between 1970 and 9999");
+    }
     return replace(
         call,
         user,
