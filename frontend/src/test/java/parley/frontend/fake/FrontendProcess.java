@@ -24,6 +24,12 @@ public final class FrontendProcess implements AutoCloseable {
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
   private static final int HISTOGRAMS_MAX = 50;
 
+  /**
+   * All clients share the test's JVM. If a busy machine stalls it, they miss their pings together,
+   * and a frontend would rightly disconnect them. {@code KeepAliveTest} covers that timeout.
+   */
+  private static final int NO_KEEPALIVE_TIMEOUT_MS = 3_600_000;
+
   private final Process process;
   private final BufferedReader out;
   private final int port;
@@ -73,7 +79,7 @@ public final class FrontendProcess implements AutoCloseable {
             addresses.keySet(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            FakeCluster.settings(Map.of()),
+            FakeCluster.settings("clientAnswerMs", NO_KEEPALIVE_TIMEOUT_MS),
             FakeCluster.filesWithoutClips(Path.of("none")),
             "",
             Tls.NONE,
