@@ -33,7 +33,7 @@ import parley.proto.store.LogOptions;
  * The properties of a command never change, because replays and stored indexes depend on them. Each
  * line of {@code released/properties.txt} has a command, its lifetime, whether it is private, how
  * many files it shows, and digests of its posting keys and of its outcomes for each audience,
- * sender and log format.
+ * sender and log format. Only the keys may change, together with {@code PostingKeys.VERSION}.
  */
 class CommandPropertiesTest {
   private static final int LAST_FORMAT = EntryCodec.PROVISIONAL_FORMAT;
