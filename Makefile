@@ -22,7 +22,7 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system system-hosts system-others operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -121,7 +121,14 @@ test-page:
 
 system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
-	$(call suite,$(TAGGED))
+	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 2 -o build system-hosts system-others)
+
+# These tests wait much of their time, and each has addresses of its own. So two classes with real hosts run beside one without.
+SYSTEM = set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=system -Dtest.tags=system
+system-hosts: build
+	@$(SYSTEM) -Dtest.clusters=2 -pl acceptance -am -Dsurefire.excludes='**/*' | $(BY_CLASS)
+system-others: build
+	@$(SYSTEM) -Dtest.processes=1 -DskipITs | $(BY_CLASS)
 
 operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations

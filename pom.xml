@@ -47,6 +47,8 @@
       -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1
     </test.jvm>
     <test.processes>2</test.processes>
+    <!-- Tests of make operations use this machine's users, packages and ports, so only make system runs several clusters. -->
+    <test.clusters>1</test.clusters>
     <!-- All deterministic tests. The make targets select their own: design/contributors/testing.md. -->
     <test.tags>none() | sampled | (exhaustive &amp; !system)</test.tags>
     <test.suite>test</test.suite>
@@ -564,8 +566,7 @@
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <summaryFile>${test.reports}/failsafe-summary.xml</summaryFile>
-            <!-- One cluster at a time: a second one starves the first. -->
-            <forkCount>1</forkCount>
+            <forkCount>${test.clusters}</forkCount>
             <argLine>${test.jvm}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
