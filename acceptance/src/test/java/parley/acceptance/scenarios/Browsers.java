@@ -264,7 +264,8 @@ interface Browsers extends Scenario {
       reader.signIn("paster");
       reader.await("#connection[data-state=live]");
       post(author, texts);
-      reader.awaitRead(newestFirst(texts));
+      reader.awaitRead(
+          newestFirst(texts.stream().map(text -> text.replaceAll("\\R", "\n")).toList()));
       reader.await("#connection[data-state=live]");
     }
   }

@@ -56,8 +56,7 @@ public final class SheetText {
 
   /** Names a sheet in one line. A content warning stands in for the text that it hides. */
   public static String title(String written, String warning) {
-    String line =
-        (warning.isBlank() ? written : warning).strip().lines().findFirst().orElse("").strip();
+    String line = (warning.isBlank() ? written : warning).strip().split("\\R", 2)[0].strip();
     return line.codePointCount(0, line.length()) <= TITLE_CHARS_MAX
         ? line
         : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";

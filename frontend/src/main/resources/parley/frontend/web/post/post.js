@@ -34,6 +34,8 @@ import { postMenu, quoteItem } from './menu.js';
 const LONG_BYTES = 1_500;
 const LONG_LINES = 16;
 const NUMBERS_MS = 20_000;
+/** Word processors break lines with these. Browsers would join the words around them, or draw a box. */
+const PASTED_LINE_BREAKS = /[\v\f\u0085\u2028\u2029]/g;
 
 /** Loaded with the first quote. @type {typeof import('../quote/embed.js') | undefined} */
 let quotes;
@@ -58,7 +60,7 @@ function quoteIn(post, context) {
  * @param {string} [context] selects the reader's filters that apply, such as 'HOME'
  */
 export function contentOf(post, context) {
-  const text = textOf(post) ?? '';
+  const text = (textOf(post) ?? '').replace(PASTED_LINE_BREAKS, '\n');
   const long = !post.open && (text.length > LONG_BYTES || text.split('\n', LONG_LINES + 1).length > LONG_LINES);
   const look = { class: long ? 'text long' : 'text', dir: 'auto', lang: post.language };
   const element = h('p', look, linked(text, post.mentions));
