@@ -8,7 +8,6 @@
  * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
  * `inbox` comes with each report of the unread numbers, also after a reconnection. `inboxChanged` follows if they differ.
  */
-import { unreadablePost } from './live/placeholder.js';
 import { call, hasGroups, path, watch } from './net.js';
 import { noteCursor } from './refresh/schedule.js';
 import { bus, me, tell, token } from './session.js';
@@ -52,6 +51,17 @@ function receive(news) {
   if (JSON.stringify(inbox) !== before) {
     tell('inboxChanged');
   }
+}
+
+/**
+ * Returns a stand-in for the post of an event that cannot be parsed. Only the event's cursor tells its place: it ends
+ * with the index in base 36.
+ *
+ * @param {string} cursor
+ */
+function unreadablePost(cursor) {
+  const index = String(Number.parseInt(cursor.slice(cursor.lastIndexOf('.') + 1), 36));
+  return { index, createTime: new Date().toISOString(), isUnreadable: true };
 }
 
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */

@@ -3,7 +3,7 @@ import { audience, community, isClosed, maySignUp } from '../community.js';
 import { field, form, h, say, wrong } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { path } from '../net.js';
-import { holdBack, unsent } from '../outbox.js';
+import '../private.js'; // deletes what an earlier member has left in this browser
 import { tell } from '../session.js';
 import { load } from '../shell/modules.js';
 import { signOnButton } from '../sign-on/views.js';
@@ -41,6 +41,7 @@ const orSignUp = () =>
  */
 async function suspendedView(name, password, { message, metadata }) {
   const hasLeft = Boolean(metadata.membership_ended);
+  const { holdBack } = await load('outbox');
   const posts = holdBack(name, hasLeft ? t('Your membership has ended.') : t('Your account was suspended.'));
   return entrance(
     hasLeft ? t('Membership ended') : metadata.erase_time ? t('Deletion pending') : t('Account suspended'),
@@ -68,8 +69,8 @@ function passwordHint() {
  *
  * @param {{name?: string, invitation?: string, go: import('./parts.js').Go}} parameters
  */
-export function loginView({ name = '', invitation, go }) {
-  const kept = name ? unsent(name).length : 0;
+export async function loginView({ name = '', invitation, go }) {
+  const kept = name ? (await load('outbox')).unsent(name).length : 0;
   const next = invitation ? path`/invite/${invitation}` : '/';
   // Any other address shows its own view after the sign-in.
   const leave = () => location.pathname === '/login' && go(next);

@@ -32,14 +32,3 @@ export function withPlaceholder(render) {
     }
   );
 }
-
-/**
- * Returns a stand-in for the post of an event that cannot be parsed. Only the event's cursor tells its place: it ends
- * with the index in base 36.
- *
- * @param {string} cursor
- */
-export function unreadablePost(cursor) {
-  const index = String(Number.parseInt(cursor.slice(cursor.lastIndexOf('.') + 1), 36));
-  return { index, createTime: new Date().toISOString(), isUnreadable: true };
-}

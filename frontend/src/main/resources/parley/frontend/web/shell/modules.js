@@ -31,6 +31,7 @@ const MODULES = {
   notices: () => import('../identity/notices.js'),
   notifications: () => import('../notification/view.js'),
   offline: () => import('../offline/save.js'),
+  outbox: () => import('../outbox.js'),
   player: () => import('../clip/player.js'),
   policy: () => import('../policy/dialog.js'),
   profile: () => import('../profile/view.js'),

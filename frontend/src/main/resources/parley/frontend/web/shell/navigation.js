@@ -10,7 +10,6 @@ import {
   toDecide,
 } from '../community.js';
 import { badge, drawCount, h, icon } from '../dom.js';
-import { drawGroups } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
 import { inbox } from '../inbox.js';
 import { connection } from '../net.js';
@@ -20,8 +19,8 @@ import './menu.js';
 
 /** @type {import('./routes.js').View | undefined} */
 let shown;
-/** @type {((name: string) => Element) | undefined} */
-let avatar;
+/** @type {typeof import('./reading.js') | undefined} */
+let reading;
 let waiting = 0;
 
 /** Returns an element of index.html. @param {string} selector */
@@ -33,10 +32,11 @@ export function drawAround(view) {
   drawCommunity();
 }
 
-/** Supplies avatars, whose module loads later than this one. @param {(name: string) => Element} create */
-export function useAvatars(create) {
-  avatar = create;
+/** Supplies avatars and groups, whose modules load later than this one. @param {typeof import('./reading.js')} module */
+export function useReading(module) {
+  reading = module;
   drawSession();
+  reading.drawGroups();
 }
 
 /** @param {number} count the posts that wait to be shown on Home */
@@ -118,7 +118,7 @@ function drawCommunity() {
   if (everyone.textContent !== publicTitle()) {
     everyone.replaceChildren(icon(isClosed() ? 'everyone' : 'public'), h('span', {}, publicTitle()));
   }
-  drawGroups();
+  reading?.drawGroups();
   drawNumber('data-to-decide', toDecide(), 'open');
   drawNavigation();
 }
@@ -145,7 +145,7 @@ function applyTheme() {
 function drawSession() {
   const name = me();
   document.body.classList.toggle('signed-in', Boolean(name));
-  const picture = () => (name && avatar ? avatar(name) : icon('you'));
+  const picture = () => (name && reading ? reading.avatar(name) : icon('you'));
   part('#you').replaceChildren(picture(), h('span', { dir: 'ltr' }, h('bdi', {}, name)));
   part('#your-picture').replaceChildren(picture());
   for (const [id, query] of [

@@ -8,6 +8,7 @@ import { drawPeople } from '../people.js';
 import { drawReactions } from '../reactions.js';
 
 export { write } from '../composer.js';
+export { drawGroups } from '../group/labels.js';
 export { avatar } from '../people.js';
 export { landingAddress, welcome } from './welcome.js';
 

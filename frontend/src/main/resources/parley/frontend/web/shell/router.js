@@ -7,7 +7,7 @@ import { listen } from '../inbox.js';
 import { isCut } from '../net.js';
 import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
 import { LoadError, load, loadAll, painted, restart } from './modules.js';
-import { drawAround, drawWaiting, useAvatars } from './navigation.js';
+import { drawAround, drawWaiting, useReading } from './navigation.js';
 import { isEntrance, routeOf } from './routes.js';
 import { hasUnsaved, whenSaved } from './unsaved.js';
 
@@ -76,7 +76,7 @@ const stopReturning = () => growth?.disconnect();
 async function loadReading() {
   if (!reading) {
     reading = await load('reading');
-    useAvatars(reading.avatar);
+    useReading(reading);
   }
 }
 
