@@ -22,7 +22,7 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system system-hosts system-others operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
 # Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
 # A new jar rightly replaces the old one.
@@ -78,7 +78,7 @@ define suite
 	@rm -rf $(MODULES:=/target/reports/$@)
 	@set -o pipefail; $(1); status=$$?; acceptance/summarize_tests.sh $@ && exit $$status
 endef
-TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ | $(BY_CLASS)
+TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ $(TEST_OPTIONS) | $(BY_CLASS)
 
 style: ## Check formatting, and lint and type-check the web UI, without a build
 	@scripts/install_tools.sh test
@@ -109,26 +109,23 @@ SUITE := test
 SELECT_test := -Dtest.tags='none() | sampled' -Dtest.sample
 SELECT_exhaustive := -Dtest.tags='sampled | (exhaustive & !system)'
 define test-part
-	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) -Dtest.processes=0.5C $(SELECT_$(SUITE)) $(1) | $(BY_MODULE)
+	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) $(SELECT_$(SUITE)) $(1) | $(BY_MODULE)
 endef
+# In make exhaustive, SecrecyTest alone takes almost as long as all other modules.
+FRONTEND_PROCESSES = $(if $(filter exhaustive,$(SUITE)),1C,0.5C)
 test-frontend: build
-	$(call test-part,-pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
+	$(call test-part,-Dtest.processes=$(FRONTEND_PROCESSES) -pl frontend -am -Dsurefire.includes='parley/frontend/**/*Test.java')
 test-others: build
-	$(call test-part,-Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
+	$(call test-part,-Dtest.processes=0.5C -Dsurefire.excludes='parley/frontend/**$(COMMA)**/*$$*')
 # These tests run beside the build, for which all others wait.
 test-page:
 	@nice -n 19 frontend/check_page.sh --$(SUITE)
 
+# Each class with real hosts has addresses of its own. Two of them keep two cores busy, and more would starve the converters of clips, which yield to all others.
+system: TEST_OPTIONS = -Dtest.clusters=2
 system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
-	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 2 -o build system-hosts system-others)
-
-# These tests wait much of their time, and each has addresses of its own. So two classes with real hosts run beside one without.
-SYSTEM = set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=system -Dtest.tags=system
-system-hosts: build
-	@$(SYSTEM) -Dtest.clusters=2 -pl acceptance -am -Dsurefire.excludes='**/*' | $(BY_CLASS)
-system-others: build
-	@$(SYSTEM) -Dtest.processes=1 -DskipITs | $(BY_CLASS)
+	$(call suite,$(TAGGED))
 
 operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
