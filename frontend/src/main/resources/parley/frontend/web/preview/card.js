@@ -14,7 +14,7 @@ import { isUrl } from '../shell/url.js';
 
 /**
  * Creates the card. Its size does not depend on the picture, so nothing moves while that loads. There is no card for
- * an address that hosts can fetch but browsers refuse, such as http://web.1/.
+ * an address that browsers refuse, such as http://web.1/.
  *
  * @param {LinkPreview} preview
  * @param {boolean} hidesPicture

@@ -83,7 +83,7 @@ export function discardUnsaved(scope) {
 
 /**
  * Runs the action that saves a form. The input counts as saved unless the action fails or returns false.
- * What the reader types meanwhile stays unsaved.
+ * Text that the reader types meanwhile stays unsaved.
  *
  * @param {Element} form
  * @param {() => unknown} action
