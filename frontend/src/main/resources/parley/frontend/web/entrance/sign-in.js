@@ -68,9 +68,9 @@ function passwordHint() {
  * In a closed community, strangers get this view at each address.
  *
  * @param {{name?: string, invitation?: string, go: import('./parts.js').Go}} parameters
+ * @param {number} [kept] how many unsent posts this browser has for that name
  */
-export async function loginView({ name = '', invitation, go }) {
-  const kept = name ? (await load('outbox')).unsent(name).length : 0;
+export function loginView({ name = '', invitation, go }, kept = 0) {
   const next = invitation ? path`/invite/${invitation}` : '/';
   // Any other address shows its own view after the sign-in.
   const leave = () => location.pathname === '/login' && go(next);
@@ -125,4 +125,10 @@ export async function loginView({ name = '', invitation, go }) {
     orSignUp(),
   );
   return { ...view, shown: passkeys.suggest, end: passkeys.stop };
+}
+
+/** Creates the form, and mentions the unsent posts of its name. @param {Parameters<typeof loginView>[0]} parameters */
+export async function returningView(parameters) {
+  const { name } = parameters;
+  return loginView(parameters, name ? (await load('outbox')).unsent(name).length : 0);
 }

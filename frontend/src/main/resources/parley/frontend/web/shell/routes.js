@@ -133,7 +133,7 @@ export function routeOf(url, { place, go, onwaiting }) {
     case '/setup':
       return ['setup', module => module.setupView({ ...parameters, go })];
     case '/login':
-      return ['signIn', module => module.loginView({ ...parameters, go })];
+      return ['signIn', module => module.returningView({ ...parameters, go })];
     case '/signup':
       return ['signUp', module => module.signupView({ go })];
     default:
