@@ -121,8 +121,8 @@ test-others: build
 test-page:
 	@nice -n 19 frontend/check_page.sh --$(SUITE)
 
-# Each class with real hosts has addresses of its own. Two of them keep two cores busy, and more would starve the converters of clips, which yield to all others.
-system: TEST_OPTIONS = -Dtest.clusters=2
+# Two classes with real hosts keep two cores busy. The other classes mostly wait. The two kinds do not overlap, because hosts would starve the converters of clips.
+system: TEST_OPTIONS = -Dtest.clusters=2 -Dtest.processes=3
 system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
 	$(call suite,$(TAGGED))

@@ -55,6 +55,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   need arping iputils-arping
   compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libfaketime)
   need_on_debian /usr/bin/chromium chromium
+  need_on_debian /usr/bin/chromium-headless-shell chromium-headless-shell
   need_on_debian /usr/bin/chromedriver chromium-driver
   need /usr/bin/openssl openssl
   [[ $target == faults ]] || need /usr/bin/oathtool oathtool

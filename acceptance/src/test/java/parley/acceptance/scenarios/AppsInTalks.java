@@ -100,7 +100,7 @@ interface AppsInTalks extends Apps {
 
   @AfterAll
   static void endBrowsers() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   /** Tom uses a command line, which calls each answer public, and once the page. */

@@ -82,12 +82,12 @@ interface Browsers extends Scenario {
 
   @AfterAll
   static void endBrowsers() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   @Test
   default void twoPeopleTalkWhileTheFrontendOfOneIsKilled() throws Exception {
-    try (Reader ada = Reader.open(hosts().web(1), PATIENCE);
+    try (Reader ada = Reader.open(Browser.FULL, hosts().web(1), PATIENCE);
         Reader ben = Reader.open(hosts().web(2), PATIENCE)) {
       ada.signUp("Ada", "a good password");
       ben.signUp("Ben", "another good one");
@@ -172,7 +172,7 @@ interface Browsers extends Scenario {
 
   @Test
   default void thePageOpensWithoutAnyHostAndKeepsUnsentPostsAndDrafts() throws Exception {
-    try (Reader member = Reader.open(hosts().web(1), PATIENCE)) {
+    try (Reader member = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       member.signUp("commuter", Communities.PASSWORD);
       member.goTo("/");
       member.write("before the outage");
@@ -208,7 +208,7 @@ interface Browsers extends Scenario {
 
   @Test
   default void homeNeedsOnlyThePrefetchedResponsesAndOldBrowsersGetANotice() throws Exception {
-    try (Reader member = Reader.open(hosts().web(1), PATIENCE)) {
+    try (Reader member = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       member.signUp("hurried", Communities.PASSWORD);
       member.goTo("/");
       member.write("at once");
@@ -274,7 +274,7 @@ interface Browsers extends Scenario {
   default void whoComesBackFindsThePlaceAndTheDraftAsTheyWere() throws Exception {
     try (ParleyClient client = ParleyClient.connect(hosts().frontends());
         Outbox diary = newUser(client, "diarist");
-        Reader diarist = Reader.open(hosts().web(3), PATIENCE)) {
+        Reader diarist = Reader.open(Browser.FULL, hosts().web(3), PATIENCE)) {
       post(diary, IntStream.rangeClosed(1, 90).mapToObj(day -> "day " + day).toList());
       diarist.signIn("diarist");
       diarist.awaitShown("day 90");
@@ -301,7 +301,7 @@ interface Browsers extends Scenario {
     String hasSettings =
         "return performance.getEntries().some(one => one.name.endsWith('/preferences/view.js'))";
     String own = hosts().web(1).toString();
-    try (Reader visitor = Reader.open(hosts().web(1), PATIENCE)) {
+    try (Reader visitor = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       visitor.await("main h1");
       PATIENCE.await(
           "the page knows the other hosts",
@@ -438,7 +438,7 @@ interface Browsers extends Scenario {
   default void aPageThatIsLeftClosesItsConnectionAndGoesOnAfterBack() throws Exception {
     try (ParleyClient client = ParleyClient.connect(hosts().frontends());
         Outbox elsewhere = newUser(client, "wanderer");
-        Reader wanderer = Reader.open(hosts().web(1), PATIENCE)) {
+        Reader wanderer = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       wanderer.goTo("/login");
       wanderer.run(
           """
@@ -580,7 +580,7 @@ interface Browsers extends Scenario {
   default void aLikeSurvivesALostConnectionAndAReload() throws Exception {
     try (ParleyClient client = ParleyClient.connect(hosts().frontends());
         Outbox poet = newUser(client, "poet");
-        Reader fan = Reader.open(hosts().web(1), PATIENCE)) {
+        Reader fan = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       ParleyClient.await(client.createUser("fan"));
       post(poet, List.of("roses"));
       fan.signIn("fan");

@@ -94,7 +94,7 @@ class FirstWeekIT implements Operated {
   @AfterAll
   static void stop() {
     try {
-      Reader.endBrowsers();
+      Browser.quitIdle();
     } finally {
       cluster.close();
     }

@@ -40,7 +40,7 @@ class LiveWebUiIT implements Operated {
     hosts.setJavaOptions("-Dparley.web.folder=\"" + web + "\"");
     hosts.startSingleHost();
 
-    try (Reader reader = Reader.open(hosts.web(1), PATIENCE)) {
+    try (Reader reader = Reader.open(Browser.FULL, hosts.web(1), PATIENCE)) {
       reader.useLanguage("de");
       reader.goTo("/login");
       reader.await("main form");
@@ -62,7 +62,7 @@ class LiveWebUiIT implements Operated {
           """;
       assertThat(reader.run(changes)).isEqualTo(List.of("module", "inline", "style", "markup"));
     } finally {
-      Reader.endBrowsers();
+      Browser.quitIdle();
     }
 
     Files.move(web.resolve("added.js"), folder.resolve("outside.js"));

@@ -45,7 +45,7 @@ class MyDataIT {
 
   @AfterAll
   static void endBrowsers() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   @Test

@@ -38,15 +38,15 @@ class PageVersionsIT {
 
   @AfterAll
   static void endBrowsers() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   @Test
   void openPagesSurviveAnUpgrade() throws Exception {
     try (LocalCluster host = LocalCluster.create(RealHosts.home())) {
       host.startSingleHost();
-      try (Reader member = Reader.open(host.web(1), PATIENCE);
-          Reader visitor = Reader.open(host.web(1), PATIENCE)) {
+      try (Reader member = Reader.open(Browser.FULL, host.web(1), PATIENCE);
+          Reader visitor = Reader.open(Browser.FULL, host.web(1), PATIENCE)) {
         member.signUp("ann", Communities.PASSWORD);
         member.goTo("/");
         member.write("before");
@@ -78,8 +78,8 @@ class PageVersionsIT {
   void openPagesWithUnversionedFilesSurviveAnUpgrade() throws Exception {
     try (LocalCluster host = LocalCluster.create(EarlierRelease.build("0.4"))) {
       host.startSingleHost();
-      try (Reader member = Reader.open(host.web(1), PATIENCE);
-          Reader visitor = Reader.open(host.web(1), PATIENCE)) {
+      try (Reader member = Reader.open(Browser.FULL, host.web(1), PATIENCE);
+          Reader visitor = Reader.open(Browser.FULL, host.web(1), PATIENCE)) {
         member.signUp("ann", Communities.PASSWORD);
         member.goTo("/");
         writeInline(member, "before");

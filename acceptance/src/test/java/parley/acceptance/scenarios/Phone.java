@@ -38,9 +38,7 @@ final class Phone implements AutoCloseable {
   private final Map<String, String> catalogue;
   private final SoftAssertions findings;
 
-  /**
-   * Opens the first page. {@link #check} adds to the findings, so that one run reports all views.
-   */
+  /** Opens a tab. {@link #check} adds to the findings, so that one run reports all views. */
   Phone(ServerAddress host, String username, String language, SoftAssertions findings)
       throws IOException {
     this(Reader.open(host, PATIENCE), username, language, findings);

@@ -58,7 +58,7 @@ class ProtectedAccountIT {
         hideAConversation();
         removeAndUnlock();
       } finally {
-        Reader.endBrowsers();
+        Browser.quitIdle();
       }
     }
   }

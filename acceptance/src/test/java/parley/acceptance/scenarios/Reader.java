@@ -1,21 +1,15 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
@@ -24,8 +18,6 @@ import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticator;
 import org.openqa.selenium.virtualauthenticator.VirtualAuthenticatorOptions;
@@ -34,16 +26,10 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.client.ServerAddress;
 
 /**
- * One person who uses the page. Each reader has a browser that remembers nothing of the reader
- * before: a start of Chromium takes more processor time than most tests.
+ * One person who uses the page, in a browser that remembers nothing of the reader before. A reader
+ * who acts before going anywhere starts at Home.
  */
 final class Reader implements AutoCloseable {
-  /** It warns of browsers newer than itself, because of what is not used here. */
-  private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
-
-  private static final Path BROWSER = Path.of("/usr/bin/chromium");
-  private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-
   /**
    * Reads the timeline from its top to its end, as fast as the page shows it, and tells what stood
    * there. What is not in order, or twice in the page, is an error.
@@ -81,86 +67,62 @@ final class Reader implements AutoCloseable {
   /** Each reader can register a service worker at each host. */
   private static final AtomicInteger REGISTRATIONS_MAX = new AtomicInteger();
 
-  /** Browsers that have no reader. */
-  private static final Deque<ChromeDriver> FREE = new ArrayDeque<>();
-
+  private final Browser browser;
   private final ChromeDriver driver;
   private final String origin;
   private final ProgressWait progressWait;
+  private boolean hasNavigated;
 
-  private Reader(ChromeDriver driver, String origin, ProgressWait progressWait) {
+  private Reader(Browser browser, String origin, ProgressWait progressWait) {
     REGISTRATIONS_MAX.addAndGet(LocalCluster.COUNT);
-    this.driver = driver;
+    this.browser = browser;
+    this.driver = browser.acquire();
     this.origin = origin;
     this.progressWait = progressWait;
+    if (!browser.savesPage()) {
+      prepare("navigator.locks?.request('saved-page', () => new Promise(() => {}));");
+    }
   }
 
-  /** Opens the page of a host. Where there is no browser, the test is left out and says so. */
+  /** Opens a tab for the page of a host. */
   static Reader open(ServerAddress host, ProgressWait progressWait) {
-    Reader reader =
-        new Reader(FREE.isEmpty() ? start() : FREE.pop(), "http://" + host, progressWait);
-    reader.goTo("/");
-    return reader;
+    return open(Browser.HEADLESS_SHELL, host, progressWait);
   }
 
-  /**
-   * Opens the page of a host under the name {@code localhost}, where browsers allow passkeys
-   * without HTTPS. All free browsers must come from this method: see {@link #endBrowsers}.
-   */
+  static Reader open(Browser browser, ServerAddress host, ProgressWait progressWait) {
+    return new Reader(browser, "http://" + host, progressWait);
+  }
+
+  /** Reaches a host as {@code localhost}, where browsers allow passkeys without HTTPS. */
   static Reader openAsLocalhost(ServerAddress host, ProgressWait progressWait) {
-    ChromeDriver driver =
-        FREE.isEmpty() ? start("--host-resolver-rules=MAP localhost " + host.host()) : FREE.pop();
-    Reader reader = new Reader(driver, "http://localhost:" + host.port(), progressWait);
-    reader.goTo("/");
-    return reader;
+    return new Reader(
+        Browser.HEADLESS_SHELL.with("--host-resolver-rules=MAP localhost " + host.host()),
+        "http://localhost:" + host.port(),
+        progressWait);
   }
 
   /** Starts a browser that finds a domain at this address, and accepts a test CA's certificate. */
   static Reader openHttps(String domain, String address, ProgressWait progressWait) {
     String names = "--host-resolver-rules=MAP %s %s, MAP * ~NOTFOUND".formatted(domain, address);
     return new Reader(
-        start(names, "--ignore-certificate-errors"), "https://" + domain, progressWait);
-  }
-
-  private static ChromeDriver start(String... arguments) {
-    assumeThat(List.of(BROWSER, DRIVER))
-        .as(
-            "whether Debian's packages chromium and chromium-driver are installed,"
-                + " see scripts/install_tools.sh")
-        .allMatch(program -> program.toFile().canExecute());
-    SELENIUM.setLevel(Level.SEVERE);
-    ChromeDriverService service =
-        new ChromeDriverService.Builder()
-            .usingDriverExecutable(DRIVER.toFile())
-            .usingAnyFreePort()
-            .build();
-    ChromeOptions options =
-        new ChromeOptions()
-            .setBinary(BROWSER.toFile())
-            .addArguments(arguments)
-            .addArguments(
-                "--headless=new",
-                "--window-size=1000,900",
-                "--disable-gpu",
-                "--disable-extensions",
-                // Preloaded parts of the browser's own UI, spare renderers, and a new frame for
-                // each page only cost processor time.
-                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,"
-                    + "SpareRendererForSitePerProcess,RenderDocument,OptimizationHints,Translate,AutofillServerCommunication",
-                // Rasters only visible tiles. Chromium 156 can lose a wake-up when a frame waits
-                // for a background raster task, and the tab then never draws again.
-                "--enable-features=SmallerInterestArea:size_in_pixels/0",
-                // Root has no sandbox, and containers little shared memory.
-                "--no-sandbox",
-                "--disable-dev-shm-usage");
-    ChromeDriver driver = new ChromeDriver(service, options);
-    driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
-    return driver;
+        Browser.FULL.with(names, "--ignore-certificate-errors"), "https://" + domain, progressWait);
   }
 
   /** Loads a view of the page anew, as by typing its address. */
   void goTo(String path) {
-    driver.get(origin + path);
+    navigate(origin + path);
+  }
+
+  private void navigate(String url) {
+    hasNavigated = true;
+    driver.get(url);
+  }
+
+  private ChromeDriver page() {
+    if (!hasNavigated) {
+      goTo("/");
+    }
+    return driver;
   }
 
   /** Gives this tab a device that stores passkeys, and that consents to every prompt. */
@@ -232,9 +194,9 @@ final class Reader implements AutoCloseable {
 
   /** Sets this tab's {@code Accept-Language} and {@code navigator.language}. */
   void useLanguage(String tag) {
+    Object userAgent = driver.executeScript("return navigator.userAgent");
     driver.executeCdpCommand(
-        "Emulation.setUserAgentOverride",
-        Map.of("userAgent", run("return navigator.userAgent"), "acceptLanguage", tag));
+        "Emulation.setUserAgentOverride", Map.of("userAgent", userAgent, "acceptLanguage", tag));
   }
 
   /** Returns the screen as a PNG file. */
@@ -285,12 +247,12 @@ final class Reader implements AutoCloseable {
   }
 
   void openFile(Path page) {
-    driver.get(page.toUri().toString());
+    navigate(page.toUri().toString());
   }
 
   /** Closes the page, as one closes a tab. */
   void leave() {
-    driver.get("about:blank");
+    navigate("about:blank");
   }
 
   void clearHttpCache() {
@@ -302,7 +264,7 @@ final class Reader implements AutoCloseable {
   }
 
   void reload() {
-    driver.navigate().refresh();
+    page().navigate().refresh();
   }
 
   /** Opens a view in a second tab, acts there, closes that tab, and returns to this one. */
@@ -480,7 +442,7 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
         selector + " can be clicked",
         () -> {
           try {
-            WebElement element = driver.findElement(By.cssSelector(selector));
+            WebElement element = page().findElement(By.cssSelector(selector));
             if (!element.isDisplayed() || !element.isEnabled()) {
               if (isInClosedMenu(selector)) {
                 click(menuOf(selector));
@@ -498,7 +460,7 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
   WebElement await(String selector) {
     return progressWait.awaitPresent(
         "there is " + selector,
-        () -> driver.findElements(By.cssSelector(selector)).stream().findFirst());
+        () -> page().findElements(By.cssSelector(selector)).stream().findFirst());
   }
 
   /** Waits until a text is to be seen somewhere in the page. */
@@ -568,7 +530,7 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
 
   /** Runs a function's body in the page. */
   Object run(String script, Object... arguments) {
-    return driver.executeScript(script, arguments);
+    return page().executeScript(script, arguments);
   }
 
   /**
@@ -576,11 +538,12 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
    * such as {@code import('/net.js')} gets the page's own instance, from the folder of its version.
    */
   Object runAsync(String script, Object... arguments) {
-    return driver.executeAsyncScript(
-        "const done = arguments[arguments.length - 1]; (async () => {"
-            + script.replace("import('/", "import(" + FOLDER + " + '/")
-            + "})().then(done, error => done(String(error)));",
-        arguments);
+    return page()
+        .executeAsyncScript(
+            "const done = arguments[arguments.length - 1]; (async () => {"
+                + script.replace("import('/", "import(" + FOLDER + " + '/")
+                + "})().then(done, error => done(String(error)));",
+            arguments);
   }
 
   /**
@@ -601,23 +564,8 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
         "Network.setBlockedURLs", Map.of("urls", reachable ? List.of() : List.of(origin + "/*")));
   }
 
-  /** Closes the tab, deletes all that pages have stored, and leaves the browser to the next one. */
   @Override
   public void close() {
-    String used = driver.getWindowHandle();
-    String next = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
-    driver.switchTo().window(used).close();
-    driver.switchTo().window(next);
-    driver.executeCdpCommand("Page.bringToFront", Map.of());
-    driver.executeCdpCommand(
-        "Storage.clearDataForOrigin", Map.of("origin", "*", "storageTypes", "all"));
-    driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
-    FREE.push(driver);
-  }
-
-  /** Ends all browsers that have no reader. */
-  static void endBrowsers() {
-    FREE.forEach(ChromeDriver::quit);
-    FREE.clear();
+    browser.release(driver);
   }
 }

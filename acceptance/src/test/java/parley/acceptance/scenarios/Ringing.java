@@ -50,7 +50,7 @@ interface Ringing extends Operated {
         "the cluster has made its key",
         () -> send(request(2, "/v1/community")).body().matches("(?s).*\"pushKey\": ?\"[^\"].*"));
     try (Reader head = Reader.open(hosts().web(1), PATIENCE);
-        Reader pupil = Reader.open(hosts().web(2), PATIENCE)) {
+        Reader pupil = Reader.open(Browser.FULL, hosts().web(2), PATIENCE)) {
       pupil.prepare(SUBSCRIPTION.formatted(phone.endpoint(), phone.p256dh(), phone.auth()));
       head.signUp("head", Communities.PASSWORD);
       operate("PUT", "/v1/users/head/standing", "{'standing': 'ADMINISTRATOR'}");

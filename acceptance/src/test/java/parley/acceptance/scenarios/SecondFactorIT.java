@@ -94,7 +94,6 @@ class SecondFactorIT implements Scenario {
     setWebAddress("http://localhost:" + hosts.web(1).port());
     start();
     CodeUser ann = CodeUser.create(hosts, 1, "ann");
-    Reader.endBrowsers();
     try (Reader browser = Reader.openAsLocalhost(hosts.web(1), PATIENCE)) {
       browser.addAuthenticator(true);
       String options = creationOptions(ann, 1);
@@ -108,7 +107,7 @@ class SecondFactorIT implements Scenario {
       assertThat(signIn(3, passkey)).isEqualTo(SIGNED_IN);
       assertThat(signIn(2, passkey)).as("a replay").isEqualTo("PASSKEY_REFUSED");
     } finally {
-      Reader.endBrowsers();
+      Browser.quitIdle();
     }
   }
 

@@ -66,7 +66,7 @@ class SetupIT {
         assertThat(machine.accepts(port)).as("port %d", port).isFalse();
       }
     } finally {
-      Reader.endBrowsers();
+      Browser.quitIdle();
     }
   }
 

@@ -100,7 +100,7 @@ class SignOnIT implements Operated {
 
   @AfterAll
   void stop() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   @Test

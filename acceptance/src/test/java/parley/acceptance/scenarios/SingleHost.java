@@ -46,7 +46,6 @@ abstract class SingleHost implements Operated {
     Class<?> tests = test.getTestClass().orElseThrow();
     isLocalhost = tests.isAnnotationPresent(Localhost.class);
     if (isLocalhost) {
-      Reader.endBrowsers();
       cluster.addSettings("web.address=http://localhost:" + cluster.web(1).port());
     }
     mailServer = tests.isAnnotationPresent(WithMail.class) ? new LoopbackMailServer() : null;
@@ -68,7 +67,7 @@ abstract class SingleHost implements Operated {
   @AfterAll
   static void stopHost() {
     try {
-      Reader.endBrowsers();
+      Browser.quitIdle();
     } finally {
       cluster.close();
       if (mailServer != null) {

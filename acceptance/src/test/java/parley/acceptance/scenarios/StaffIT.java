@@ -61,7 +61,7 @@ class StaffIT implements Operated {
         reserveGroups();
         requireSecondFactors();
       } finally {
-        Reader.endBrowsers();
+        Browser.quitIdle();
       }
     }
   }

@@ -56,7 +56,7 @@ class YearEndIT {
 
   @AfterAll
   static void endBrowsers() {
-    Reader.endBrowsers();
+    Browser.quitIdle();
   }
 
   @Test
