@@ -78,7 +78,8 @@ define suite
 	@rm -rf $(MODULES:=/target/reports/$@)
 	@set -o pipefail; $(1); status=$$?; acceptance/summarize_tests.sh $@ && exit $$status
 endef
-TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags=$@ $(TEST_OPTIONS) | $(BY_CLASS)
+TAGS = $@
+TAGGED = $(SHORT_MVN) $(COMPILED) verify -fae -Dtest.suite=$@ -Dtest.tags='$(TAGS)' $(TEST_OPTIONS) | $(BY_CLASS)
 
 style: ## Check formatting, and lint and type-check the web UI, without a build
 	@scripts/install_tools.sh test
@@ -123,11 +124,12 @@ test-page:
 
 # Two classes with real hosts keep two cores busy. The other classes mostly wait. The two kinds do not overlap, because hosts would starve the converters of clips.
 system: TEST_OPTIONS = -Dtest.clusters=2 -Dtest.processes=3
+system: TAGS = system & !operations
 system: build ## Run the tests with real sockets, processes and time: each feature on real hosts, faults, ZooKeeper, browsers, an upgrade
 	@scripts/install_tools.sh system
 	$(call suite,$(TAGGED))
 
-operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
+operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, the side paths of features, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(call suite,$(TAGGED))
 

@@ -32,7 +32,7 @@ import parley.client.v1.Post;
  * The load and the judgement of its history together, against hosts that do right, and against
  * hosts that do one single thing wrong.
  */
-@Tag("system")
+@Tag("operations")
 class LoadTest {
   private static final String READER = "r20";
   private static final String LIBRARY_USER = "l2";

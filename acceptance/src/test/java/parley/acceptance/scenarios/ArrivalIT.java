@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.json.Json;
 
 /** A new member finds people, groups and hashtags in a lively community. */
-@Tag("system")
+@Tag("operations")
 class ArrivalIT extends SingleHost {
   private static final String TEXTS =
       "[...document.querySelectorAll(arguments[0])].map(each => each.textContent)";

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -151,6 +152,7 @@ interface AttachmentsOnThePage extends Operated {
   }
 
   @Test
+  @Tag("operations")
   default void aDocumentInAMessageNeedsASignInAndOutlastsItsDeletionInAReport(@TempDir Path folder)
       throws Exception {
     Path letter = pdf(folder, "Parents' letter; 100% final & signed.pdf", "x".repeat(300_000));

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -381,6 +382,7 @@ interface Browsers extends Scenario {
   }
 
   @Test
+  @Tag("operations")
   default void twoPeopleTalkByKeyboardAlone() throws Exception {
     try (ParleyClient client = ParleyClient.connect(hosts().frontends());
         Reader kim = Reader.open(hosts().web(1), PATIENCE);

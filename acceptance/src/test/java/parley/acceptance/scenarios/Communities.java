@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import parley.acceptance.cluster.LocalCluster;
@@ -48,6 +49,7 @@ interface Communities extends Operated {
       """;
 
   @Test
+  @Tag("operations")
   default void peopleJoinAClosedCommunityAndOneIsReportedAndSuspended() throws Exception {
     try (Reader teacher = Reader.open(hosts().web(1), PATIENCE);
         Reader dora = Reader.open(hosts().web(2), PATIENCE);

@@ -20,7 +20,7 @@ interface EmailAddresses extends School {
   String SWITCHES = "[data-email] [type=checkbox]";
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   default void everyFlowWorksAfterAScannerHasOpenedItsLink() throws Exception {
     playEveryFlow("en");
   }

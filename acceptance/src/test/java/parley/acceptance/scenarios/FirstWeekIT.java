@@ -146,7 +146,7 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   @Order(1) // the German names and posts would count as texts outside the catalogue
   void inThePseudoLanguageAllTextsComeFromTheCatalogue() throws Exception {
     week(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -13,6 +14,7 @@ interface GroupsOnThePage extends Operated {
   String SUBMIT_POST = Keys.chord(Keys.CONTROL, Keys.ENTER);
 
   @Test
+  @Tag("operations")
   default void aTeacherRunsAClosedGroupThatAParentReadsOnAPhone() throws Exception {
     try (Reader tutor = signedUp("tutor", 1);
         Reader father = signedUp("father", 2)) {
@@ -199,6 +201,7 @@ interface GroupsOnThePage extends Operated {
   }
 
   @Test
+  @Tag("operations")
   default void oneLinkLeadsNewAndExistingUsersIntoItsGroups() throws Exception {
     try (Reader cantor = signedUp("cantor", 1)) {
       operate("PUT", "/v1/users/cantor/standing", "{'standing': 'ADMINISTRATOR'}");
@@ -256,6 +259,7 @@ interface GroupsOnThePage extends Operated {
   }
 
   @Test
+  @Tag("operations")
   default void aUserWithoutAPasswordSeesGroupsAndLearnsWhatJoiningTakes() throws Exception {
     operate("POST", "/v1/users", "{'name': 'onlooker'}");
     try (Reader cox = signedUp("cox", 1);
@@ -272,6 +276,7 @@ interface GroupsOnThePage extends Operated {
   }
 
   @Test
+  @Tag("operations")
   default void pinnedPostsStayOnTopOfAProfileAndAGroup() throws Exception {
     try (Reader skipper = signedUp("skipper", 1);
         Reader sailor = signedUp("sailor", 2)) {

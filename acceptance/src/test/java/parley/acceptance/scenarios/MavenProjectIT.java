@@ -22,7 +22,7 @@ import parley.acceptance.cluster.StoredPost;
 import parley.common.config.ProcessKind;
 
 /** A Maven project outside the checkout builds and runs the manual's example of the library. */
-@Tag("system")
+@Tag("operations")
 class MavenProjectIT extends SharedHosts {
   private static final Path HOME = RealHosts.home().toAbsolutePath();
   private static final String POM =

@@ -20,7 +20,7 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.RealHosts;
 
 /** A member downloads her archive in a browser, and imports its CSV files into another cluster. */
-@Tag("system")
+@Tag("operations")
 class MyDataIT {
   private static final String CREATE_USERS =
       """

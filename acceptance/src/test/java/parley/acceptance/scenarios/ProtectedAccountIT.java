@@ -32,7 +32,7 @@ class ProtectedAccountIT {
   private Phone ben;
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   void inGerman() throws Exception {
     play("de");
   }

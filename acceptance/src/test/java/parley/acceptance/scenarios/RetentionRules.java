@@ -27,7 +27,7 @@ interface RetentionRules extends School {
   }
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   default void deletionsWaitAndCanBeUndone() throws Exception {
     operate("PATCH", "/v1/community", "{'joiners': 'EVERYBODY'}");
     Phone dean = phone("dean", "de");

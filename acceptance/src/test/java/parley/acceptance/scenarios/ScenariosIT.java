@@ -13,10 +13,8 @@ class ScenariosIT extends SharedHosts
     implements Cuts,
         WrongClocks,
         LostFrontends,
-        LostClips,
         Sleepers,
         Monitoring,
         Strangers,
         OneTimeCodes,
-        LastPlaces,
         ScheduledPosts {}

@@ -125,6 +125,7 @@ class ScriptsIT {
   }
 
   @Test
+  @Tag("operations")
   void noLocaleFolderNameOfAHostNorOptionOfOtherProgramsKeepsAnythingFromStarting(
       @TempDir Path folder) throws Exception {
     // Typed by a shell: this JVM would pass names as its own locale wants them.

@@ -18,7 +18,7 @@ import org.openqa.selenium.virtualauthenticator.VirtualAuthenticator;
 /**
  * Members manage second factors and tokens in Settings, and staff add the factor that they need.
  */
-@Tag("system")
+@Tag("operations")
 @SingleHost.Localhost
 class SecondFactorSettingsIT extends SingleHost {
   private static final String SECURITY = "/settings?show=security";

@@ -76,6 +76,7 @@ class SecondFactorSignInIT extends SingleHost {
   }
 
   @Test
+  @Tag("operations")
   void securityKeyWithoutAPinFollowsThePassword() throws Exception {
     Phone eve = withPasskey("eve", false);
 
@@ -113,6 +114,7 @@ class SecondFactorSignInIT extends SingleHost {
   }
 
   @Test
+  @Tag("operations")
   void confirmingReplacesTheTokenAndKeepsTheViewAndItsStream() throws Exception {
     Phone kim = withPasskey("kim", true).load("/login").act("passkey").has("body.signed-in");
     kim.says("h1", "Home");

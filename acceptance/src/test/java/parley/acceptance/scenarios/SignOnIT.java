@@ -227,7 +227,7 @@ class SignOnIT implements Operated {
   }
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   void leaverLosesPageAppStreamAndPush() throws Exception {
     provider.enable("lea", "pupils");
     FakePhone control = subscribe("stan", join("stan", "pupils"));

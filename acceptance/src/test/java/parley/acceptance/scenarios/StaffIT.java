@@ -34,7 +34,7 @@ class StaffIT implements Operated {
   }
 
   @Test
-  @Tag("system")
+  @Tag("operations")
   void inGerman() throws Exception {
     play("de");
   }

@@ -85,6 +85,7 @@ class WritingIT extends SingleHost {
   }
 
   @Test
+  @Tag("operations")
   void eachControlWorksInEachPlace() throws Exception {
     ann = member("anna");
     createUsers("bea");
@@ -183,6 +184,7 @@ class WritingIT extends SingleHost {
   }
 
   @Test
+  @Tag("operations")
   void aPostWaitsForItsVideoInEveryViewAndArrivesLive(@TempDir Path folder) throws Exception {
     ann = member("ann2");
     Phone ben = member("ben2");

@@ -24,7 +24,7 @@ import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 
 /** A class joins and leaves, on phones. The office reads German, and the families Arabic. */
-@Tag("system")
+@Tag("operations")
 class YearEndIT {
   private static final int FAMILIES = 30;
   private static final String MEMBERS = "/community?show=members";

@@ -29,7 +29,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /**
  * The architecture rule for tests: each has at most one tag, and no test of {@code make test} or
  * {@code make exhaustive} reaches a {@link Hazard}, directly or through the test code of any
- * module. {@link Sampled} and {@code system} override a class's tag {@code exhaustive}.
+ * module. {@link Sampled} and {@code system} override a class's tag {@code exhaustive}, and {@code
+ * operations} its tag {@code system}.
  *
  * <p>Each module's architecture test applies it:
  *
@@ -117,10 +118,14 @@ public final class Determinism {
     if (!type.getNestHost().getName().matches(".*(Test|IT)")) {
       return Optional.of("Maven runs only classes whose names end in Test or IT");
     }
-    Set<String> tags = new TreeSet<>(tagsOf(test));
+    Set<String> tags = new TreeSet<>();
     for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
       tags.addAll(tagsOf(outer));
     }
+    if (tagsOf(test).contains("operations")) {
+      tags.remove("system");
+    }
+    tags.addAll(tagsOf(test));
     if (tags.contains("sampled") || tags.contains("system")) {
       tags.remove("exhaustive");
     }

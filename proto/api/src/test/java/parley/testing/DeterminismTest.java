@@ -185,7 +185,11 @@ class DeterminismTest {
   }
 
   @Tag("system")
-  abstract static class Tagged extends Direct {}
+  abstract static class Tagged extends Direct {
+    @Test
+    @Tag("operations")
+    void sidePath() {}
+  }
 
   @Test
   void acceptsSeededAndTaggedTests() {

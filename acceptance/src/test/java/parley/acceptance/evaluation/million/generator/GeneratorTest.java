@@ -17,7 +17,7 @@ import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;
 
-@Tag("system")
+@Tag("operations")
 class GeneratorTest {
   @Test
   void copiedHostHoldsTheCommunityAndAcceptsBothIndexes(@TempDir Path folder) throws Exception {
