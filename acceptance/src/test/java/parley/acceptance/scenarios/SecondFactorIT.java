@@ -95,6 +95,7 @@ class SecondFactorIT implements Scenario {
     start();
     CodeUser ann = CodeUser.create(hosts, 1, "ann");
     try (Reader browser = Reader.openAsLocalhost(hosts.web(1), PATIENCE)) {
+      browser.goTo("/");
       browser.addAuthenticator(true);
       String options = creationOptions(ann, 1);
       String challenge = challenge(1);
