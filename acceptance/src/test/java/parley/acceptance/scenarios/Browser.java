@@ -23,7 +23,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
  * @param savesPage whether the page may save its hundreds of files for outages
  */
 record Browser(Path program, boolean savesPage, List<String> arguments) {
-  /** Needs half the CPU time. Debian's wrapper script would let this program outlive its driver. */
+  /** Needs less CPU time. Debian's wrapper script would let this program outlive its driver. */
   static final Browser HEADLESS_SHELL =
       new Browser(Path.of("/usr/lib/chromium/chromium-headless-shell"), false, List.of());
 

@@ -80,6 +80,7 @@ final class Reader implements AutoCloseable {
     this.origin = origin;
     this.progressWait = progressWait;
     if (!browser.savesPage()) {
+      // offline/save.js waits for this lock, which is never released.
       prepare("navigator.locks?.request('saved-page', () => new Promise(() => {}));");
     }
   }
