@@ -91,7 +91,11 @@ final class LookupQuery {
     this.reads = reads;
     this.visibility = asksForNotifications(request) ? visibility.forNotifications() : visibility;
     visible = new VisibleLists(request, reads, this.visibility);
-    threads = new ThreadQuery(request.toBuilder().setLimit(limit(request)).build(), reads);
+    int limit = limit(request);
+    threads =
+        new ThreadQuery(
+            limit == request.getLimit() ? request : request.toBuilder().setLimit(limit).build(),
+            reads);
   }
 
   private static boolean asksForNotifications(LookupRequest request) {
