@@ -40,6 +40,7 @@ import parley.client.v1.ParleyClient;
 import parley.client.v1.PostDetails;
 import parley.frontend.call.Connections;
 import parley.frontend.fake.ManualPlatform;
+import parley.frontend.loop.Congestion;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.web.Web;
 import parley.frontend.web.WebSettings;
@@ -181,6 +182,7 @@ class AwkwardEventsTest {
         new Web(
             new ManualPlatform(),
             new Connections(Runnable::run, new LocalPresence()),
+            new Congestion(() -> 0),
             List.of(service.bindService()),
             List.of(),
             null,

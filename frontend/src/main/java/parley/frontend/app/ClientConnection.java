@@ -148,7 +148,6 @@ final class ClientConnection extends ChannelDuplexHandler {
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
-    memory.onStarted();
     added.channel().config().setAllocator(new Buffers());
   }
 

@@ -23,6 +23,9 @@ record ClientLimits(long heapBytes, int files, int wanted) {
   /** These files remain for the process itself, such as for its jars and its supervision. */
   private static final int OWN_FILES = 208;
 
+  /** What an average core takes back within 30 s of a restart: see "Sizing" in monitoring.md. */
+  private static final int STREAMS_PER_CORE = 5_000;
+
   static ClientLimits ofThisProcess(int wanted) {
     return new ClientLimits(Runtime.getRuntime().maxMemory(), filesMax(), wanted);
   }
@@ -59,6 +62,15 @@ record ClientLimits(long heapBytes, int files, int wanted) {
         ? ""
         : "frontend.connections.max is %d, but the frontend can take only %d connections: %s"
             .formatted(wanted, connectionsMax(), String.join(", and ", remedies));
+  }
+
+  /** Returns a warning if these streams could not all resume between two kills; else "". */
+  static String streamsWarning(int streams, int cores) {
+    int streamsMax = cores * STREAMS_PER_CORE;
+    return streams <= streamsMax
+        ? ""
+        : "it holds over %d live streams, more than can resume within 30 s of a restart: add cores or observers"
+            .formatted(streamsMax);
   }
 
   private long allowedByHeap() {

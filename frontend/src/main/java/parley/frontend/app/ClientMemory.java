@@ -45,8 +45,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   /** Memory of a piece of a message beside its bytes. A client may send a message byte by byte. */
   private static final int PIECE_BYTES = 160;
 
-  private static final int BACKLOG_MIN = 128;
-
   private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final long bytesMax;
@@ -54,7 +52,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   private final FairQuota<String, ClientConnection> fairQuota;
   private final Map<Ends, ClientConnection> connections = new ConcurrentHashMap<>();
   private final AtomicLong held = new AtomicLong();
-  private final AtomicLong unstarted = new AtomicLong();
 
   /**
    * The bytes that clients may still add before the open connections can hold too much. It is 0 if
@@ -94,16 +91,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
     return connections.size();
   }
 
-  /** Returns whether many connections are accepted, but have no thread yet. */
-  boolean hasBacklog() {
-    return unstarted.get() >= BACKLOG_MIN;
-  }
-
-  /** Notes that a connection has got its thread. */
-  void onStarted() {
-    unstarted.decrementAndGet();
-  }
-
   /** Returns how many clients may be connected. */
   int connectionsMax() {
     return connectionsMax;
@@ -132,7 +119,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
       return;
     }
     connections.put(ends, connection);
-    unstarted.incrementAndGet();
     client.pipeline().addLast(connection);
     listening.fireChannelRead(client);
   }
@@ -188,13 +174,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
       // This looks at all connections, so no client may cause it with each header that it sends.
       closeGreatest();
     }
-  }
-
-  /** Closes and forgets an accepted connection that has no thread yet. */
-  void discard(Channel client) {
-    unstarted.decrementAndGet();
-    onEnded(client.pipeline().get(ClientConnection.class));
-    client.unsafe().closeForcibly();
   }
 
   /** Forgets a connection that has ended. */

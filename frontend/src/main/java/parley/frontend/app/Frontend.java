@@ -38,6 +38,7 @@ import parley.frontend.clips.Conversions;
 import parley.frontend.clips.Spool;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.hw2.MessengerService;
+import parley.frontend.loop.Congestion;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
@@ -306,6 +307,7 @@ public final class Frontend implements AutoCloseable {
         new PostBudget(settings.bytesUnderWay(), settings.postsUnderWayPerStream(), rules),
         openCalls,
         fairRateLimit,
+        new Congestion(environment.platform()::nanoTime),
         settings.historyPosts());
   }
 
@@ -363,13 +365,13 @@ public final class Frontend implements AutoCloseable {
         new Web(
             environment.platform(),
             connections,
+            services.congestion(),
             inProcess,
             new TreeSet<>(pages().values()),
             new LoggedPictures(loop, services, media.pictures()),
             webSettings,
             this::clusterMs,
             links.timeline()::receivedIndex);
-    http.preferNewConnections(clients::hasBacklog);
     loop.every(HOSTS_MS, () -> http.setHosts(new TreeSet<>(pages().values())));
     new HostMetrics(
             loop,
@@ -468,7 +470,12 @@ public final class Frontend implements AutoCloseable {
   /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
   private String warning(long nowMs) {
     return Stream.of(
-            tls.warning(nowMs), serviceSockets.problem(), integrations.problem(), limits.warning())
+            tls.warning(nowMs),
+            serviceSockets.problem(),
+            integrations.problem(),
+            limits.warning(),
+            ClientLimits.streamsWarning(
+                parley.openStreams(), Runtime.getRuntime().availableProcessors()))
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("; "));
   }

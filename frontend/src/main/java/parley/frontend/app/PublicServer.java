@@ -7,6 +7,8 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -18,7 +20,6 @@ import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
@@ -47,10 +48,8 @@ final class PublicServer implements AutoCloseable {
    */
   private static final int WINDOW_BYTES = 64 << 10;
 
-  /** Empties the kernel's queue into the {@link AcceptQueue} in a few rounds. */
+  /** Empties the kernel's queue in a few rounds, so that a crowd does not overflow it. */
   private static final int ACCEPTS_PER_ROUND = 1_024;
-
-  private static final int TCP_ESTABLISHED = 1;
 
   private static final boolean EPOLL = Epoll.isAvailable();
 
@@ -132,7 +131,7 @@ final class PublicServer implements AutoCloseable {
     }
   }
 
-  /** Reports each connection of the HTTP ports that open from now on, before it is queued. */
+  /** Reports each connection of the HTTP ports that open from now on, when it is accepted. */
   void onHttpAccepted(Consumer<Channel> listener) {
     onHttpAccepted = listener;
   }
@@ -180,14 +179,16 @@ final class PublicServer implements AutoCloseable {
   }
 
   private ServerChannel listeningForHttp() {
+    Consumer<Channel> onAccepted = onHttpAccepted;
     return listening(
-        clients, new AcceptQueue(onHttpAccepted, PublicServer::isClosedByClient, clients::discard));
-  }
-
-  private static boolean isClosedByClient(Channel client) {
-    return !client.isOpen()
-        || client instanceof EpollSocketChannel socket
-            && socket.tcpInfo().state() != TCP_ESTABLISHED;
+        clients,
+        new ChannelInboundHandlerAdapter() {
+          @Override
+          public void channelRead(ChannelHandlerContext listening, Object client) {
+            onAccepted.accept((Channel) client);
+            listening.fireChannelRead(client);
+          }
+        });
   }
 
   private ServerChannel listening(ChannelHandler... handlers) {

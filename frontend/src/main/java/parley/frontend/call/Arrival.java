@@ -7,8 +7,8 @@ import io.grpc.Attributes;
  * cursor begins there, however long it waits to open. It travels as a transport attribute of
  * in-process calls, which no client can set.
  *
- * @param index the newest index that this frontend had received
- * @param timeMs cluster time, in milliseconds since 1970
+ * @param index the newest index that this frontend had received; 0 while it is starting
+ * @param timeMs cluster time, in milliseconds since 1970; 0 while this frontend is starting
  * @param queuedMs how long before that moment the kernel had the request; 0 if that is negligible
  */
 public record Arrival(long index, long timeMs, long queuedMs) {

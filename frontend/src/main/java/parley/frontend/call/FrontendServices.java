@@ -7,6 +7,7 @@ import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
+import parley.frontend.loop.Congestion;
 import parley.frontend.loop.Platform;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
@@ -42,6 +43,7 @@ public record FrontendServices(
     PostBudget budget,
     OpenCalls openCalls,
     FairRateLimit fairRateLimit,
+    Congestion congestion,
     int historyPosts) {
 
   /** The error for a new user or follow when there is no memory for it. */

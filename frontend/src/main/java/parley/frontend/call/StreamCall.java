@@ -37,7 +37,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
    * With this many unread bytes, a client gets no further messages. Each stream may hold this
    * memory.
    */
-  private static final int UNREAD_BYTES = 16 << 10;
+  public static final int UNREAD_BYTES = 16 << 10;
 
   /** The messages, then the half-close or the cancellation, in the order of their arrival. */
   private final ConcurrentLinkedQueue<Consumer<StreamHandler<Q>>> inbox =
@@ -300,6 +300,11 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
   /** Returns whether gRPC can send a message at once, without queueing it. */
   public boolean isReady() {
     return state != State.CLOSED && call.isReady();
+  }
+
+  /** Returns whether the client speaks HTTP, so that its call is inside this process. */
+  public boolean isInProcess() {
+    return call.getAttributes().get(Connections.HTTP) != null;
   }
 
   /** Sends a message. */

@@ -25,12 +25,14 @@ public final class AppliedTimeline {
   private final OlderEvents older;
   private final Fanout fanout;
   private final Backlog backlog;
+  private final NewsIndex news = new NewsIndex();
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
   private final List<AccessListener> access = new ArrayList<>();
   private final List<NoticeListener> notices = new ArrayList<>();
   private IntConsumer onPosted = author -> {};
   private Optional<CommunitySettings> settings = Optional.empty();
   private long settingsIndex;
+  private long startIndex;
   private volatile long receivedIndex;
   private boolean started;
   private long cluster;
@@ -48,7 +50,7 @@ public final class AppliedTimeline {
   AppliedTimeline(Backlog backlog, RecentEvents recent) {
     this.recent = recent;
     this.backlog = backlog;
-    this.older = new OlderEvents(recent, backlog);
+    this.older = new OlderEvents(recent, backlog, news);
     this.fanout = new Fanout(recent, older);
   }
 
@@ -90,14 +92,14 @@ public final class AppliedTimeline {
   /**
    * Returns the index before the first post, boost or message since a moment, or the applied index
    * if there is none. The index of that moment is not enough, because this frontend may have
-   * lagged.
+   * lagged. It is never before the start of this timeline.
    *
    * @param received the {@link #receivedIndex} at that moment
    * @param timeMs the cluster's time at that moment
    * @param queuedMs moves the moment back, by at most {@link #LOOK_BACK_MAX} commands
    */
   public long indexBeforePostsSince(long received, long timeMs, long queuedMs) {
-    long index = received;
+    long index = Math.max(received, startIndex);
     if (queuedMs > 0 && received <= appliedIndex() && holds(received)) {
       index = Math.max(recent.firstIndex() - 1, received - LOOK_BACK_MAX);
     }
@@ -153,6 +155,11 @@ public final class AppliedTimeline {
     older.clear();
   }
 
+  /** Returns who has had news in the runs that subscriptions have passed. */
+  public NewsIndex news() {
+    return news;
+  }
+
   /** Returns the subscriptions. */
   public Fanout fanout() {
     return fanout;
@@ -169,6 +176,7 @@ public final class AppliedTimeline {
       throw new IllegalStateException("the timeline was started twice");
     }
     recent.restart(index);
+    startIndex = index;
     receivedIndex = index;
     cluster = ofCluster;
     started = true;
@@ -187,6 +195,7 @@ public final class AppliedTimeline {
               .formatted(run.firstIndex(), appliedIndex()));
     }
     receivedIndex = run.lastIndex();
+    news.add(run);
     for (TimelineEvent event : run.events()) {
       apply(event);
     }

@@ -74,6 +74,9 @@ final class CatchUp {
       }
     }
     subscription.live = subscription.position == recent.lastIndex();
+    if (subscription.live) {
+      subscription.subscriber.onCaughtUp();
+    }
     return true;
   }
 

@@ -2,6 +2,7 @@ package parley.frontend.delivery;
 
 import com.google.common.collect.SetMultimap;
 import java.util.List;
+import java.util.Set;
 import org.agrona.collections.Int2ObjectHashMap;
 import parley.log.GroupRole;
 
@@ -98,6 +99,10 @@ final class Memberships {
 
   boolean hasEvenHidden(int group) {
     return byGroup.containsKey(group);
+  }
+
+  Set<Integer> groups() {
+    return byGroup.keySet();
   }
 
   boolean isEmpty() {

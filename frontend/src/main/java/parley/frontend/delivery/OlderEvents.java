@@ -42,6 +42,7 @@ final class OlderEvents {
 
   private final RecentEvents recent;
   private final Backlog backlog;
+  private final NewsIndex news;
   private final List<Scan> scans = new ArrayList<>();
 
   /** Disjoint runs by their first indexes. */
@@ -55,9 +56,10 @@ final class OlderEvents {
   private Consumer<Subscription> onRead = subscription -> {};
   private long bytes;
 
-  OlderEvents(RecentEvents recent, Backlog backlog) {
+  OlderEvents(RecentEvents recent, Backlog backlog, NewsIndex news) {
     this.recent = recent;
     this.backlog = backlog;
+    this.news = news;
   }
 
   /** Sets the listener for subscriptions whose requested event has arrived. */
@@ -204,6 +206,7 @@ final class OlderEvents {
     }
 
     private void onRun(AppliedRun run) {
+      news.add(run);
       if (runAt(nextIndex).isEmpty()) {
         Long cachedFrom = runs.higherKey(nextIndex);
         cache(

@@ -77,6 +77,9 @@ public interface Subscriber {
     throw new UnsupportedOperationException("this subscriber has no groups");
   }
 
+  /** The subscription is live: for the first time, or after it had fallen behind. */
+  default void onCaughtUp() {}
+
   /** Adds to the memory that is held because of this client; a negative number frees some. */
   void hold(long bytes);
 

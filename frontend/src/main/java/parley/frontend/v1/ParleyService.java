@@ -224,7 +224,7 @@ public final class ParleyService implements AutoCloseable {
   private final Inboxes inboxes;
   private final NoticeRouter notices;
   private final NotificationMethods notifications;
-  private final OpenWatches openWatches = new OpenWatches();
+  private final OpenWatches openWatches;
 
   /** Creates the service. Its calls are answered on this loop. */
   public ParleyService(
@@ -256,6 +256,7 @@ public final class ParleyService implements AutoCloseable {
     this.talks = new TalkReader(personal);
     this.notices =
         new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);
+    this.openWatches = new OpenWatches(services.congestion());
     this.inboxes = new Inboxes(loop, personal, services);
     this.notifications = new NotificationMethods(pages, personal, new TalkNews(talks));
   }
@@ -270,6 +271,11 @@ public final class ParleyService implements AutoCloseable {
     AccountMails.register(mail);
     mail.composeWith(MailJob.Kind.INVITATION, new InvitationMails());
     mail.start();
+  }
+
+  /** Returns how many home timelines are open. Only on the loop. */
+  public int openStreams() {
+    return openWatches.size();
   }
 
   /**

@@ -101,7 +101,8 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
           }
         };
     channel.pipeline().addLast(session.codec, new Http2MultiplexHandler(streams), session);
-    channel.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+    // This shares a packet with the acknowledgment of the client's settings.
+    channel.write(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
     channel.config().setAutoRead(true);
   }
 

@@ -20,6 +20,7 @@ final class LiveAnswer implements Response.Outlet {
   private final Framing framing;
   private final Consumer<Object> finisher;
   private boolean closed;
+  private boolean isFlushDue;
 
   /** Runs when the client can take more. */
   private Runnable next = () -> {};
@@ -67,7 +68,22 @@ final class LiveAnswer implements Response.Outlet {
   public void add(String text) {
     if (!closed && !text.isEmpty()) {
       byte[] bytes = escapeLineBreaks(text).getBytes(StandardCharsets.UTF_8);
-      context.writeAndFlush(framing.text(context.alloc().ioBuffer(bytes.length).writeBytes(bytes)));
+      context.write(framing.text(context.alloc().ioBuffer(bytes.length).writeBytes(bytes)));
+      flushSoon();
+    }
+  }
+
+  /** Lets all texts that are at hand share one TLS record and one system call. */
+  private void flushSoon() {
+    if (!isFlushDue) {
+      isFlushDue = true;
+      context
+          .executor()
+          .execute(
+              () -> {
+                isFlushDue = false;
+                context.flush();
+              });
     }
   }
 
@@ -122,7 +138,7 @@ final class LiveAnswer implements Response.Outlet {
   @Override
   public void abort() {
     if (!closed) {
-      context.close();
+      context.flush().close();
     }
   }
 

@@ -45,12 +45,13 @@ final class ParleyRoutes {
     for (Route route : ROUTES) {
       switch (route.call().getType()) {
         case UNARY -> router.add(route.path(), request -> answer(request, route.call()));
-        case SERVER_STREAMING ->
-            router.add(
-                route.path(),
-                route.call() == ParleyGrpc.getDownloadDocumentMethod()
-                    ? DocumentAnswer::download
-                    : events);
+        case SERVER_STREAMING -> {
+          if (route.call() == ParleyGrpc.getDownloadDocumentMethod()) {
+            router.add(route.path(), DocumentAnswer::download);
+          } else {
+            router.addLive(route.path(), events);
+          }
+        }
         case CLIENT_STREAMING ->
             router.addStreamed(route.path(), "", request -> upload(request, route.call()));
         default -> router.addStreamed(route.path(), "", PostStreamLines::answer);

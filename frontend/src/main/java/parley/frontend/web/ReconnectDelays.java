@@ -15,9 +15,9 @@ final class ReconnectDelays {
   private static final int STEP_MS = 250;
 
   /** A frontend takes about this long to restart. */
-  private static final int RESTART_MS = 3_000;
+  private static final int RESTART_MS = 2_000;
 
-  /** Limits a delay to 8 s. A host with more streams is expected to be faster. */
+  /** Limits a delay to 7 s. A host with more streams is expected to be faster. */
   private static final int STEPS = 20;
 
   private final BitSet taken = new BitSet();

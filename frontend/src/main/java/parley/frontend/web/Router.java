@@ -27,6 +27,7 @@ public final class Router {
    */
   private int[] signatures = {};
 
+  private final List<Route> live = new ArrayList<>();
   private final Map<String, Handler> areas = new LinkedHashMap<>();
   private final Map<Pattern, String> rewrites = new LinkedHashMap<>();
   private final Handler otherwise;
@@ -114,6 +115,13 @@ public final class Router {
     return addStreamed(route, null, handler);
   }
 
+  /** Adds the route of a live stream, whose requests wait in the {@link StreamQueue}. */
+  public Router addLive(String route, Handler handler) {
+    add(route, handler);
+    live.add(routes.get(routes.size() - 1));
+    return this;
+  }
+
   /**
    * Adds a route whose handler reads the body while it arrives. Such a body may be long or endless.
    *
@@ -199,6 +207,18 @@ public final class Router {
       if (route.method.equals(method)) {
         return route.streamed != null
             && type.regionMatches(true, 0, route.streamed, 0, route.streamed.length());
+      }
+    }
+    return false;
+  }
+
+  boolean isLive(String method, String path) {
+    if (method.equals("GET")) {
+      String[] parts = split(path);
+      for (Route route : live) {
+        if (route.fits(parts)) {
+          return true;
+        }
       }
     }
     return false;

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +32,6 @@ final class StreamAdmission {
 
   private final int openingMax;
   private final long turnMs;
-  private BooleanSupplier hasUrgentWork = () -> false;
 
   StreamAdmission() {
     this(OPENING_MAX);
@@ -77,14 +75,8 @@ final class StreamAdmission {
     ended.thenRun(() -> done.complete(null));
   }
 
-  /** Opens only one stream at a time while a condition holds. */
-  synchronized void yieldWhile(BooleanSupplier condition) {
-    hasUrgentWork = condition;
-  }
-
-  /** Returns whether more owners wait than can open at once. */
-  synchronized boolean isCrowded() {
-    return waiting.size() > openingMax;
+  synchronized int waitingOwners() {
+    return waiting.size();
   }
 
   private synchronized void enter(Object owner, Runnable turn) {
@@ -99,7 +91,7 @@ final class StreamAdmission {
   }
 
   private void startNext() {
-    while (opening.size() < (hasUrgentWork.getAsBoolean() ? 1 : openingMax) && !waiting.isEmpty()) {
+    while (opening.size() < openingMax && !waiting.isEmpty()) {
       Object owner = waiting.keySet().iterator().next();
       Set<Runnable> own = waiting.remove(owner);
       Runnable next = own.iterator().next();

@@ -1,12 +1,10 @@
 package parley.frontend.web;
 
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import parley.frontend.loop.Congestion;
 
 /**
  * Opens live streams in turn, and keeps their clients from giving up meanwhile. Each connection
@@ -22,27 +20,16 @@ import java.util.regex.Pattern;
  * </ol>
  */
 final class StreamQueue {
-  private static final Pattern STREAMS =
-      Pattern.compile("/v1/users/[^/?]+/home/events(?:$|[?#])|/api/v1/streaming(?!/health)");
-
   private static final Pattern CURSOR = Pattern.compile("cursor=[^&]");
 
   private final StreamAdmission admission = new StreamAdmission();
-
   private final Router.Handler handler;
+  private final Congestion congestion;
 
   /** Creates a queue before a handler whose results never fail. */
-  StreamQueue(Router.Handler handler) {
+  StreamQueue(Router.Handler handler, Congestion congestion) {
     this.handler = handler;
-  }
-
-  /** Returns false for a CORS preflight, which would make its client wait twice. */
-  static boolean isStream(HttpRequest head) {
-    return !head.method().equals(HttpMethod.OPTIONS) && STREAMS.matcher(head.uri()).lookingAt();
-  }
-
-  void yieldWhile(BooleanSupplier hasUrgentWork) {
-    admission.yieldWhile(hasUrgentWork);
+    this.congestion = congestion;
   }
 
   CompletionStage<Response> answer(Request request, boolean isServing) {
@@ -51,8 +38,12 @@ final class StreamQueue {
         request.authorization(),
         request.timers(),
         request.ended(),
-        () -> handler.answer(request).thenAccept(actual::complete));
-    return isServing && admission.isCrowded() && isResumed(request)
+        () -> {
+          congestion.onWaiting(admission.waitingOwners());
+          return handler.answer(request).thenAccept(actual::complete);
+        });
+    congestion.onWaiting(admission.waitingOwners());
+    return isServing && congestion.isBehind() && isResumed(request)
         ? CompletableFuture.completedStage(
             Response.live("text/event-stream", client -> begin(client, actual)))
         : actual;

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.frontend.call.Arrival;
 import parley.frontend.call.Connections;
+import parley.frontend.loop.Congestion;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
 import parley.frontend.resources.WebSources;
@@ -99,7 +100,7 @@ public final class Web implements AutoCloseable {
   private final InProcessServer services;
   private final StaticFiles files;
   private final WebManifest manifest = new WebManifest();
-  private final StreamQueue streams = new StreamQueue(this::answer);
+  private final StreamQueue streams;
   private final Map<ScheduledExecutorService, Executor> streamExecutors =
       new MapMaker().weakKeys().weakValues().makeMap();
   private final Router router = new Router(this::file);
@@ -137,6 +138,7 @@ public final class Web implements AutoCloseable {
   public Web(
       Platform platform,
       Connections connections,
+      Congestion congestion,
       List<ServerServiceDefinition> services,
       Collection<String> hosts,
       PictureSource pictures,
@@ -145,6 +147,7 @@ public final class Web implements AutoCloseable {
       LongSupplier receivedIndex) {
     this.receivedIndex = receivedIndex;
     this.connections = connections;
+    this.streams = new StreamQueue(this::answer, congestion);
     this.services = new InProcessServer(services, settings.takesPlaintext());
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
@@ -210,16 +213,6 @@ public final class Web implements AutoCloseable {
     return router;
   }
 
-  /**
-   * Lets new connections go before the opening of streams. Their clients time out unless they are
-   * read soon, and some of them bring posts.
-   *
-   * @param areWaiting tells any thread whether accepted connections wait for their start
-   */
-  public void preferNewConnections(BooleanSupplier areWaiting) {
-    streams.yieldWhile(areWaiting);
-  }
-
   /** Sets the answer of {@code /readyz}. Any thread may call. */
   public void setServing(boolean serves) {
     serving = serves;
@@ -231,14 +224,11 @@ public final class Web implements AutoCloseable {
         client instanceof EpollSocketChannel socket && socket.isOpen()
             ? socket.tcpInfo().lastDataRecv()
             : 0;
-    arrival(Math.max(0, queuedMs - KERNEL_TICK_MS))
-        .ifPresent(client.attr(HttpConnection.ACCEPTED)::set);
+    client.attr(HttpConnection.ACCEPTED).set(arrival(Math.max(0, queuedMs - KERNEL_TICK_MS)));
   }
 
-  private Optional<Arrival> arrival(long queuedMs) {
-    return serving
-        ? Optional.of(new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong(), queuedMs))
-        : Optional.empty();
+  private Arrival arrival(long queuedMs) {
+    return new Arrival(receivedIndex.getAsLong(), clusterMs.getAsLong(), queuedMs);
   }
 
   /**
@@ -306,7 +296,7 @@ public final class Web implements AutoCloseable {
     HttpCaller client =
         caller.withThread(
             streamExecutors.computeIfAbsent(caller.timers(), LowPriorityExecutor::new));
-    return earlier.or(() -> arrival(0)).map(client::with).orElse(client);
+    return client.with(earlier.orElseGet(() -> arrival(0)));
   }
 
   /** Answers the request for a live stream when its turn comes. */
@@ -324,6 +314,11 @@ public final class Web implements AutoCloseable {
         head.method().name(),
         new QueryStringDecoder(head.uri()).rawPath(),
         head.headers().get("content-type", ""));
+  }
+
+  /** Returns whether a request asks for a live stream. */
+  boolean isLive(HttpRequest head) {
+    return router.isLive(head.method().name(), new QueryStringDecoder(head.uri()).rawPath());
   }
 
   /** Answers a request. The result never completes with an error. */

@@ -6,7 +6,7 @@
  * Messages from before that cursor may not have come, so their views read them again.
  * `groupPost` has a new post of a group, `withdrawn` a deletion, and `groupsChanged` means that a role has changed.
  * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
- * `inbox` comes with each report of the unread numbers, also after a reconnection. `inboxChanged` follows if they differ.
+ * `inbox` comes with each report of the unread numbers, also within minutes of a reconnection. `inboxChanged` follows if they differ.
  */
 import { call, hasGroups, path, watch } from './net.js';
 import { noteCursor } from './refresh/schedule.js';
@@ -69,6 +69,18 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
   let hasBegun = false;
   const withHiddenGroups = hasGroups; // older hosts refuse this parameter
   onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });
+  const optional = {
+    withFilters: true,
+    withPostAlerts: true,
+    withReportResults: true,
+    withTimedEvents: true,
+    withAnnouncements: true,
+    countAnnouncements: true,
+    fewerNotices: true,
+    withSheets: true,
+    knownKinds: KNOWN_KINDS,
+    keepsInbox: false,
+  };
   const take = ({ type, id, data = type === 'post' ? { post: unreadablePost(id) } : {} }) => {
     if (id) {
       cursor = id;
@@ -82,6 +94,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
       tell('listening');
     }
     if (data.inbox) {
+      optional.keepsInbox = true; // so a host that takes back a crowd need not count again
       receive(data.inbox);
     } else if (data.message) {
       tell('message', data.message);
@@ -111,21 +124,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
     ? watch(
         path`/v1/users/${me()}/home/events`,
         { ...wanted(), cursor, withHiddenGroups, withInbox: true, withMessages: Boolean(token()) },
-        {
-          event: take,
-          lost,
-          optional: {
-            withFilters: true,
-            withPostAlerts: true,
-            withReportResults: true,
-            withTimedEvents: true,
-            withAnnouncements: true,
-            countAnnouncements: true,
-            fewerNotices: true,
-            withSheets: true,
-            knownKinds: KNOWN_KINDS,
-          },
-        },
+        { event: take, lost, optional },
       )
     : () => {};
 }

@@ -426,7 +426,7 @@ addEventListener('pagehide', () => {
 });
 
 /** The optional parameters of streams that release 1.0 lacks, newest first. */
-const NEWER_OPTIONS = ['knownKinds', 'withSheets', 'fewerNotices'];
+const NEWER_OPTIONS = ['keepsInbox', 'knownKinds', 'withSheets', 'fewerNotices'];
 
 /**
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that

@@ -36,6 +36,12 @@ class ClientLimitsTest {
   }
 
   @Test
+  void warnsOfMoreStreamsThanTheCoresCanTakeBack() {
+    assertThat(ClientLimits.streamsWarning(10_000, 2)).isEmpty();
+    assertThat(ClientLimits.streamsWarning(10_001, 2)).contains("over 10000 live", "add cores");
+  }
+
+  @Test
   void aSettingThatCannotBeMetSaysWhatToRaise() {
     assertThat(new ClientLimits(320 << 20, 65_536, 15_000).warning())
         .isEqualTo(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,15 +97,22 @@ class RequestCostTest {
                     .isLessThanOrEqualTo(row.callsMax()));
   }
 
-  @Test
-  @Tag("exhaustive")
-  void aThousandStreamsThatResumeAtANewFrontendShareTheirCalls() {
-    int crowd = 1_000;
-    try (FakeCluster cluster = new FakeCluster()) {
-      FakeStore store = cluster.store();
+  /** A thousand fans who have missed a post resume their streams at a new frontend. */
+  private static final class ResumedCrowd implements AutoCloseable {
+    static final int SIZE = 1_000;
+    static final ImmutableList<String> METHODS =
+        ImmutableList.of("Account", "Followees", "Records", "Lookup", "Follow");
+
+    final FakeCluster cluster = new FakeCluster();
+    final FakeStore store = cluster.store();
+    final List<WatchStream> streams = new ArrayList<>();
+    final Map<String, Integer> queriesBefore;
+    final int callsBefore;
+
+    ResumedCrowd(String options) {
       store.createUsers("star");
       Map<String, String> tokens = new LinkedHashMap<>();
-      for (int i = 0; i < crowd; i++) {
+      for (int i = 0; i < SIZE; i++) {
         tokens.put("fan" + i, store.signUp("fan" + i));
         store.follow("fan" + i, "star");
       }
@@ -112,32 +120,68 @@ class RequestCostTest {
       store.post("star", "missed");
       cluster.frontend(1);
       Simulation.advance(Duration.ofSeconds(5));
-      List<String> methods = List.of("Account", "Followees", "Records", "Lookup", "Follow");
-      Map<String, Integer> before = Maps.toMap(methods, store::calls);
-      int callsBefore = store.roundTrips();
+      queriesBefore = Maps.toMap(METHODS, store::calls);
+      callsBefore = store.roundTrips();
 
       String request =
           "user: '%s' cursor: '%s' with_inbox: true with_messages: true with_filters: true"
-              + " count_announcements: true";
-      List<WatchStream> streams = new ArrayList<>();
+              + " count_announcements: true with_post_alerts: true %s";
       tokens.forEach(
           (user, token) ->
               streams.add(
                   cluster
                       .groupClient(1, "Bearer " + token)
-                      .watch(request.formatted(user, cursor))));
+                      .watch(request.formatted(user, cursor, options))));
       Simulation.runUntil(() -> streams.stream().noneMatch(one -> one.texts().isEmpty()));
-      assertThat(streams.stream().filter(one -> one.inboxes().isEmpty()))
-          .as("streams that have their post before their badge")
-          .hasSizeGreaterThan(crowd * 9 / 10);
-      Simulation.runUntil(() -> streams.stream().noneMatch(one -> one.inboxes().isEmpty()));
+    }
 
-      assertThat(streams).allMatch(one -> one.texts().equals(List.of("missed")));
-      assertThat(methods)
-          .map(method -> store.calls(method) - before.get(method))
-          .as("queries: %s", methods)
-          .containsExactly(crowd, crowd, crowd, 3 * crowd, 1);
-      assertThat(store.roundTrips() - callsBefore).as("replica calls").isLessThan(crowd / 2);
+    long withoutInbox() {
+      return streams.stream().filter(one -> one.inboxes().isEmpty()).count();
+    }
+
+    List<Integer> queries() {
+      return METHODS.stream().map(name -> store.calls(name) - queriesBefore.get(name)).toList();
+    }
+
+    @Override
+    public void close() {
+      cluster.close();
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aThousandStreamsThatResumeAtANewFrontendShareTheirCalls() {
+    int size = ResumedCrowd.SIZE;
+    try (ResumedCrowd crowd = new ResumedCrowd("")) {
+      assertThat(crowd.withoutInbox())
+          .as("streams that have their post before their badge")
+          .isGreaterThan(size * 9 / 10);
+      Simulation.runUntil(() -> crowd.withoutInbox() == 0);
+
+      assertThat(crowd.streams).allMatch(one -> one.texts().equals(List.of("missed")));
+      assertThat(crowd.queries())
+          .as("queries: %s", ResumedCrowd.METHODS)
+          .containsExactly(size, size, size, 3 * size, 1);
+      assertThat(crowd.store.roundTrips() - crowd.callsBefore)
+          .as("replica calls")
+          .isLessThan(size / 2);
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aThousandStreamsThatResumeWithoutNewsReadNoNotification() {
+    int size = ResumedCrowd.SIZE;
+    try (ResumedCrowd crowd = new ResumedCrowd("keeps_inbox: true")) {
+      Simulation.advance(Duration.ofSeconds(4));
+
+      assertThat(crowd.streams).allMatch(one -> one.texts().equals(List.of("missed")));
+      assertThat(crowd.queries())
+          .as("queries: %s", ResumedCrowd.METHODS)
+          .containsExactly(size, size, size, 0, 1);
+      Simulation.advance(Duration.ofMinutes(2));
+      Simulation.runUntil(() -> crowd.withoutInbox() == 0);
     }
   }
 

@@ -3,6 +3,7 @@ package parley.frontend.fake;
 import com.google.common.reflect.Reflection;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DuplexChannel;
@@ -19,7 +20,7 @@ public final class MemoryConnection implements BooleanSupplier {
   private static final int LINE_BYTES_MAX = 64 << 10;
 
   private final ManualPlatform platform = Simulation.platform();
-  private final EmbeddedChannel server = new ServerEnd(platform);
+  private final ServerEnd server = new ServerEnd(platform);
   private final EmbeddedChannel client =
       EmbeddedChannel.builder()
           .ticker(platform.ticker())
@@ -43,6 +44,11 @@ public final class MemoryConnection implements BooleanSupplier {
                   server.config().setAllocator(intact);
                   throw new IllegalStateException("injected");
                 }));
+  }
+
+  /** Returns how often the frontend has passed bytes to what would be the socket. */
+  public int flushes() {
+    return server.flushes;
   }
 
   public EmbeddedChannel client() {
@@ -79,8 +85,16 @@ public final class MemoryConnection implements BooleanSupplier {
 
   /** Closes the whole connection where a socket would close one direction. */
   private static final class ServerEnd extends EmbeddedChannel implements DuplexChannel {
+    private int flushes;
+
     ServerEnd(ManualPlatform platform) {
       super(builder().ticker(platform.ticker()));
+    }
+
+    @Override
+    protected void doWrite(ChannelOutboundBuffer pending) throws Exception {
+      flushes++;
+      super.doWrite(pending);
     }
 
     @Override

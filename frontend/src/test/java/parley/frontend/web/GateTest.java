@@ -40,6 +40,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.StreamedBody;
 import parley.frontend.fake.TestClient;
+import parley.frontend.loop.Congestion;
 import parley.frontend.mastodon.MastodonApi;
 import parley.frontend.v1.ParleyService;
 import parley.log.Command;
@@ -921,6 +922,7 @@ class GateTest {
         new Web(
             new ManualPlatform(),
             null,
+            new Congestion(() -> 0),
             List.of(),
             List.of(),
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.call.Connections;
 import parley.frontend.fake.ManualPlatform;
+import parley.frontend.loop.Congestion;
 import parley.frontend.presence.LocalPresence;
 
 /**
@@ -56,6 +57,7 @@ class Http2SessionTest {
       new Web(
           new ManualPlatform(),
           connections,
+          new Congestion(() -> 0),
           List.of(),
           List.of(),
           null,

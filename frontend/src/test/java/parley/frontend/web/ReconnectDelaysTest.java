@@ -16,7 +16,7 @@ class ReconnectDelaysTest {
     assertThat(open(20_000, new CompletableFuture<>()).entrySet())
         .allSatisfy(
             step -> {
-              assertThat(step.getElement()).isBetween(3_000, 8_000);
+              assertThat(step.getElement()).isBetween(2_000, 7_000);
               assertThat(step.getCount()).isEqualTo(1_000);
             });
   }

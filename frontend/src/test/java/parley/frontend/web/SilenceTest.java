@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.call.Connections;
 import parley.frontend.fake.ManualPlatform;
+import parley.frontend.loop.Congestion;
 import parley.frontend.presence.LocalPresence;
 
 /** A frontend waits a minute for a client that sends half a request. The test sets the clock. */
@@ -44,6 +45,7 @@ class SilenceTest {
     new Web(
             new ManualPlatform(),
             connections,
+            new Congestion(() -> 0),
             List.of(),
             List.of(),
             null,

@@ -72,17 +72,4 @@ class StreamAdmissionTest {
 
     assertThat(begun.keySet().stream().skip(MAX)).containsExactly(MAX, -1);
   }
-
-  @Test
-  void oneStreamOpensAtATimeUntilUrgentWorkIsDone() {
-    admission.yieldWhile(() -> true);
-    List.copyOf(begun.values()).forEach(opening -> opening.complete(null));
-    thread.runPendingTasks();
-    assertThat(begun).hasSize(MAX + 1);
-
-    admission.yieldWhile(() -> false);
-    begun.get(MAX).complete(null);
-    thread.runPendingTasks();
-    assertThat(begun).hasSize(2 * MAX + 1);
-  }
 }

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,13 +65,27 @@ class StreamQueueTest {
   }
 
   @Test
+  void missedPostsShareAWrite() {
+    IntStream.range(0, 20).forEach(number -> store.post("star", "missed " + number));
+    Simulation.advance(Duration.ofSeconds(1));
+    MemoryConnection tab = new MemoryConnection(cluster.frontend(1));
+    var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, resumed);
+    request.headers().set("authorization", "Bearer " + ann);
+    tab.client().writeOutbound(request);
+    Simulation.advance(Duration.ofSeconds(1));
+
+    assertThat(body(tab.client())).contains("missed 0", "missed 19");
+    assertThat(tab.flushes()).as("the headers, the cursor and the posts").isLessThanOrEqualTo(3);
+  }
+
+  @Test
   void onlyAStreamOfACrowdGetsAReconnectDelayWithItsFirstEvent() {
     store.post("star", "missed");
     assertThat(lines(open(resumed, ann)).limit(8)).noneMatch(line -> line.startsWith("retry:"));
     openStreams(ReconnectDelays.STREAMS_PER_STEP);
 
     assertThat(lines(open(resumed, ann)).filter(line -> line.matches("(retry|event):.*")).limit(3))
-        .containsExactly("retry: 3000", "event: cursor", "event: post");
+        .containsExactly("retry: 2000", "event: cursor", "event: post");
   }
 
   @Test
@@ -119,6 +134,22 @@ class StreamQueueTest {
         .contains("while it waits");
   }
 
+  @Test
+  void anAppGetsThePostsSinceItsRequestAtAFrontendThatWasStillStarting() throws Exception {
+    postNow("before the request");
+    store.delayQuestions(() -> Duration.ofMillis(900));
+    Browser starting = cluster.browser(2);
+    assertThat(starting.get("/readyz").statusCode()).isEqualTo(503);
+    var app = open(starting, "/api/v1/streaming/user", ann);
+    Simulation.runUntil(() -> starting.get("/readyz").statusCode() == 200);
+    store.setTime(store.timeMs() + 1_000);
+    postNow("while it waits");
+    assertThat(app).isNotDone();
+
+    assertThat(lines(app).filter(line -> line.startsWith("data:")).findFirst().orElseThrow())
+        .contains("while it waits");
+  }
+
   @ParameterizedTest
   @CsvSource({"0, true", "3, false"})
   void aStreamBeginsAtTheAcceptUnlessItsConnectionWasIdle(int idleSeconds, boolean getsPost) {
@@ -133,12 +164,9 @@ class StreamQueueTest {
     postNow("afterwards");
     Simulation.advance(Duration.ofSeconds(1));
 
-    StringBuilder body = new StringBuilder();
-    for (HttpContent part : Iterables.filter(app.inboundMessages(), HttpContent.class)) {
-      body.append(part.content().toString(StandardCharsets.UTF_8));
-    }
+    String body = body(app);
     assertThat(body).contains("afterwards");
-    assertThat(body.indexOf("before the request is read") >= 0).isEqualTo(getsPost);
+    assertThat(body.contains("before the request is read")).isEqualTo(getsPost);
   }
 
   @ParameterizedTest
@@ -154,6 +182,14 @@ class StreamQueueTest {
     assertThat(lines(open(resumed + "&withMessages", ann)))
         .hasSizeLessThan(10)
         .noneMatch(line -> line.contains("too late"));
+  }
+
+  private static String body(EmbeddedChannel client) {
+    StringBuilder body = new StringBuilder();
+    for (HttpContent part : Iterables.filter(client.inboundMessages(), HttpContent.class)) {
+      body.append(part.content().toString(StandardCharsets.UTF_8));
+    }
+    return body.toString();
   }
 
   private void postNow(String text) {
@@ -172,6 +208,11 @@ class StreamQueueTest {
   }
 
   private CompletableFuture<HttpResponse<InputStream>> open(String path, String token) {
+    return open(http, path, token);
+  }
+
+  private static CompletableFuture<HttpResponse<InputStream>> open(
+      Browser http, String path, String token) {
     var response =
         http.client()
             .sendAsync(

@@ -116,9 +116,14 @@ public final class Routes {
     addAsync(route, request -> CompletableFuture.completedStage(handler.answer(request)));
   }
 
-  /** Adds a handler that runs on the connection's thread: a stream, or a timeline page. */
+  /** Adds a handler that runs on the connection's thread, such as a timeline page's. */
   public void addAsync(String route, Function<AppRequest, CompletionStage<Response>> handler) {
     router.add(route, serve(route, handler));
+  }
+
+  /** Does the same for a live stream. */
+  public void addLive(String route, Function<AppRequest, CompletionStage<Response>> handler) {
+    router.addLive(route, serve(route, handler));
   }
 
   private static CompletionStage<Response> run(

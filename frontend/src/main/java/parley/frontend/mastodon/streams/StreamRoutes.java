@@ -39,13 +39,13 @@ public final class StreamRoutes {
   public static void addTo(
       Routes routes, BiPredicate<String, User> mayBeBlocked, AllNotices allNotices) {
     SharedStatuses statuses = new SharedStatuses(mayBeBlocked);
-    routes.addAsync(
+    routes.addLive(
         "GET /api/v1/streaming",
         request ->
             LiveTimelines.open(request, statuses, allNotices, request.form().value("stream")));
     STREAM_PATHS.forEach(
         path ->
-            routes.addAsync(
+            routes.addLive(
                 "GET /api/v1/streaming/" + path,
                 request ->
                     LiveTimelines.open(request, statuses, allNotices, path.replace('/', ':'))));

@@ -50,6 +50,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
                   new EncodedMarshaller())
               .needs(TokenScope.READ_STATUSES));
 
+  private final CatchUpBuffer buffer;
   private final LiveFilters filters;
   private final OpenWatches openWatches;
   private final Inboxes inboxes;
@@ -65,6 +66,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   private Runnable unregister = () -> {};
   private boolean sentLately;
+
+  /** Whether the client keeps its inbox, and the subscription has never been live. */
+  private boolean mayHaveMissedNews;
 
   /** The kinds of posts that the client wants. */
   private Selection selection;
@@ -99,6 +103,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       EditedPostReader editedPosts,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
     super(userNames, client);
+    this.buffer = new CatchUpBuffer(client);
     this.filters = new LiveFilters(personal, this);
     this.openWatches = openWatches;
     this.inboxes = inboxes;
@@ -120,6 +125,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithMessages(),
             request.getWithLists());
     wanted = request;
+    openWatches.setOpening(this, true);
     inboxOwner =
         new UnreadCount.Owner(
             user.name(),
@@ -152,6 +158,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   protected void onEnd() {
+    openWatches.setOpening(this, false);
     unregister.run();
     if (subscription != null) {
       fanout().close(subscription);
@@ -162,6 +169,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void onReady() {
+    buffer.releaseIfEmpty();
     maybeSendEdit();
     maybeSendInbox();
     if (subscription != null) {
@@ -176,7 +184,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   private boolean canSend() {
-    return client().isReady() && !isInDoubt() && !filters.isLoading();
+    return buffer.isReady() && !isInDoubt() && !filters.isLoading();
   }
 
   @Override
@@ -259,6 +267,14 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   @Override
+  public void onCaughtUp() {
+    if (mayHaveMissedNews) {
+      mayHaveMissedNews = false;
+      guard(() -> inboxes.onCaughtUp(inboxOwner, this, subscription));
+    }
+  }
+
+  @Override
   public void hold(long bytes) {
     client().hold(bytes);
   }
@@ -309,14 +325,14 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   void maybeSendInbox() {
     if (isReady()) {
-      filters.reportChange(client()::send);
+      filters.reportChange(buffer::send);
     }
     if (announcementIndex != 0 && isReady()) {
-      client().send(HomeTimelineMessages.announcement(announcementIndex));
+      buffer.send(HomeTimelineMessages.announcement(announcementIndex));
       announcementIndex = 0;
     }
     if (inbox != null && isReady()) {
-      client().send(inbox);
+      buffer.send(inbox);
       inbox = null;
     }
   }
@@ -327,7 +343,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
    */
   private void tick() {
     if (!sentLately && isReady()) {
-      client().send(HomeTimelineMessages.cursor(cluster(), fanout().position(subscription)));
+      buffer.send(HomeTimelineMessages.cursor(cluster(), fanout().position(subscription)));
     }
     sentLately = false;
   }
@@ -378,6 +394,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       return;
     }
     become(State.OPEN);
+    openWatches.setOpening(this, false);
     subscription = fanout().subscribeFrom(index, followees, selection, this);
     send(
         wanted.getWithStartIndex()
@@ -394,7 +411,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     }
     fanout().start(subscription);
     if (wanted.getWithInbox()) {
-      inboxes.open(inboxOwner, this);
+      mayHaveMissedNews = wanted.getKeepsInbox() && !wanted.getCursor().isEmpty();
+      inboxes.open(inboxOwner, this, mayHaveMissedNews);
     }
     if (fewerNotices && !wanted.getCursor().isEmpty()) {
       notices.onResumed(subscription);
@@ -403,7 +421,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   /** Sends a message that moves the client's cursor. */
   private void send(byte[] message) {
-    client().send(message);
+    buffer.send(message);
     sentLately = true;
   }
 

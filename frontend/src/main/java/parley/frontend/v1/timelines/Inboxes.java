@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.collections.LongHashSet;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.delivery.Subscription;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Pacer;
@@ -35,8 +37,11 @@ import parley.log.Standing;
 
 /**
  * Tells open home timelines how many notifications their users have not read. It does so when they
- * open, and after changes, at most once a second. A crowd that reconnects gets its missed posts
- * first. Owned by the loop.
+ * open, and after changes, at most once a second. While the frontend is behind, first counts wait.
+ * Owned by the loop.
+ *
+ * <p>A client that resumes may keep its counts. They are renewed at once only if it has missed
+ * news. Otherwise that waits until there is time to spare, and finds what a deletion has ended.
  *
  * <p>Home timelines with messages also learn how many talks are unread. They have an inbox of their
  * own, so the others cannot even tell from a delay that a message has come.
@@ -61,6 +66,15 @@ public final class Inboxes implements NoticeListener, AccessListener {
    */
   private static final int INBOXES_PER_SECOND = 500;
 
+  /** A frontend that stays behind still shows its new clients their counts. */
+  private static final int FIRST_WAIT_MS_MAX = 30_000;
+
+  /** The pace for renewing kept counts. It serves 15,000 inboxes in 150 s. */
+  private static final int KEPT_PER_SECOND = 100;
+
+  /** Kept counts wait at least this long, until a restarted frontend is warm. */
+  private static final int KEPT_MS_MIN = 120_000;
+
   /** Such inboxes wait while this many counts are under way. */
   private static final int COUNTING_MAX = 32;
 
@@ -76,9 +90,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
   private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
   private final Set<UserInbox> counting = new LinkedHashSet<>();
-  private final ReconnectBurst burst;
   private final Pacer<UserInbox> pacer;
   private final Pacer<UserInbox> firstCounts;
+  private final Pacer<UserInbox> keptCounts;
 
   /** The inboxes by the hash of each key that they count. Exact keys would take far more memory. */
   private final ListMultimap<Integer, UserInbox> byBucket = ArrayListMultimap.create();
@@ -93,29 +107,53 @@ public final class Inboxes implements NoticeListener, AccessListener {
     this.loop = loop;
     this.personal = personal;
     this.services = services;
-    this.burst = new ReconnectBurst(loop::nanoTime);
-    this.pacer =
-        new Pacer<>(
-            loop, INBOXES_PER_SECOND, () -> counting.size() < COUNTING_MAX, UserInbox::onTurn);
-    this.firstCounts =
-        new Pacer<>(
-            loop,
-            INBOXES_PER_SECOND,
-            () -> counting.size() < COUNTING_MAX && !burst.isUnderWay(),
-            UserInbox::onTurn);
+    BooleanSupplier hasRoom = () -> counting.size() < COUNTING_MAX;
+    BooleanSupplier hasTime = () -> hasRoom.getAsBoolean() && !services.congestion().isBehind();
+    this.pacer = new Pacer<>(loop, INBOXES_PER_SECOND, hasRoom, UserInbox::onTurn);
+    this.firstCounts = new Pacer<>(loop, INBOXES_PER_SECOND, hasTime, UserInbox::onTurn);
+    this.keptCounts = new Pacer<>(loop, KEPT_PER_SECOND, hasTime, UserInbox::maybeRenew);
   }
 
-  void open(Owner owner, HomeTimelineWatch watch) {
+  /**
+   * @param keepsCounts whether the client has the counts as of its cursor; {@link #onCaughtUp} must
+   *     follow
+   */
+  void open(Owner owner, HomeTimelineWatch watch, boolean keepsCounts) {
     UserInbox inbox = byOwner.row(owner.user()).computeIfAbsent(owner, UserInbox::new);
     inbox.watches.add(watch);
-    burst.onOpened();
-    if (inbox.message.length > 0) {
+    if (inbox.isCounted()) {
       watch.deliverInbox(inbox.message);
+    } else if (keepsCounts) {
+      loop.after(KEPT_MS_MIN, () -> keptCounts.add(inbox));
     } else if (inbox.state != State.COUNTING) {
       inbox.account = services.access().cached(owner.user());
       inbox.changed = true;
       firstCounts.add(inbox);
+      if (services.congestion().isBehind()) {
+        loop.after(FIRST_WAIT_MS_MAX, () -> pacer.add(inbox));
+      }
     }
+  }
+
+  /** Counts if a client that keeps its counts has missed news. Later news come as to any inbox. */
+  void onCaughtUp(Owner owner, HomeTimelineWatch watch, Subscription subscription) {
+    UserInbox inbox = byOwner.get(owner.user(), owner);
+    personal.read(
+        owner.user(),
+        watch,
+        rules -> {
+          if (inbox.isCounted()) {
+            return;
+          }
+          Set<Integer> sources = Set.of();
+          if (owner.withPostAlerts()) {
+            alerts.put(inbox, rules);
+            sources = rules.postAlerts().keySet();
+          }
+          if (services.timeline().news().hasNews(subscription, owner.user(), sources)) {
+            inbox.onSharedChange();
+          }
+        });
   }
 
   /** Does nothing for a home timeline that was never opened here. */
@@ -127,6 +165,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
       counting.remove(inbox);
       pacer.remove(inbox);
       firstCounts.remove(inbox);
+      keptCounts.remove(inbox);
       inbox.setCounted(new long[0]);
     }
   }
@@ -259,6 +298,16 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
     UserInbox(Owner owner) {
       this.owner = owner;
+    }
+
+    boolean isCounted() {
+      return message.length > 0;
+    }
+
+    void maybeRenew() {
+      if (!isCounted() && state != State.COUNTING && isWanted()) {
+        onChange();
+      }
     }
 
     boolean has(long key) {

@@ -1,5 +1,6 @@
 package parley.frontend.v1.timelines;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import parley.frontend.loop.Congestion;
 
 /**
  * The open home timelines of this frontend. Each one ticks every 5 s. They do so in groups, so that
@@ -20,6 +22,8 @@ public final class OpenWatches {
   private final List<Set<Runnable>> groups =
       Stream.<Set<Runnable>>generate(LinkedHashSet::new).limit(GROUPS).toList();
   private final Map<String, Watcher> byUser = new ConcurrentHashMap<>();
+  private final Set<HomeTimelineWatch> opening = new HashSet<>();
+  private final Congestion congestion;
   private int nextToFill;
   private int nextToTick;
 
@@ -27,6 +31,17 @@ public final class OpenWatches {
     /** Returns null if no watch is left. */
     Watcher plus(int more) {
       return watches + more == 0 ? null : new Watcher(watches + more, blocks);
+    }
+  }
+
+  public OpenWatches(Congestion congestion) {
+    this.congestion = congestion;
+  }
+
+  /** Records whether a client waits for its home timeline to open. */
+  void setOpening(HomeTimelineWatch watch, boolean isOpening) {
+    if (isOpening ? opening.add(watch) : opening.remove(watch)) {
+      congestion.onWaiting(opening.size());
     }
   }
 
@@ -45,6 +60,10 @@ public final class OpenWatches {
       group.remove(tick);
       byUser.computeIfPresent(user, (name, known) -> known.plus(-1));
     };
+  }
+
+  public int size() {
+    return groups.stream().mapToInt(Set::size).sum();
   }
 
   /** Ticks the next group. Call it every {@link #GROUP_MS}. */

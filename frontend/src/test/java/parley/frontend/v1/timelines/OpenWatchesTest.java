@@ -6,10 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import parley.frontend.loop.Congestion;
 
 /** Open home timelines tick in even groups, and their users' blocks are known. */
 class OpenWatchesTest {
-  private final OpenWatches watches = new OpenWatches();
+  private final OpenWatches watches = new OpenWatches(new Congestion(() -> 0));
 
   @Test
   void eachOpenWatchTicksOnceInFiveSeconds() {
