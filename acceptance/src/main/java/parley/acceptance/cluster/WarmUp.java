@@ -16,7 +16,10 @@ public final class WarmUp {
   /** All compilers together use this share of one processor at most when they have finished. */
   private static final double FINISHED_SHARE = 0.06;
 
-  private static final int ROUNDS_MAX = 100;
+  /** Compilers also rest while methods wait for their 65,536th call: see {@code c2.options}. */
+  private static final int QUIET_ROUNDS = 8;
+
+  private static final int ROUNDS_MAX = 200;
 
   /** A load that takes about {@link #ROUND_SECONDS}. */
   @FunctionalInterface
@@ -27,11 +30,12 @@ public final class WarmUp {
   private WarmUp() {}
 
   /**
-   * Runs at least one round.
+   * Runs until the compilers have rested for several rounds in a row.
    *
-   * @throws IOException also if the compilers are still busy after five minutes
+   * @throws IOException also if the compilers are still busy after ten minutes
    */
   public static void run(LocalCluster hosts, Round load) throws IOException, InterruptedException {
+    int quiet = 0;
     for (int round = 0; round < ROUNDS_MAX; round++) {
       Map<String, Duration> before = compilerTimes(hosts);
       long startNanos = System.nanoTime();
@@ -42,7 +46,8 @@ public final class WarmUp {
               .map(now -> now.getValue().minus(before.getOrDefault(now.getKey(), Duration.ZERO)))
               .mapToLong(Duration::toNanos)
               .sum();
-      if (compilingNanos < FINISHED_SHARE * (System.nanoTime() - startNanos)) {
+      quiet = compilingNanos < FINISHED_SHARE * (System.nanoTime() - startNanos) ? quiet + 1 : 0;
+      if (quiet == QUIET_ROUNDS) {
         return;
       }
     }
