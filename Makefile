@@ -144,7 +144,7 @@ target/keycloak:
 ifeq ($(EXPERIMENTS),online)
 evaluation: LAB_OPTIONS = -XX:TieredStopAtLevel=1 -Xms1g
 endif
-evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, online, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities; EXPERIMENTS=online measures live streams for CELLS=web,https,one-address,old-tabs,apps,library (or web-frontends, web-others), with REPETITIONS=6 frontend kills after SECONDS=30
+evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, online, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities; EXPERIMENTS=online measures live streams for CELLS=web,https,lost-machine,restart,one-address,old-tabs,apps,library (or web-frontends, web-others), with REPETITIONS=6 frontend kills after SECONDS=30
 	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(EXPERIMENTS))$(findstring pages,$(or $(EXPERIMENTS),pages)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(EXPERIMENTS)),scripts/install_tools.sh opening)

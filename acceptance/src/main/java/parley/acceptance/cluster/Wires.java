@@ -1,7 +1,9 @@
 package parley.acceptance.cluster;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +15,8 @@ import java.util.Locale;
  * thread may call.
  */
 public final class Wires {
+  private static final String CROWD = "10.78.0.0";
+
   private final Namespaces namespaces;
 
   Wires(Namespaces namespaces) {
@@ -31,8 +35,27 @@ public final class Wires {
     return hosts;
   }
 
+  /** Returns the address of one of 65,000 clients, see {@link #connectCrowd}. */
+  public static InetAddress crowdAddress(int client) {
+    return InetAddresses.fromInteger(
+        InetAddresses.coerceToInteger(InetAddresses.forString(CROWD)) + 1 + client);
+  }
+
+  /** Lets clients use each {@link #crowdAddress}. A host loses its route when it is unplugged. */
+  public void connectCrowd() throws IOException, InterruptedException {
+    List<String> commands = new ArrayList<>();
+    commands.add(
+        "ip -n %s route replace local %s/16 dev lo".formatted(namespaces.clients(), CROWD));
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      commands.add(
+          "ip -n %s route replace %s/16 via %s"
+              .formatted(namespaces.host(host), CROWD, namespaces.clientsAddress()));
+    }
+    run(commands);
+  }
+
   /** Takes a host's network interface down. */
-  ActiveFault unplug(int host) throws IOException, InterruptedException {
+  public ActiveFault unplug(int host) throws IOException, InterruptedException {
     String eth0 = "ip -n %s link set eth0 ".formatted(namespaces.host(host));
     return change(List.of(eth0 + "down"), List.of(eth0 + "up"));
   }

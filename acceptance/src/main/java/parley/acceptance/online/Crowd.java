@@ -28,22 +28,25 @@ public final class Crowd implements Audience {
   }
 
   /**
-   * Creates a tab of the web UI for each member.
+   * Creates a tab of the hosts' own web UI for each member.
    *
    * @param https makes the tabs use TLS and HTTP/2
    */
   public static Crowd ofTabs(
-      Frontends frontends, Optional<Https> https, List<Login> members, DeliveryLog log) {
+      Frontends frontends, Optional<Https> https, List<Login> members, DeliveryLog log)
+      throws IOException {
+    Tab.Release release = frontends.describe("keepsInbox") ? Tab.Release.CURRENT : Tab.Release.R1_4;
     Crowd crowd = new Crowd(new Dialer(frontends, https));
     return crowd.fill(
-        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, true));
+        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, release));
   }
 
   /** Creates a plaintext tab of release 1.3 for each member. These all reconnect at once. */
   public static Crowd ofOldTabs(Frontends frontends, List<Login> members, DeliveryLog log) {
     Crowd crowd = new Crowd(new Dialer(frontends, Optional.empty()));
     return crowd.fill(
-        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, false));
+        members,
+        n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, Tab.Release.R1_3));
   }
 
   /** Creates a Mastodon app for each member. */
@@ -93,6 +96,17 @@ public final class Crowd implements Audience {
   /** Closes all streams. {@link #open} resumes them after their cursors. */
   public void suspend() {
     dialer.loop().submit(() -> clients.forEach(StreamClient::stop)).syncUninterruptibly();
+  }
+
+  /** Closes all streams. {@link #open} opens new ones, without cursors. */
+  public void reload() {
+    suspend();
+    dialer.loop().submit(() -> clients.forEach(StreamClient::forget)).syncUninterruptibly();
+  }
+
+  /** Returns how often a stream has opened so far. */
+  public long openings() {
+    return totals.opened.get();
   }
 
   @Override

@@ -14,11 +14,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.Wires;
 import parley.client.ServerAddress;
 
 /** Opens the connections of a crowd, all on one event loop. */
 final class Dialer implements AutoCloseable {
-  private static final int FIRST_ADDRESS = 0x7f_ff_00_01;
+  private static final int FIRST_LOOPBACK_ADDRESS = 0x7f_ff_00_01;
 
   private final EventLoopGroup thread =
       new MultiThreadIoEventLoopGroup(
@@ -49,7 +50,9 @@ final class Dialer implements AutoCloseable {
     return https.isPresent() ? new ServerAddress(web.host(), Https.PORT) : web;
   }
 
-  /** Connects to a host. On loopback, each client has an address of its own. Call on the loop. */
+  /**
+   * Connects to a host. Each client has an address of its own, if there are any. Call on the loop.
+   */
   Connection connect(int client, int host, Connection.Listener listener) {
     ServerAddress address = address(host);
     Channel channel = Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
@@ -63,8 +66,10 @@ final class Dialer implements AutoCloseable {
     InetAddress remote = InetAddresses.forString(address.host());
     InetSocketAddress local =
         remote.isLoopbackAddress()
-            ? new InetSocketAddress(InetAddresses.fromInteger(FIRST_ADDRESS + client), 0)
-            : null;
+            ? new InetSocketAddress(InetAddresses.fromInteger(FIRST_LOOPBACK_ADDRESS + client), 0)
+            : frontends.hasCrowdAddresses()
+                ? new InetSocketAddress(Wires.crowdAddress(client), 0)
+                : null;
     loop().register(channel);
     // Later, so that the caller has the connection before its listener hears of it.
     loop().execute(() -> connection.connect(new InetSocketAddress(remote, address.port()), local));

@@ -1,5 +1,10 @@
 package parley.acceptance.online;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.ServerAddress;
@@ -11,6 +16,7 @@ public final class Frontends {
 
   private final LocalCluster hosts;
   private final boolean shareAddress;
+  private volatile boolean hasCrowdAddresses;
   private int formerHolder = 1;
   private int holder = 1;
   private long movedNanos = System.nanoTime();
@@ -49,6 +55,31 @@ public final class Frontends {
 
   boolean shareAddress() {
     return shareAddress;
+  }
+
+  /** Returns whether the hosts' OpenAPI document has this name, and so whether they know it. */
+  boolean describe(String name) throws IOException {
+    URI document = URI.create("http://" + web(1) + "/openapi.json");
+    try (InputStream in = document.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains('"' + name + '"');
+    }
+  }
+
+  /**
+   * Gives each client an address of its own, although the hosts are in network namespaces.
+   *
+   * @throws IOException also if they are not, for want of root
+   */
+  public void connectCrowd() throws IOException, InterruptedException {
+    hosts
+        .wires()
+        .orElseThrow(() -> new IOException("only root can create network namespaces"))
+        .connectCrowd();
+    hasCrowdAddresses = true;
+  }
+
+  boolean hasCrowdAddresses() {
+    return hasCrowdAddresses;
   }
 
   ServerAddress web(int host) {

@@ -15,6 +15,7 @@ abstract class StreamClient implements Connection.Listener {
     /** The open streams that have all their first events. */
     final AtomicLong complete = new AtomicLong();
 
+    final AtomicLong opened = new AtomicLong();
     final AtomicLong broken = new AtomicLong();
 
     /** The reasons of attempts that opened no stream. */
@@ -64,6 +65,9 @@ abstract class StreamClient implements Connection.Listener {
   /** Prepares a new attempt, and sets its timeout. */
   abstract void onAttempt();
 
+  /** Makes the next stream a new one, as the reload of a page does. */
+  void forget() {}
+
   void onTimeout() {
     connection.close(TIMEOUT);
   }
@@ -107,6 +111,7 @@ abstract class StreamClient implements Connection.Listener {
       isInCrowd = false;
       longestOutageNanos = Math.max(longestOutageNanos, System.nanoTime() - closedNanos);
       totals.open.incrementAndGet();
+      totals.opened.incrementAndGet();
     }
   }
 

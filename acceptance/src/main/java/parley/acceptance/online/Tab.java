@@ -7,7 +7,7 @@ import parley.acceptance.cluster.LocalCluster;
 
 /**
  * The stream of a visible browser tab, as {@code net.js} and {@code inbox.js} hold it. It is
- * complete when the inbox count has arrived.
+ * complete when it has an inbox count, which it may keep from its previous connection.
  *
  * <p>Any host but the one that served the page is another origin, so the browser first sends a CORS
  * preflight. It caches the answer by URL, and the URL contains the cursor.
@@ -35,16 +35,33 @@ final class Tab extends StreamClient {
   /** By host: the cursor of the latest successful preflight. */
   private final String[] preflighted = new String[LocalCluster.COUNT + 1];
 
-  private final boolean obeysRetry;
+  /** The newest behavior that a tab has. */
+  enum Release {
+    /** Reconnects at once. */
+    R1_3,
+    /** Obeys {@code retry}. */
+    R1_4,
+    /** Also keeps its inbox. */
+    CURRENT
+  }
+
+  private final Release release;
+  private boolean keepsInbox;
   private String cursor = "";
   private String unread = "";
   private int timeouts;
   private boolean isInPreflight;
   private boolean isAnswered;
 
-  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals, boolean obeysRetry) {
+  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals, Release release) {
     super(number, login, dialer, log, totals);
-    this.obeysRetry = obeysRetry;
+    this.release = release;
+  }
+
+  @Override
+  void forget() {
+    cursor = "";
+    keepsInbox = false;
   }
 
   @Override
@@ -86,7 +103,11 @@ final class Tab extends StreamClient {
     }
     connection.send(
         isInPreflight ? "OPTIONS" : "GET",
-        "/v1/users/" + login.name() + EVENTS + (cursor.isEmpty() ? "" : "&cursor=" + cursor),
+        "/v1/users/"
+            + login.name()
+            + EVENTS
+            + (keepsInbox ? "&keepsInbox=true" : "")
+            + (cursor.isEmpty() ? "" : "&cursor=" + cursor),
         headers);
   }
 
@@ -136,17 +157,21 @@ final class Tab extends StreamClient {
   private void onEvent(String event) {
     if (event.startsWith(RETRY)) {
       int end = event.indexOf('\n');
-      retryMs = obeysRetry ? Integer.parseInt(event, RETRY.length(), end, 10) : 0;
+      retryMs = release == Release.R1_3 ? 0 : Integer.parseInt(event, RETRY.length(), end, 10);
       onEvent(event.substring(end + 1));
     } else if (event.startsWith("event: lost\n")) {
       stop();
     } else if (event.contains("data: ")) {
       timeouts = 0;
       markOpen();
+      if (keepsInbox) {
+        markComplete();
+      }
       if (event.startsWith(ID)) {
         cursor = event.substring(ID.length(), event.indexOf('\n'));
         log.received(number, event);
       } else if (event.startsWith("event: inbox\n")) {
+        keepsInbox = release == Release.CURRENT;
         markComplete();
       }
     }

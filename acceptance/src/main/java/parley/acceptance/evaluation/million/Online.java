@@ -13,7 +13,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.evaluation.million.generator.Population;
 import parley.acceptance.online.Audience;
@@ -42,6 +44,10 @@ public final class Online {
      */
     WEB(15),
     HTTPS(15),
+    /** Tabs with HTTPS. One host's interface goes down for good. */
+    LOST_MACHINE(15),
+    /** Tabs with HTTPS, which open and resume at one host that has just started. */
+    RESTART(5),
     ONE_ADDRESS(5),
     /** Tabs that still run release 1.3. */
     OLD_TABS(15),
@@ -57,6 +63,10 @@ public final class Online {
 
     Row(int percent) {
       this.percent = percent;
+    }
+
+    boolean hasHttps() {
+      return this == HTTPS || this == LOST_MACHINE || this == RESTART;
     }
 
     String label() {
@@ -117,12 +127,12 @@ public final class Online {
     KeptCommunity kept =
         new KeptCommunity(communities.resolve(Integer.toString(population.people())), build);
     kept.generateIfMissing(population);
-    try (LocalCluster hosts = LocalCluster.create(build)) {
+    Network network = row == Row.LOST_MACHINE ? Network.ofThisProcess() : Network.loopback();
+    try (LocalCluster hosts = LocalCluster.create(build, network, Equipment.PLAIN)) {
       kept.copyTo(hosts);
       hosts.useInstallationDefaults();
       hosts.addSettings("timeline.memory.mb=1024", "frontend.memory.mb=1280");
-      Optional<Https> https =
-          row == Row.HTTPS ? Optional.of(Https.enable(hosts)) : Optional.empty();
+      Optional<Https> https = row.hasHttps() ? Optional.of(Https.enable(hosts)) : Optional.empty();
       try {
         progress.say("starting the hosts in %s", hosts.conf().getParent());
         hosts.start();
@@ -138,7 +148,12 @@ public final class Online {
       LocalCluster hosts, Row row, Optional<Https> https, Figures figures, Progress progress)
       throws IOException, InterruptedException {
     Frontends frontends =
-        row == Row.ONE_ADDRESS ? Frontends.atOneAddress(hosts) : Frontends.separate(hosts);
+        row == Row.ONE_ADDRESS || row == Row.RESTART
+            ? Frontends.atOneAddress(hosts)
+            : Frontends.separate(hosts);
+    if (row == Row.LOST_MACHINE) {
+      frontends.connectCrowd();
+    }
     List<Login> members = followers(population, row.percent);
     DeliveryLog log = new DeliveryLog(members.size(), System::nanoTime);
     new Poster(frontends, login(Population.BYSTANDER), 1).post("Is anybody there?");
@@ -153,18 +168,30 @@ public final class Online {
             };
         OnlineRun run = new OnlineRun(hosts, frontends, audience, log, figures, progress)) {
       figures.note("streams", members.size());
-      run.open("opening");
-      if (row == Row.WEB && audience instanceof Crowd tabs) {
-        run.resume(tabs);
-      }
-      run.startPosting(quietSeconds);
-      if (row != Row.WEB_OTHERS) {
-        run.killFrontends(frontendKills);
-      }
-      if (row == Row.WEB || row == Row.WEB_OTHERS) {
-        run.killOthers();
+      if (row == Row.RESTART && audience instanceof Crowd tabs) {
+        for (int i = 0; i < frontendKills; i++) {
+          run.openAfterRestarts(tabs);
+        }
+      } else {
+        run.open("opening");
+        if (row == Row.WEB && audience instanceof Crowd tabs) {
+          run.resume(tabs);
+        }
+        run.startPosting(quietSeconds);
+        injectFaults(row, run);
       }
       run.finish(row != Row.APPS);
+    }
+  }
+
+  private void injectFaults(Row row, OnlineRun run) throws IOException, InterruptedException {
+    if (row == Row.LOST_MACHINE) {
+      run.loseMachine();
+    } else if (row != Row.WEB_OTHERS) {
+      run.killFrontends(frontendKills);
+    }
+    if (row == Row.WEB || row == Row.WEB_OTHERS) {
+      run.killOthers();
     }
   }
 

@@ -10,6 +10,7 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ServiceProcess;
 import parley.acceptance.evaluation.million.generator.Population;
+import parley.acceptance.evaluation.reading.ProcessorTime;
 import parley.acceptance.online.Audience;
 import parley.acceptance.online.Crowd;
 import parley.acceptance.online.DeliveryLog;
@@ -80,6 +81,38 @@ final class OnlineRun implements AutoCloseable {
     open("resuming");
   }
 
+  /** Measures new streams, and then resumed ones, each at a host 1 that has just started. */
+  void openAfterRestarts(Crowd tabs) throws IOException, InterruptedException {
+    tabs.reload();
+    openAfterRestart("new");
+    tabs.suspend();
+    star.post(log.nextPost());
+    openAfterRestart("resumed");
+  }
+
+  private void openAfterRestart(String streams) throws IOException, InterruptedException {
+    List<ProcessKind> kinds = List.of(ProcessKind.FRONTEND, ProcessKind.TIMELINE_SERVICE);
+    for (ProcessKind kind : kinds) {
+      hosts.kill(hosts.running(kind, 1));
+    }
+    hosts.awaitServing();
+    Testbed.settle(hosts, 3);
+    ProcessorTime before = ProcessorTime.of(hosts);
+    audience.open();
+    log.awaitNewest();
+    ProcessorTime after = ProcessorTime.of(hosts);
+    double sumMs = 0;
+    for (ProcessKind kind : kinds) {
+      double ms =
+          after.msSince(before, one -> one.host() == 1 && one.processKind() == kind)
+              / log.streams();
+      figures.note("%s stream: CPU ms of the %s".formatted(streams, kind.label()), ms);
+      sumMs += ms;
+    }
+    figures.note(streams + " stream: CPU ms of both", sumMs);
+    figures.note(streams + " streams: all, s", after.secondsSince(before));
+  }
+
   /** Starts the star and the bystander, and measures without a fault. */
   void startPosting(double seconds) throws IOException, InterruptedException {
     Poster bystander = new Poster(frontends, Online.login(Population.BYSTANDER), 1);
@@ -106,11 +139,27 @@ final class OnlineRun implements AutoCloseable {
 
   void killFrontends(int kills) throws IOException, InterruptedException {
     for (int kill = 0; kill < kills; kill++) {
+      long before = audience instanceof Crowd crowd ? crowd.openings() : 0;
       kill(ProcessKind.FRONTEND, 1 + kill % LocalCluster.COUNT, "");
+      if (audience instanceof Crowd crowd) {
+        figures.note("frontend kills: streams back before the next", crowd.openings() - before);
+      }
     }
     if (kills > 0) {
       endPhase("frontend kills");
     }
+  }
+
+  /** Takes the primary's interface down. The end of the run brings it back. */
+  void loseMachine() throws IOException, InterruptedException {
+    int host = hosts.awaitPrimary();
+    int first = log.posts();
+    long hit = audience.streamsAt(host);
+    CpuMeter cpu = new CpuMeter(hosts);
+    hosts.wires().orElseThrow().unplug(host);
+    pass(POSTS_PER_KILL);
+    report("host %d, with %,d streams".formatted(host, hit), first, cpu);
+    endPhase("lost machine");
   }
 
   void killOthers() throws IOException, InterruptedException {

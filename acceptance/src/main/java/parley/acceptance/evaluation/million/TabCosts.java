@@ -21,7 +21,7 @@ final class TabCosts implements AutoCloseable {
   private final Poster star;
   private final Crowd tabs;
 
-  TabCosts(Testbed testbed) {
+  TabCosts(Testbed testbed) throws IOException {
     hosts = testbed.hosts();
     Frontends frontends = Frontends.atOneAddress(hosts);
     List<Login> members = Online.followers(testbed.population(), PERCENT_ONLINE);
