@@ -261,6 +261,10 @@ class ArchitectureTest {
           .because("the lower package should offer an interface that the upper one implements");
 
   @ArchTest
+  static final ArchRule noCyclesAmongTheJobsOfBackups =
+      slices().matching("parley.timelineservice.backup.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
   static final ArchRule noWallClock =
       noClasses()
           .should()

@@ -9,6 +9,15 @@ import parley.common.terminal.FileProblem;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Utf8Input;
 import parley.coordinator.supervision.StartFailure;
+import parley.timelineservice.backup.destination.DestinationDataCommand;
+import parley.timelineservice.backup.options.WrongUsage;
+import parley.timelineservice.backup.restoring.GrowDataCommand;
+import parley.timelineservice.backup.restoring.RecoverCommand;
+import parley.timelineservice.backup.restoring.RepairCommand;
+import parley.timelineservice.backup.restoring.RestoreCommand;
+import parley.timelineservice.backup.restoring.VerifyCommand;
+import parley.timelineservice.backup.saving.BackupCommand;
+import parley.timelineservice.backup.saving.DailyBackupCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -46,7 +55,7 @@ public final class BackupMain {
     return standardOut.exitStatus(status, line.getErr());
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return new CommandLine(new BackupMain())
         .setExpandAtFiles(false)
         .setParameterExceptionHandler(new WrongUsage())

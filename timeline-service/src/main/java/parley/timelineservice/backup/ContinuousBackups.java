@@ -21,7 +21,12 @@ import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.TenthProcess;
 import parley.coordinator.zookeeper.ZooKeeperLock;
+import parley.timelineservice.backup.destination.BackupCopier;
 import parley.timelineservice.backup.destination.Destination;
+import parley.timelineservice.backup.saving.BackupFolder;
+import parley.timelineservice.backup.saving.IncrementWriter;
+import parley.timelineservice.backup.saving.LocalLog;
+import parley.timelineservice.backup.saving.ProgressTracker;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.rpc.ClusterClock;
 import parley.timelineservice.state.TimelineReads;
@@ -115,7 +120,7 @@ public final class ContinuousBackups {
             runner));
   }
 
-  static Destination.Runner atOnce(Path cache) {
+  public static Destination.Runner atOnce(Path cache) {
     return program ->
         new HelperProcess(cache, new CompletableFuture<>())
             .run(program, HelperProcess.Limit.BY_PROGRESS);

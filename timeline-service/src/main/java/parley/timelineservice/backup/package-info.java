@@ -1,7 +1,6 @@
 /**
- * The commands with which operators back up, verify, restore and recover a cluster's data. The log
- * of a running service, or the data of a stopped one, enters. A backup file leaves, or a host's new
- * data folder. Begin with {@link parley.timelineservice.backup.BackupFile}; each command has a
- * class of its own.
+ * Backs up, copies and restores the data of a cluster. Each subpackage has one job, and uses only
+ * those before it: {@code file}, {@code options}, {@code saving}, {@code restoring}, {@code
+ * destination}.
  */
 package parley.timelineservice.backup;

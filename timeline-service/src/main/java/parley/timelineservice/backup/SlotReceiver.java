@@ -1,9 +1,0 @@
-package parley.timelineservice.backup;
-
-import java.io.IOException;
-import parley.proto.store.LogSlots;
-
-/** Receives a log in order, some slots at a time. */
-public interface SlotReceiver {
-  void onSlots(LogSlots slots) throws IOException;
-}

@@ -1,0 +1,22 @@
+package parley.timelineservice.backup.options;
+
+import parley.common.terminal.Printable;
+import picocli.CommandLine;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+
+/** Reports a wrong command in one line. By itself, picocli prints a whole page. */
+public final class WrongUsage implements IParameterExceptionHandler {
+
+  @Override
+  public int handleParseException(ParameterException e, String[] arguments) {
+    CommandLine command = e.getCommandLine();
+    String name = command.getCommandSpec().qualifiedName();
+    command
+        .getErr()
+        .println(
+            "%s: %s (see %1$s --help)"
+                .formatted(name, Printable.of(e.getMessage().replaceAll("\\s+", " "))));
+    return command.getCommandSpec().exitCodeOnInvalidInput();
+  }
+}

@@ -1,0 +1,2 @@
+/** The options and questions that the commands share. */
+package parley.timelineservice.backup.options;

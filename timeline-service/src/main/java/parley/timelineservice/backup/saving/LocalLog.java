@@ -1,0 +1,83 @@
+package parley.timelineservice.backup.saving;
+
+import java.io.IOException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import parley.common.config.HostFolder;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.proto.store.BackupHeader;
+import parley.timelineservice.backup.file.SlotReceiver;
+import parley.timelineservice.replica.ReplicaStatus;
+import parley.timelineservice.rpc.LogSource;
+import parley.timelineservice.state.TimelineReads;
+
+/**
+ * The log of this process's replica.
+ *
+ * @param copiedFromSlot see {@link LogSource}
+ */
+public record LocalLog(
+    TimelineReads reads,
+    Supplier<ReplicaStatus> status,
+    LongSupplier copiedFromSlot,
+    LongSupplier clusterMs,
+    HostFolder host)
+    implements LiveLog {
+  private static final int HELD_BYTES_MAX = 4 << 20;
+  private static final int SCAN_BYTES = 16 << 10;
+
+  /** Needs no primary: what a host has applied is worth saving, most of all without the others. */
+  @Override
+  public BackupHeader header() throws IOException {
+    ReplicaStatus now = status.get();
+    return BackupHeader.newBuilder()
+        .setId(BackupCommand.newId())
+        .setConsistent(true)
+        .setCluster(now.cluster())
+        .setHost(now.host())
+        .setLogFormat(now.logFormat())
+        .setTimeMs(clusterMs.getAsLong())
+        .addAllAncestors(BackupCommand.ancestors(host))
+        .build();
+  }
+
+  @Override
+  public void copy(long fromSlot, long upToSlot, SlotReceiver to) throws IOException {
+    LogCopy copy = new LogCopy(to, HELD_BYTES_MAX, fromSlot, upToSlot);
+    LogSource source =
+        LogSource.of(
+            reads, fromSlot, Math.max(upToSlot, status.get().appliedSlot()), copiedFromSlot);
+    for (var chunk = source.next(); chunk.isPresent(); chunk = source.next()) {
+      copy.onSlots(chunk.get());
+    }
+    if (copy.missingSlots() > 0) {
+      throw new IOException("the host is still catching up with the others");
+    }
+    copy.flush();
+  }
+
+  /**
+   * Returns the last slot, from {@code afterSlot} to {@code upToSlot}, before the first change.
+   * Even an idle community logs restarts, and the ticks of the retention clock.
+   */
+  long idleUpTo(long afterSlot, long upToSlot) {
+    long idle = afterSlot;
+    for (long before = -1; before < idle && idle < upToSlot; ) {
+      before = idle;
+      for (TimelineReads.Slot slot : reads.slots(idle + 1, SCAN_BYTES)) {
+        if (!EntryCodec.decode(slot.entries()).stream()
+            .map(Entry::command)
+            .allMatch(
+                command ->
+                    command instanceof Command.Register
+                        || command instanceof Command.SetRetentionClock)) {
+          return idle;
+        }
+        idle = slot.slot();
+      }
+    }
+    return idle;
+  }
+}

@@ -1,0 +1,118 @@
+package parley.timelineservice.backup.saving;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.common.BackupLag;
+import parley.common.BackupState;
+import parley.common.config.BackupSettings;
+import parley.common.config.HostFolder;
+import parley.common.terminal.FileProblem;
+import parley.proto.store.BackupProgress;
+
+/**
+ * Follows changes into the backup folder and off the machine, for {@link BackupLag}. Thread-safe.
+ */
+public final class ProgressTracker {
+  private static final Logger log = LoggerFactory.getLogger(ProgressTracker.class);
+
+  private final Path host;
+  private BackupProgress progress = BackupProgress.getDefaultInstance();
+
+  public ProgressTracker(HostFolder folder, BackupSettings settings) {
+    host = folder.path();
+    try {
+      progress = BackupLag.read(host).progress();
+    } catch (IOException e) {
+      log.warn("The lag of the backups is counted from now on: {}", FileProblem.words(e));
+    }
+    update(
+        next ->
+            next.clearWarnings()
+                .setIncrementSeconds(settings.incrementSeconds())
+                .setHasDestination(!settings.destination().isEmpty()));
+    if (settings.keepsOnlyLastSnapshot()) {
+      warn(
+          "command",
+          "backup.command has --keep-last 1, with which a new, empty host deletes the only copy;"
+              + " use parley destination instead");
+    }
+  }
+
+  public synchronized BackupProgress get() {
+    return progress;
+  }
+
+  void onChange(long nowMs) {
+    update(next -> next.setUnsavedMs(oldest(next.getUnsavedMs(), nowMs)));
+  }
+
+  /** Takes the last slot in the backup folder, which falls if increments are lost. */
+  void onSaved(long slot) {
+    update(
+        next -> {
+          if (slot > next.getSavedSlot()) {
+            next.setWaitingMs(oldest(next.getWaitingMs(), next.getUnsavedMs())).clearUnsavedMs();
+          }
+          next.setSavedSlot(slot);
+        });
+  }
+
+  public void onCopyBegun() {
+    update(
+        next ->
+            next.setCopyingMs(oldest(next.getCopyingMs(), next.getWaitingMs())).clearWaitingMs());
+  }
+
+  public void onCopied() {
+    update(BackupProgress.Builder::clearCopyingMs);
+  }
+
+  public void onPruned(String generation) {
+    update(next -> next.setPruned(generation));
+  }
+
+  /** Counts a new success of {@code backup.command} as a copy, unless there is a destination. */
+  void onDailyBackups(BackupState state) {
+    update(
+        next -> {
+          if (state.hasCommand()
+              && !next.getHasDestination()
+              && state.completeMs() != 0
+              && state.completeMs() != next.getCommandMs()) {
+            next.setCommandMs(state.completeMs()).clearWaitingMs().clearCopyingMs();
+          }
+        });
+  }
+
+  /** Sets the warning about a topic; empty ends it. Anybody may read it. */
+  public void warn(String topic, String line) {
+    update(
+        next -> {
+          next.removeWarnings(topic);
+          if (!line.isEmpty()) {
+            next.putWarnings(topic, line);
+          }
+        });
+  }
+
+  private static long oldest(long earlierMs, long laterMs) {
+    return earlierMs != 0 ? earlierMs : laterMs;
+  }
+
+  /** Continues from memory if the data disk is full, because backups may have another disk. */
+  private synchronized void update(Consumer<BackupProgress.Builder> change) {
+    BackupProgress.Builder next = progress.toBuilder();
+    change.accept(next);
+    if (!next.build().equals(progress)) {
+      progress = next.build();
+      try {
+        new BackupLag(progress).write(host);
+      } catch (IOException e) {
+        log.warn("The lag of the backups cannot be stored: {}", FileProblem.words(e));
+      }
+    }
+  }
+}
