@@ -125,6 +125,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is late in copying its backups off the machine. `parley status` says why."
 
+      - alert: ParleyBackupCopyFaulty
+        expr: parley_backup_copy_faulty > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The copy of the backups of {{ $labels.instance }} is damaged, or keeps deleted content. `parley status` says why."
+
       - alert: ParleyBackupsEnded
         expr: max(parley_backups_ended) > 0
         for: 15m

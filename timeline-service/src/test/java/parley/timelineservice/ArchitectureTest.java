@@ -267,6 +267,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noWallClock =
       noClasses()
+          .that()
+          .doNotHaveSimpleName("StateOptions") // It checks a time that a person has typed.
           .should()
           .callMethod(System.class, "currentTimeMillis")
           .orShould()

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.acceptance.scenarios.Machine.DOMAIN;
 import static parley.acceptance.scenarios.Machine.TIMEOUT;
 
+import java.awt.image.BufferedImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -95,6 +100,86 @@ class LostMachineIT {
       assertThat(posts(last)).isEqualTo(posts);
       assertThat(last.file("var/lib/parley/host1/https/new.parley.test.pem")).exists();
       awaitCopied(last);
+      powerOff(last);
+    }
+  }
+
+  @Test
+  void neitherARevertNorATrialNorDamageCostsTheLastCopy() throws Exception {
+    try (Network wires = Network.ofThisProcess();
+        Pebble pebble = new Pebble(folder, wires.address(1))) {
+      network = wires;
+      authority = pebble;
+      authority.start(86_400);
+      DebianMachine real = machine(1);
+      real.run("sed -i /^backup.increment.seconds=/s/120/2/ /etc/parley/parley.conf");
+      onLaboratory("mount", "-t", "tmpfs", "-o", "mode=755", "nas", real.file("mnt").toString());
+      String setup = "RESTIC_PASSWORD=kettle parley setup ";
+      real.run(
+          setup + "--administrator alice --domain %s --destination %s".formatted(DOMAIN, PLACE));
+      real.run("echo violet kettle 83 moon | parley account bob");
+      awaitCopied(real);
+
+      revertAfterFivePosts(real);
+      String lost = real.run("parley status || true").replaceFirst("(?s).*the copy (\\S+).*", "$1");
+      assertThat(real.run("parley drill --history " + lost)).contains("5 posts");
+      real.run("parley destination --yes --remove " + lost);
+
+      DebianMachine spare = successor(real, 2);
+      spare.addRecord(authority, "trial.parley.test", spare.address());
+      String trial = setup + "--restore %s --trial --domain ".formatted(PLACE);
+      damagePicture(real);
+      assertThat(spare.fail(trial + "trial.parley.test >&2")).contains("Lost at the", "--partial");
+      assertThat(spare.fail(trial + DOMAIN + " --partial")).contains("own domain");
+      String listing = "ls -lnR --full-time /mnt";
+      powerOff(real);
+      String before = spare.run(listing);
+      spare.run(trial + "trial.parley.test --partial");
+      assertThat(posts(spare)).hasSize(15);
+      assertThat(spare.fail("parley destination " + PLACE)).contains("this is a trial");
+      assertThat(spare.run(listing)).isEqualTo(before);
+      powerOff(spare);
+
+      assertThat(real.fail("parley drill >&2")).contains("Lost at the", "pictures/", "16 posts");
+      real.run("parley setup");
+      assertThat(real.run("parley check || true")).contains("the last drill has failed");
+      PATIENCE.await(
+          "the host has uploaded the picture again",
+          () -> real.run("parley check || true").contains("PARLEY OK"));
+      assertThat(real.run("parley drill")).contains("has passed.");
+      powerOff(real);
+    }
+  }
+
+  private static void revertAfterFivePosts(DebianMachine machine) throws Exception {
+    powerOff(machine);
+    machine.run("cp -a /var/lib/parley /snapshot; parley setup");
+    machine.run("seq -f number-%g 5 | parley post bob");
+    awaitPostsCopied(machine, 5);
+    powerOff(machine);
+    machine.run("rm -r /var/lib/parley; cp -a /snapshot /var/lib/parley; parley setup");
+    machine.run("seq -f number-%g 15 | parley post bob");
+    awaitPostsCopied(machine, 15);
+  }
+
+  private static void awaitPostsCopied(DebianMachine machine, int posts) {
+    PATIENCE.await(
+        "a drill finds %d posts".formatted(posts),
+        () -> machine.run("parley drill || true").contains(" %d posts".formatted(posts)));
+  }
+
+  /** Posts noise, and flips a bit in the middle of the largest pack. */
+  private static void damagePicture(DebianMachine machine) throws Exception {
+    BufferedImage noise = new BufferedImage(900, 900, BufferedImage.TYPE_INT_RGB);
+    noise.setRGB(0, 0, 900, 900, new Random(1).ints(900 * 900).toArray(), 0, 900);
+    ImageIO.write(noise, "png", machine.file("noise.png").toFile());
+    machine.run("parley post bob --picture /noise.png Noise");
+    awaitPostsCopied(machine, 16);
+    try (Stream<Path> files = Files.walk(machine.file("mnt/parley/data"))) {
+      Path pack = files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow();
+      byte[] bytes = Files.readAllBytes(pack);
+      bytes[bytes.length / 2] ^= 1;
+      Files.write(pack, bytes);
     }
   }
 

@@ -95,6 +95,19 @@ tests:
             exp_annotations:
               summary: "a is late in copying its backups off the machine. `parley status` says why."
 
+  - name: a damaged copy alerts, unless the host cures it soon
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_copy_faulty{instance="a"}', values: '1x20'}
+      - {series: 'parley_backup_copy_faulty{instance="b"}', values: '1x5 0x14'}
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: ParleyBackupCopyFaulty
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The copy of the backups of a is damaged, or keeps deleted content. `parley status` says why."
+
   - name: backups that have ended alert until an operator confirms it
     interval: 1m
     input_series:

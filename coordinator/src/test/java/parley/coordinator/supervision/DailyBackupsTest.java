@@ -49,7 +49,7 @@ class DailyBackupsTest {
         new DailyBackups(
             Path.of("parley"),
             host,
-            new BackupSettings(folder, 7, new Secret(command), 120, new Secret("")),
+            new BackupSettings(folder, 7, new Secret(command), 120, new Secret(""), true),
             () -> nowMs);
   }
 

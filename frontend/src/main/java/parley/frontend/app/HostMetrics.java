@@ -241,6 +241,10 @@ record HostMetrics(
           "1 if a change has waited too long to leave the machine.",
           reply.getBackups().getCopyOverdue() ? 1 : 0);
       gauge(
+          "backup_copy_faulty",
+          "1 if the last check, drill or pruning of the destination has failed.",
+          reply.getBackups().getCopyFaulty() ? 1 : 0);
+      gauge(
           "backups_ended",
           "1 if no host makes daily backups any more, until an operator confirms that.",
           reply.getBackupsEnded() ? 1 : 0);

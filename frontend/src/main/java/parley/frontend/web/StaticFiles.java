@@ -144,7 +144,7 @@ final class StaticFiles {
 
   /** Writes this host's settings into the page, so that a form need not wait for them. */
   private byte[] complete(byte[] html, Version version) {
-    String source = new String(html, StandardCharsets.UTF_8);
+    String source = settings.mark(new String(html, StandardCharsets.UTF_8), version.language);
     return (version.path.equals(PAGE)
             ? ASSETS.get().link(translate(source, version.language))
             : source)

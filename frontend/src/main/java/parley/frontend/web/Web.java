@@ -1,5 +1,7 @@
 package parley.frontend.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.MapMaker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -98,6 +100,7 @@ public final class Web implements AutoCloseable {
 
   private final Connections connections;
   private final InProcessServer services;
+  private final WebSettings settings;
   private final StaticFiles files;
   private final WebManifest manifest = new WebManifest();
   private final StreamQueue streams;
@@ -149,6 +152,7 @@ public final class Web implements AutoCloseable {
     this.connections = connections;
     this.streams = new StreamQueue(this::answer, congestion);
     this.services = new InProcessServer(services, settings.takesPlaintext());
+    this.settings = settings;
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
     this.clusterMs = clusterMs;
@@ -330,9 +334,20 @@ public final class Web implements AutoCloseable {
       answer = CompletableFuture.failedStage(e);
     }
     return answer
-        .thenApply(found -> Compression.apply(request, found))
+        .thenApply(found -> Compression.apply(request, marked(request, found)))
         .exceptionally(Errors::answer)
         .thenApply(found -> isLost(request, found) ? files.missing("index.html", request) : found);
+  }
+
+  /** {@link StaticFiles} has marked its pages before it compressed them. */
+  private Response marked(Request request, Response answer) {
+    if (!settings.isTrial()
+        || !answer.headers().getOrDefault("content-type", "").startsWith("text/html")
+        || answer.headers().containsKey("content-encoding")) {
+      return answer;
+    }
+    String html = settings.mark(new String(answer.body(), UTF_8), request.language());
+    return new Response(answer.status(), answer.headers(), html.getBytes(UTF_8), answer.live());
   }
 
   /** Returns whether a person has opened an address that the page does not have. */

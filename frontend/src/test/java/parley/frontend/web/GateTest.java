@@ -917,7 +917,7 @@ class GateTest {
 
   /** Returns all routes of the HTTP port. */
   static List<String> routes() {
-    WebSettings settings = new WebSettings(true, Set.of(), 64, 4_096);
+    WebSettings settings = new WebSettings(true, Set.of(), 64, 4_096, false);
     try (Web web =
         new Web(
             new ManualPlatform(),

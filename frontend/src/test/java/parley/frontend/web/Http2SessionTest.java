@@ -61,7 +61,7 @@ class Http2SessionTest {
           List.of(),
           List.of(),
           null,
-          new WebSettings(false, Set.of(), 64, 4_096),
+          new WebSettings(false, Set.of(), 64, 4_096, false),
           () -> 0,
           () -> 0);
   private final EmbeddedChannel server =

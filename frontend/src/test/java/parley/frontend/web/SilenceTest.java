@@ -41,7 +41,7 @@ class SilenceTest {
   private void serve() {
     client.freezeTime();
     Connections connections = new Connections(Runnable::run, new LocalPresence());
-    WebSettings settings = new WebSettings(false, Set.of(), 64, 4_096);
+    WebSettings settings = new WebSettings(false, Set.of(), 64, 4_096, false);
     new Web(
             new ManualPlatform(),
             connections,

@@ -26,7 +26,7 @@ class StaticFilesTest {
         new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", false, false);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     Request request = new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null);
-    StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096));
+    StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096, false));
     String folder = new PageAssets(WebSources::text).folder();
     try (Stream<Path> all = Files.walk(PAGE)) {
       List<String> names =

@@ -254,7 +254,8 @@ class WebTest {
     HttpCaller reader =
         new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", isSecret, false);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/signup");
-    StaticFiles files = new StaticFiles(new WebSettings(takesPlaintext, Set.of(), 64, 4_096));
+    StaticFiles files =
+        new StaticFiles(new WebSettings(takesPlaintext, Set.of(), 64, 4_096, false));
     Response page =
         files
             .find("index.html", new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null))

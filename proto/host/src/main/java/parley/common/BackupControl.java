@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import parley.proto.store.BackupBase;
 public record BackupControl(Path host) {
   private static final Duration LOCK_WAIT = Duration.ofMinutes(10);
   private static final long POLL_MS = 50;
+  private static final String DRILL_FAILED = "backup.drill-failed";
+  private static final String CHECK_REQUESTED = "backup.check-requested";
 
   /**
    * Keeps other processes from changing the backup folder. For one thread of each process.
@@ -89,6 +92,32 @@ public record BackupControl(Path host) {
   /** Returns whether increments wait for a full backup. */
   public boolean isRequested() {
     return Files.exists(requestFile());
+  }
+
+  /** Records the result of a drill. A failure also asks the host to read its whole copy back. */
+  public void setDrillFailed(boolean hasFailed) throws IOException {
+    if (hasFailed) {
+      createMarker(DRILL_FAILED);
+      createMarker(CHECK_REQUESTED);
+    } else {
+      Files.deleteIfExists(host.resolve(DRILL_FAILED));
+    }
+  }
+
+  /** Root may run a drill, but a host does not start with a file that its user cannot write. */
+  private void createMarker(String name) throws IOException {
+    Path unfinished = Files.write(host.resolve(name + ".new"), new byte[0]);
+    Files.setOwner(unfinished, Files.getOwner(host));
+    Files.move(unfinished, host.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  public boolean hasDrillFailed() {
+    return Files.exists(host.resolve(DRILL_FAILED));
+  }
+
+  /** Returns whether a drill has failed since the last call. */
+  public boolean takeCheckRequest() throws IOException {
+    return Files.deleteIfExists(host.resolve(CHECK_REQUESTED));
   }
 
   private Path baseFile() {

@@ -15,6 +15,11 @@ import parley.proto.store.StatusReply;
  * the host's folder, so it also reports a writer that hangs on its disk. Immutable.
  */
 public record BackupLag(BackupProgress progress) {
+  /** The topics of the warnings that make a copy faulty. */
+  public static final String CHECK = "check";
+
+  public static final String PRUNING = "pruning";
+
   /** Three times the promised delay, so that a retry or a restart raises no alarm. */
   private static final Duration INCREMENT_LAG_MAX = Duration.ofMinutes(15);
 
@@ -38,8 +43,13 @@ public record BackupLag(BackupProgress progress) {
     AtomicFiles.write(host.resolve(FILE), progress.toByteArray());
   }
 
+  /** Returns the name of the host's copy at its destination; empty if it has none. */
+  public String copyName() {
+    return progress.getCopyName();
+  }
+
   /** Completes a status that has the daily backups. Takes this host's time. */
-  public void addTo(StatusReply.Builder status, long nowMs) {
+  public void addTo(StatusReply.Builder status, long nowMs, boolean hasDrillFailed) {
     boolean isContinuous = progress.getIncrementSeconds() > 0;
     Duration unsaved = age(nowMs, progress.getUnsavedMs());
     Duration uncopied =
@@ -48,7 +58,13 @@ public record BackupLag(BackupProgress progress) {
         status
             .getBackupsBuilder()
             .setIncrementSeconds(progress.getIncrementSeconds())
-            .setHasDestination(progress.getHasDestination());
+            .setHasDestination(progress.getHasDestination())
+            .setNotice(progress.getNotice())
+            .setCopyFaulty(progress.containsWarnings(CHECK) || progress.containsWarnings(PRUNING));
+    if (hasDrillFailed && progress.getHasDestination()) {
+      backups.setCopyFaulty(true);
+      status.addWarnings("the last drill has failed; run parley drill to see why");
+    }
     boolean hasLog = progress.getSavedSlot() > 0 || progress.getUnsavedMs() != 0;
     if (hasLog && (backups.getHasDestination() || backups.getHasCommand())) {
       Duration limit =

@@ -2,27 +2,18 @@ package parley.timelineservice.backup;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.RepeatedTask;
 import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
-import parley.common.config.DestinationAddress;
-import parley.common.config.Secret;
-import parley.coordinator.supervision.ClusterLock;
-import parley.coordinator.supervision.HelperProcess;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.TenthProcess;
 import parley.coordinator.zookeeper.ZooKeeperLock;
 import parley.timelineservice.backup.destination.BackupCopier;
-import parley.timelineservice.backup.destination.Destination;
 import parley.timelineservice.backup.saving.BackupFolder;
 import parley.timelineservice.backup.saving.IncrementWriter;
 import parley.timelineservice.backup.saving.LocalLog;
@@ -55,16 +46,10 @@ public final class ContinuousBackups {
             settings.folderOf(host.data(), host.hostId()), host.folder(), config.settings());
     ProgressTracker progress = new ProgressTracker(host.folder(), settings);
     TenthProcess tenth = new TenthProcess(host, new ZooKeeperLock(config));
-    IncrementWriter writer =
-        new IncrementWriter(
-            new LocalLog(
-                reads,
-                replica::status,
-                replica.metrics()::copiedFromSlot,
-                clock::ms,
-                host.folder()),
-            folder,
-            progress);
+    LocalLog hostLog =
+        new LocalLog(
+            reads, replica::status, replica.metrics()::copiedFromSlot, clock::ms, host.folder());
+    IncrementWriter writer = new IncrementWriter(hostLog, folder, progress);
     // Never interrupted, because that would close the log's file channel under the replica.
     var unused =
         Executors.newSingleThreadScheduledExecutor(
@@ -80,7 +65,7 @@ public final class ContinuousBackups {
                 TimeUnit.MILLISECONDS);
     try {
       BackupCopier copier =
-          new BackupCopier(host, folder, destination(host, config, tenth), progress);
+          BackupCopier.of(process, tenth, hostLog, folder, progress, clock::localMs);
       tenth.start(
           "backup-copies",
           () -> {
@@ -100,41 +85,5 @@ public final class ContinuousBackups {
 
   private static long monotonicMs() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
-  private static Optional<Destination> destination(
-      HostArguments host, ClusterConfig config, TenthProcess tenth) throws IOException {
-    Secret place = config.settings().backup().destination();
-    if (place.isEmpty()) {
-      return Optional.empty();
-    }
-    Path cache = host.data().resolve("restic-cache-" + host.hostId());
-    // A single host has room for restic beside a backup or a conversion.
-    Destination.Runner runner = config.hosts().size() == 1 ? atOnce(cache) : inTurn(tenth);
-    return Optional.of(
-        Destination.at(
-            DestinationAddress.load(place.text(), host.conf()),
-            host.conf(),
-            host.data(),
-            cache,
-            runner));
-  }
-
-  public static Destination.Runner atOnce(Path cache) {
-    return program ->
-        new HelperProcess(cache, new CompletableFuture<>())
-            .run(program, HelperProcess.Limit.BY_PROGRESS);
-  }
-
-  private static Destination.Runner inTurn(TenthProcess tenth) {
-    return program -> {
-      AtomicReference<HelperProcess.Result> result = new AtomicReference<>();
-      if (!tenth.tryRun(
-          ClusterLock.Claim.IN_TURN,
-          helper -> result.set(helper.run(program, HelperProcess.Limit.BY_PROGRESS)))) {
-        throw new IOException("restic got no turn, because this host or ZooKeeper does not serve");
-      }
-      return result.get();
-    };
   }
 }

@@ -80,7 +80,7 @@ public final class LogSource implements PacedStream.Source<LogSlots> {
         }
       }
     }
-    return Optional.of(chunk.setUpToSlot(upToSlot).build());
+    return Optional.of(chunk.setUpToSlot(upToSlot).setLogHash(reads.hashAt(nextSlot - 1)).build());
   }
 
   @Override

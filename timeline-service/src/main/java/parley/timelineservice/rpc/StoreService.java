@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import parley.common.BackupControl;
 import parley.common.BackupLag;
 import parley.common.BackupState;
 import parley.common.HostSettings;
@@ -55,6 +56,8 @@ final class StoreService extends QueryService implements AutoCloseable {
   /** The version that the build has written into the jar. */
   private static final String VERSION = StoreService.class.getPackage().getImplementationVersion();
 
+  private static final long FRONTEND_SILENT_NANOS = TimeUnit.MINUTES.toNanos(3);
+
   private final RpcThreads threads;
   private final RpcSettings settings;
   private final Replica replica;
@@ -69,6 +72,8 @@ final class StoreService extends QueryService implements AutoCloseable {
   private final PictureTransfers transfers;
   private final LargeMessageCheck largeMessages;
   private final PerHost<String, PeerChannel> relays;
+  private volatile String frontendProblem = "";
+  private volatile long frontendNanos = System.nanoTime();
 
   StoreService(
       RpcThreads threads,
@@ -242,6 +247,14 @@ final class StoreService extends QueryService implements AutoCloseable {
           "the log stays in format %d until this host has made a daily backup; to skip it, run parley backup --skip-for-upgrade there"
               .formatted(now.logFormat()));
     }
+    if (request.hasFrontendProblem()) {
+      frontendProblem = request.getFrontendProblem();
+      frontendNanos = System.nanoTime();
+    }
+    status.setFrontendProblem(
+        System.nanoTime() - frontendNanos < FRONTEND_SILENT_NANOS
+            ? frontendProblem
+            : "its frontend does not run, or hangs");
     addLostFiles(status);
     access.unfinishedKeyChange().get().ifPresent(status::addWarnings);
     // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
@@ -305,7 +318,8 @@ final class StoreService extends QueryService implements AutoCloseable {
                     .setHasCommand(state.hasCommand());
               });
       if (status.hasBackups()) {
-        BackupLag.read(settings.data()).addTo(status, nowMs);
+        BackupLag.read(settings.data())
+            .addTo(status, nowMs, new BackupControl(settings.data()).hasDrillFailed());
       }
     } catch (IOException e) {
       status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));

@@ -289,6 +289,12 @@ public interface TimelineReads {
    */
   record Slot(long slot, String epoch, int count, byte[] entries, boolean restored) {}
 
+  /**
+   * Returns a hash of the log up to a slot, which no erasure or restore changes; 0 if the slot is
+   * not applied. It covers the commands as {@link AppliedSlot#digest} does.
+   */
+  long hashAt(long slot);
+
   /** Returns the last slot whose erasures and edits earlier calls of {@link #slots} may show. */
   long erasingSlot();
 

@@ -8,9 +8,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
@@ -19,6 +21,7 @@ import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.Hash64;
 import parley.log.PostingKind;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.state.AppliedSlot;
@@ -61,6 +64,9 @@ public final class StoredTimeline implements TimelineReads {
   private final PendingChanges changes;
   private final ReplyLists replies;
   private final TagCounts tagCounts;
+
+  /** The digests by slot, from some stored slot on. */
+  private final NavigableMap<Long, Long> digests = new ConcurrentSkipListMap<>();
 
   /** Null in tools, which keep no search index. */
   private volatile SearchIndexer indexer;
@@ -147,6 +153,7 @@ public final class StoredTimeline implements TimelineReads {
     }
     format = slot.format();
     if (slot.count() > 0) {
+      digests.put(slot.slot(), slot.digest());
       postings.add(slot.keys());
       recent.add(
           EffectiveSlot.of(
@@ -483,8 +490,18 @@ public final class StoredTimeline implements TimelineReads {
         .toList();
   }
 
+  @Override
+  public long hashAt(long slot) {
+    if (slot > appliedSlot) {
+      return 0;
+    }
+    Map.Entry<Long, Long> known = digests.floorEntry(slot);
+    return Hash64.mix(slot ^ (known != null ? known.getValue() : database.digestAtSlot(slot))) | 1;
+  }
+
   /** Must precede the transaction that stores the effects of this slot. */
   void beforeStoring(AppliedSlot slot) {
+    digests.headMap(database.stored().progress().appliedSlot()).clear();
     erasingSlot = slot.slot();
     for (Change change : slot.changes()) {
       // No removal hides this part from readers, so memory loses it when the disk does.

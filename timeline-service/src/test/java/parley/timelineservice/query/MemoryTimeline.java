@@ -443,6 +443,11 @@ public final class MemoryTimeline {
     }
 
     @Override
+    public long hashAt(long slot) {
+      return slot | 1;
+    }
+
+    @Override
     public long erasingSlot() {
       return 0;
     }

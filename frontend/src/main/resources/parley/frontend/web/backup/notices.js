@@ -49,6 +49,10 @@ export function retentionNotice(hosts) {
           ' ',
           t('Even a post that you delete after a few minutes can be in the backups.'),
         ],
+        backupsOf(hosts).some(backups => backups.hasDestination) && [
+          ' ',
+          t('If the server is restored or replaced, it can stay about twice as long.'),
+        ],
       )
     : '';
 }

@@ -13,9 +13,15 @@ import java.util.stream.Stream;
  * @param command backup.command: copies the backups off the machine, and may contain credentials
  * @param incrementSeconds backup.increment.seconds: the least time between increments; 0 for none
  * @param destination backup.destination: a folder or a restic repository; may contain credentials
+ * @param checks backup.check: whether the host reads a part of the destination back each day
  */
 public record BackupSettings(
-    String folder, int days, Secret command, int incrementSeconds, Secret destination) {
+    String folder,
+    int days,
+    Secret command,
+    int incrementSeconds,
+    Secret destination,
+    boolean checks) {
   /** Matches a daily backup's name, such as {@code 000012-2030-01-31.backup}. */
   public static final Pattern FILE_NAME =
       Pattern.compile("(?<number>\\d{6,18})-(?<day>[-+\\d]+)\\.backup");
@@ -31,7 +37,8 @@ public record BackupSettings(
             keys.number("backup.days", 7, 1, 365),
             new Secret(keys.text("backup.command")),
             keys.number("backup.increment.seconds", 120, 0, 240),
-            new Secret(keys.text("backup.destination")));
+            new Secret(keys.text("backup.destination")),
+            keys.word("backup.check", "yes", "no").equals("yes"));
     if (!settings.destination.isEmpty()
         && !(settings.isOn() && DestinationAddress.isValid(settings.destination.text()))) {
       throw new ConfigException(

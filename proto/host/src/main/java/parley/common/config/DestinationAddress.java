@@ -25,6 +25,9 @@ public record DestinationAddress(String place, Map<String, String> credentials) 
       "an absolute path, or a restic repository such as sftp:USER@HOST:PATH, s3:URL or local:/PATH";
   public static final String PASSWORD = "RESTIC_PASSWORD";
 
+  /** The variable with the path of a certificate authority's file. */
+  public static final String AUTHORITY = "RESTIC_CACERT";
+
   /** The file in the configuration folder that stores the credentials. */
   public static final String SECRETS_FILE = "backup.secrets";
 
@@ -41,7 +44,7 @@ public record DestinationAddress(String place, Map<String, String> credentials) 
           "(?:(?:local:)?/|sftp:(?<server>%1$s):|sftp:(?<url>//%1$s(?::\\d+)?)/|(?:s3|rest|b2|azure|gs|swift):)[^\\p{Cntrl}\\\\]+"
               .formatted(SSH_SERVER));
   private static final Pattern CREDENTIAL =
-      Pattern.compile(PASSWORD + "|(RESTIC_REST|AWS|B2|AZURE|GOOGLE|OS|ST)_\\w+");
+      Pattern.compile(PASSWORD + "|" + AUTHORITY + "|(RESTIC_REST|AWS|B2|AZURE|GOOGLE|OS|ST)_\\w+");
 
   /** Keeps only the variables that are credentials of restic. */
   public DestinationAddress {

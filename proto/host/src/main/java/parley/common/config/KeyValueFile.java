@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import parley.common.terminal.Utf8Input;
 
 /**
@@ -58,6 +59,12 @@ final class KeyValueFile {
       values.put(key, properties.getProperty(key).strip());
     }
     return new KeyValueFile(path, values);
+  }
+
+  KeyValueFile without(Pattern keys) {
+    SortedMap<String, String> others = new TreeMap<>(values);
+    others.keySet().removeIf(keys.asMatchPredicate());
+    return new KeyValueFile(path, others);
   }
 
   Path path() {

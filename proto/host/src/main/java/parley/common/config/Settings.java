@@ -50,6 +50,7 @@ import parley.common.DomainNames;
  * @param linkPreviewsContact link.previews.contact: how sites reach the operator; may be empty
  * @param oidc oidc.*: single sign-on
  * @param mail mail.*: email
+ * @param isTrial trial: whether this is a copy of a community, which must not act outside
  * @param backup backup.*: daily backups
  * @param service service.*: the address that moves to a serving host
  * @param clips clips.*: videos and sound files
@@ -118,6 +119,7 @@ public record Settings(
     String linkPreviewsContact,
     OidcSettings oidc,
     MailSettings mail,
+    boolean isTrial,
     BackupSettings backup,
     ServiceSettings service,
     ClipSettings clips,
@@ -163,6 +165,10 @@ public record Settings(
 
   private static final int HTTPS_PORT = 443;
 
+  /** The settings by which a host reaches other servers, or leads members to the original. */
+  private static final Pattern IGNORED_IN_TRIAL =
+      Pattern.compile("(mail|oidc)\\..*|link.previews|.*\\.command|backup.destination|web.address");
+
   private static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
   /** Matches a complete domain name with a dot. No authority certifies any other name. */
@@ -198,7 +204,9 @@ public record Settings(
     }
   }
 
-  static Settings read(KeyValueFile file) throws ConfigException {
+  static Settings read(KeyValueFile given) throws ConfigException {
+    boolean isTrial = new Keys(given).word("trial", "no", "yes").equals("yes");
+    KeyValueFile file = isTrial ? given.without(IGNORED_IN_TRIAL) : given;
     Keys keys = new Keys(file);
     String httpsName = keys.text("https.name").toLowerCase(Locale.ROOT);
     int givenPort = keys.number("https.port", 0, 0, 65_535);
@@ -225,7 +233,7 @@ public record Settings(
             keys.number("tls.port", 3_057, 1, 65_535),
             keys.text("tls.certificate"),
             keys.text("tls.key"),
-            keys.word("push", "yes", "no").equals("yes"),
+            keys.word("push", "yes", "no").equals("yes") && !isTrial,
             keys.services("push.local"),
             keys.text("push.contact"),
             keys.word("link.previews", "no", "yes").equals("yes"),
@@ -233,6 +241,7 @@ public record Settings(
             keys.contact("link.previews.contact"),
             OidcSettings.read(keys, file),
             MailSettings.read(keys, origin),
+            keys.word("trial", "no", "yes").equals("yes"),
             BackupSettings.read(keys, file),
             ServiceSettings.read(keys, file),
             ClipSettings.read(keys),
@@ -280,6 +289,7 @@ public record Settings(
         Map.entry("backup.command", backup.command().isEmpty() ? "" : HIDDEN),
         Map.entry("backup.increment.seconds", Integer.toString(backup.incrementSeconds())),
         Map.entry("backup.destination", backup.destination().isEmpty() ? "" : HIDDEN),
+        Map.entry("backup.check", backup.checks() ? "yes" : "no"),
         Map.entry("clips", clips.mode().word()),
         Map.entry("timeline.memory.mb", Integer.toString(timelineMemoryMb)),
         Map.entry("frontend.memory.mb", Integer.toString(frontendMemoryMb)),

@@ -33,6 +33,33 @@ class BackupSettingsTest {
   }
 
   @Test
+  void trialIgnoresEachSettingThatReachesAnotherServer() throws Exception {
+    String lines =
+        """
+        trial=yes
+        backup.folder=b
+        backup.destination=/mnt/nas
+        backup.command=copy
+        service.command=move
+        mail.server=smtps://mail.example.org:465
+        oidc.issuer=https://id.example.org
+        push=yes
+        link.previews=yes
+        web.address=https://talk.example.org
+        """;
+    Settings trial =
+        Settings.read(KeyValueFile.read(Files.writeString(folder.resolve("parley.conf"), lines)));
+    assertThat(
+            List.of(trial.push(), trial.linkPreviews(), trial.mail().isOn(), trial.oidc().isOn()))
+        .containsOnly(false);
+    assertThat(
+            List.of(
+                trial.backup().destination(), trial.backup().command(), trial.service().command()))
+        .allMatch(Secret::isEmpty);
+    assertThat(trial.webAddress()).isEmpty();
+  }
+
+  @Test
   void hostsTellEachOtherExactlyTheSettingsThatMayDiffer() throws Exception {
     Map<String, String> documented = new TreeMap<>();
     boolean mayDiffer = false;
@@ -59,7 +86,7 @@ class BackupSettingsTest {
   void recipeThatKeepsOneSnapshotIsRecognized(String options, boolean expected) {
     assertThat(
             new BackupSettings(
-                    "backups", 7, new Secret("restic forget " + options), 0, new Secret(""))
+                    "backups", 7, new Secret("restic forget " + options), 0, new Secret(""), true)
                 .keepsOnlyLastSnapshot())
         .isEqualTo(expected);
   }

@@ -265,7 +265,7 @@ class ClusterConfigTest {
       delimiter = '|',
       textBlock =
           """
-          frontend.prot=1           | parley.conf: frontend.prot=1 is not a setting; remove the line or use one of: backup.command,
+          frontend.prot=1           | parley.conf: frontend.prot=1 is not a setting; remove the line or use one of: backup.check,
           backup.command=restic     | parley.conf: backup.command has nothing to copy; set backup.folder too.
           backup.days=0             | parley.conf: backup.days=0 is out of range
           frontend.port=abc         | parley.conf: frontend.port=abc is not a whole number; give one from 1 to 65535.

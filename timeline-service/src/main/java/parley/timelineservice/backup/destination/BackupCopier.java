@@ -1,9 +1,13 @@
 package parley.timelineservice.backup.destination;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -11,18 +15,24 @@ import org.slf4j.LoggerFactory;
 import parley.common.BackupControl;
 import parley.common.BackupCopy;
 import parley.common.BackupState;
+import parley.common.config.BackupSettings;
+import parley.common.config.DestinationAddress;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Printable;
+import parley.coordinator.supervision.ClusterLock;
+import parley.coordinator.supervision.HelperProcess;
 import parley.coordinator.supervision.HostArguments;
+import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.supervision.TenthProcess;
 import parley.proto.store.BackupBase;
-import parley.timelineservice.backup.file.FullBackup;
+import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 import parley.timelineservice.backup.saving.BackupFolder;
+import parley.timelineservice.backup.saving.LocalLog;
 import parley.timelineservice.backup.saving.ProgressTracker;
 
 /**
- * Keeps a destination in step with a host's backup folder, and reports the backups of other
- * histories in both. It takes no lock, so a destination that hangs delays nothing else. For one
- * thread.
+ * Decides when the {@link CopyKeeper} works, and reports the backups of other communities. It takes
+ * no lock, so a destination that hangs delays nothing else. For one thread.
  */
 public final class BackupCopier {
   private static final Logger log = LoggerFactory.getLogger(BackupCopier.class);
@@ -31,11 +41,14 @@ public final class BackupCopier {
   private static final long RETRY_MS = 10_000;
   private static final long RETRY_MS_MAX = 120_000;
   private static final int FAILURES_REPORTED = 3;
+  private static final String FOREIGN = "histories";
 
   private final HostArguments host;
+  private final LocalLog hostLog;
   private final BackupFolder folder;
-  private final Optional<Destination> destination;
+  private final Optional<CopyKeeper> keeper;
   private final ProgressTracker progress;
+  private final BackupControl control;
 
   /** What the last success has seen of the full backups, without touching their disk. */
   private List<?> seenBackups = List.of();
@@ -45,15 +58,67 @@ public final class BackupCopier {
   private long retryDueMs = Long.MIN_VALUE;
   private int failures;
 
-  public BackupCopier(
+  BackupCopier(
       HostArguments host,
+      LocalLog hostLog,
       BackupFolder folder,
-      Optional<Destination> destination,
+      Optional<CopyKeeper> keeper,
       ProgressTracker progress) {
     this.host = host;
+    this.hostLog = hostLog;
     this.folder = folder;
-    this.destination = destination;
+    this.keeper = keeper;
     this.progress = progress;
+    control = new BackupControl(host.folder().path());
+  }
+
+  /**
+   * Creates the copier for a host's {@code backup.destination}, which may be empty.
+   *
+   * @throws IOException if the credentials cannot be read
+   */
+  public static BackupCopier of(
+      HostProcess process,
+      TenthProcess tenth,
+      LocalLog hostLog,
+      BackupFolder folder,
+      ProgressTracker progress,
+      LongSupplier localMs)
+      throws IOException {
+    HostArguments host = process.arguments();
+    BackupSettings settings = process.config().settings().backup();
+    Optional<CopyKeeper> keeper = Optional.empty();
+    if (!settings.destination().isEmpty()) {
+      Path cache = host.data().resolve("restic-cache-" + host.hostId());
+      Destination destination =
+          Destination.at(
+              DestinationAddress.load(settings.destination().text(), host.conf()),
+              host.conf(),
+              host.data(),
+              cache,
+              // A single host has room for restic beside a backup or a conversion.
+              process.config().hosts().size() == 1 ? atOnce(cache) : inTurn(tenth));
+      keeper = Optional.of(new CopyKeeper(destination, progress, localMs, settings.checks()));
+    }
+    return new BackupCopier(host, hostLog, folder, keeper, progress);
+  }
+
+  static Destination.Runner atOnce(Path cache) {
+    return program ->
+        new HelperProcess(cache, new CompletableFuture<>())
+            .run(program, HelperProcess.Limit.BY_PROGRESS);
+  }
+
+  private static Destination.Runner inTurn(TenthProcess tenth) {
+    return program -> {
+      AtomicReference<HelperProcess.Result> result = new AtomicReference<>();
+      if (!tenth.tryRun(
+          ClusterLock.Claim.IN_TURN,
+          helper -> result.set(helper.run(program, HelperProcess.Limit.BY_PROGRESS)))) {
+        throw new IOException("restic got no turn, because this host or ZooKeeper does not serve");
+      }
+      return result.get();
+    };
   }
 
   /** Does what is due, once the cluster has a finished full backup. */
@@ -64,9 +129,7 @@ public final class BackupCopier {
     try {
       Optional<BackupBase> base = folder.base(cluster);
       Optional<BackupState> daily = BackupState.read(host.folder().path());
-      if (base.isPresent()
-          && daily.isPresent()
-          && !new BackupControl(host.folder().path()).isRequested()) {
+      if (base.isPresent() && daily.isPresent() && !control.isRequested()) {
         update(base.get(), daily.get(), monotonicMs);
       }
     } catch (IOException | RuntimeException e) {
@@ -74,36 +137,39 @@ public final class BackupCopier {
           "The backups were not copied, which will be retried: {}",
           Printable.of(e instanceof IOException file ? FileProblem.words(file) : e.toString()));
       failures++;
+      reviewDueMs = Long.MIN_VALUE;
       retryDueMs = monotonicMs + Math.min(RETRY_MS_MAX, failures * RETRY_MS);
       if (failures >= FAILURES_REPORTED) {
-        // The reason may name the destination or its credentials.
-        progress.warn(
-            "copies",
-            "copies to backup.destination fail: check that it is mounted or reachable, and has"
-                + " room; see the timeline service's log");
+        progress.warn("copies", "copies to backup.destination fail: " + Reason.of(e).advice);
       }
     }
   }
 
   private void update(BackupBase base, BackupState daily, long monotonicMs)
       throws IOException, InterruptedException {
+    if (control.takeCheckRequest()) {
+      keeper.ifPresent(CopyKeeper::checkAll);
+    }
     List<?> backups = List.of(base, daily.madeMs());
     long slot = progress.get().getSavedSlot();
     boolean reviews = !backups.equals(seenBackups) || monotonicMs >= reviewDueMs;
-    if (!reviews && (slot == seenSlot || destination.isEmpty())) {
+    boolean uploads = slot != seenSlot && keeper.isPresent();
+    if (!reviews && !uploads && keeper.filter(it -> it.isCheckDue(monotonicMs)).isEmpty()) {
       return;
     }
     progress.onCopyBegun();
-    FolderSource source = FolderSource.of(host, base, daily);
+    FolderSource source = FolderSource.of(hostLog, host, base, daily);
+    if (!source.rule().isInLog().test(source.rule().own())) {
+      return; // The log still catches up, or a new full backup is about to be requested.
+    }
     if (reviews) {
-      List<BackupCopy> copies = destination.isPresent() ? destination.get().copies() : List.of();
-      boolean warns = warnOfForeign(source, copies);
-      if (destination.isPresent()) {
-        review(destination.get(), source, copies);
-      }
+      warnOfForeign(source, keeper.isPresent() ? keeper.get().review(source) : List.of());
+      boolean warns = progress.warnsOf(FOREIGN) || progress.warnsOf(CopyKeeper.DIVERGED);
       reviewDueMs = monotonicMs + (warns ? REVIEW_AFTER_WARNING_MS : REVIEW_MS);
-    } else {
-      upload(destination.get(), source);
+    } else if (uploads) {
+      keeper.get().update(source);
+    } else if (keeper.get().check(source, monotonicMs)) {
+      control.setDrillFailed(false);
     }
     seenBackups = backups;
     seenSlot = slot;
@@ -111,52 +177,18 @@ public final class BackupCopier {
     progress.warn("copies", "");
   }
 
-  /** Uploads in any case, because the configuration or a certificate may have changed. */
-  private void review(Destination target, FolderSource source, List<BackupCopy> copies)
-      throws IOException, InterruptedException {
-    BackupCopy own = source.copy();
-    if (copies.stream()
-        .anyMatch(copy -> copy.name().equals(own.name()) && copy.slot() > own.slot())) {
-      throw new IOException(
-          "the destination has a later state of this host than its backup folder; if the machine"
-              + " was reverted, restore that state, or choose another destination");
-    }
-    upload(target, source);
-    if (!progress.get().getPruned().equals(own.generation())) {
-      target.prune(source);
-      progress.onPruned(own.generation());
-    }
-    for (BackupCopy copy : copies) {
-      if (source.supersedes(copy)) {
-        target.remove(copy);
-        log.info("The copy {} has expired", copy.name());
-      }
-    }
-  }
-
-  private void upload(Destination target, FolderSource source)
-      throws IOException, InterruptedException {
-    source.requirePresent();
-    target.upload(source);
-    if (!FullBackup.newestFirst(source.folder()).equals(source.backups())) {
-      throw new IOException("the backups were rotated during the copy");
-    }
-    progress.onCopied();
-  }
-
-  private boolean warnOfForeign(FolderSource source, List<BackupCopy> copies) {
+  private void warnOfForeign(FolderSource source, List<BackupCopy> copies) {
     String foreign =
         Stream.concat(source.histories(), copies.stream().map(BackupCopy::history))
-            .filter(source::isForeign)
+            .filter(history -> !source.rule().community().contains(history))
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
     progress.warn(
-        "histories",
+        FOREIGN,
         foreign.isEmpty()
             ? ""
             : "backups of another history never expire (%s); list them with parley destination, and restore them, or delete them with parley destination --remove ID"
                 .formatted(foreign));
-    return !foreign.isEmpty();
   }
 }

@@ -1,21 +1,31 @@
 package parley.timelineservice.backup.destination;
 
+import com.google.common.collect.Maps;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
 import parley.common.BackupControl;
 import parley.common.BackupCopy;
+import parley.common.BackupLag;
 import parley.common.FileTrees;
+import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
 import parley.common.config.HostFolder;
+import parley.common.terminal.Printable;
+import parley.common.terminal.Terminals;
 import parley.coordinator.supervision.HelperProcess;
 import parley.timelineservice.backup.file.BackupChain;
 import parley.timelineservice.backup.file.FullBackup;
@@ -65,13 +75,19 @@ public final class DestinationDataCommand {
     return spec.commandLine().getOut();
   }
 
-  private List<BackupCopy> copies() throws IOException, InterruptedException {
+  private List<BackupCopy> states() throws IOException, InterruptedException {
     return address.place().isEmpty() ? List.of() : destination().copies();
+  }
+
+  private List<BackupCopy> copies() throws IOException, InterruptedException {
+    return BackupCopy.newestByName(states());
   }
 
   @Command(name = "prepare")
   void prepare() throws IOException, InterruptedException {
-    destination().prepare();
+    destination()
+        .prepare()
+        .ifPresent(why -> spec.commandLine().getErr().println("Warning: " + Printable.of(why)));
     for (BackupCopy copy : copies()) {
       // Setup's standard output is for its link.
       spec.commandLine()
@@ -109,10 +125,11 @@ public final class DestinationDataCommand {
   private void print(BackupCopy copy) {
     out()
         .printf(
-            "%s: history %s, host %d, %s%n",
+            "%s: history %s, host %d, copy %s, %s%n",
             address,
             copy.history(),
             copy.host(),
+            copy.name(),
             new StateOptions.Extent(copy.slot(), copy.timeMs()));
   }
 
@@ -129,7 +146,8 @@ public final class DestinationDataCommand {
       @Parameters(index = "2") String history,
       @Option(names = "--yes") boolean yes)
       throws IOException, InterruptedException, ConfigException {
-    if (ownHistory(host).orElse(history).equals(history)) {
+    if (ownHistory(host).orElse(history).equals(history)
+        || BackupLag.read(host).progress().getCopyName().equals(history)) {
       throw new IOException(
           "this host writes history %s, or has no backup of its own yet, so nothing was deleted; see parley destination"
               .formatted(history));
@@ -139,13 +157,15 @@ public final class DestinationDataCommand {
             .filter(backup -> backup.history().equals(Optional.of(history)))
             .toList();
     List<BackupCopy> remote =
-        copies().stream().filter(copy -> copy.history().equals(history)).toList();
+        states().stream()
+            .filter(copy -> List.of(copy.history(), copy.name()).contains(history))
+            .toList();
     if (local.isEmpty() && remote.isEmpty()) {
       throw new IOException(
           "there are no backups of history %s; parley destination lists them".formatted(history));
     }
     local.forEach(backup -> out().println(backup.file()));
-    remote.forEach(this::print);
+    BackupCopy.newestByName(remote).forEach(this::print);
     HostOptions.confirm(
         yes, out(), "These may be the last backups of a community. Delete them for good?");
     Closeable lock = new BackupControl(host).lock();
@@ -153,8 +173,9 @@ public final class DestinationDataCommand {
       BackupFolder.of(folder, new HostFolder(host), ClusterConfig.load(conf).settings())
           .delete(local, out());
     }
-    for (BackupCopy copy : remote) {
-      destination().remove(copy);
+    if (!remote.isEmpty()) {
+      destination().delete(remote);
+      destination().deleteUnusedData();
     }
     out()
         .printf(
@@ -162,36 +183,84 @@ public final class DestinationDataCommand {
             history);
   }
 
-  /** Fetches a copy into {@code fetched} in the work folder, unless an earlier attempt has. */
+  /**
+   * Fetches a copy for a new machine.
+   *
+   * @param recentMs a person confirms a copy that is newer
+   */
   @Command(name = "fetch")
-  void fetch(@Mixin StateOptions state) throws IOException, InterruptedException {
-    List<BackupCopy> copies = copies();
-    if (copies.isEmpty()) {
+  void fetch(@Mixin StateOptions state, @Option(names = "--recent-ms") Long recentMs)
+      throws IOException, InterruptedException {
+    BackupCopy copy = choose(state);
+    HostOptions.confirm(
+        recentMs == null || copy.timeMs() <= recentMs || !Terminals.isInteractive(),
+        out(),
+        "This copy was written at %s, so its machine may still run. Two machines would both send mail and notifications; --trial avoids that. Is the old machine off for good?"
+            .formatted(LogSummary.time(copy.timeMs())));
+    List<String> lost = fetch(copy, state);
+    HostOptions.confirm(
+        lost.isEmpty() || state.isPartial(),
+        "--partial",
+        out(),
+        "All else is in %s. Restore without what is lost?".formatted(fetched()));
+  }
+
+  /** Chooses among the histories that no other one continues, unless the options name a copy. */
+  private BackupCopy choose(StateOptions state) throws IOException, InterruptedException {
+    List<BackupCopy> all = copies();
+    if (all.isEmpty()) {
       throw new IOException(
           address
               + " has no finished copy of Parley's backups; check the name, or wait for the first"
               + " one");
     }
-    String history =
-        state.chooseHistory(
-            copies.stream()
-                .collect(
-                    Collectors.toMap(
-                        BackupCopy::history,
-                        copy -> new StateOptions.Extent(copy.slot(), copy.timeMs()),
-                        StateOptions.Extent::longer)),
-            out());
-    BackupCopy copy =
-        copies.stream()
-            .filter(each -> each.history().equals(history))
-            .max(BackupCopy.ORDER)
-            .orElseThrow();
-    if (!BackupCopy.read(fetched()).equals(Optional.of(copy))) {
+    Optional<BackupCopy> named =
+        all.stream().filter(copy -> copy.name().equals(state.history())).findAny();
+    named.ifPresent(copy -> state.setHistory(copy.history()));
+    Map<String, BackupCopy> newest = new TreeMap<>();
+    for (BackupCopy copy : named.map(List::of).orElse(all)) {
+      // A reverted machine may have fewer slots than the branch that it has left.
+      if (named.isPresent()
+          || all.stream().noneMatch(it -> it.hasWriterOf(copy) && it.timeMs() > copy.timeMs())) {
+        newest.merge(copy.history(), copy, BinaryOperator.maxBy(BackupCopy.ORDER));
+      }
+    }
+    if (state.history().isEmpty()) {
+      newest.values().removeIf(copy -> all.stream().anyMatch(it -> it.origin() == copy.id()));
+    }
+    BackupCopy chosen =
+        newest.get(
+            state.chooseHistory(
+                Maps.transformValues(newest, it -> new StateOptions.Extent(it.slot(), it.timeMs())),
+                out()));
+    for (BackupCopy other : all) {
+      if (other.hasWriterOf(chosen) && !other.equals(chosen)) {
+        out().printf("Using %s. To use this one, add --history %s:%n", chosen.name(), other.name());
+        print(other);
+      }
+    }
+    return chosen;
+  }
+
+  /**
+   * Fetches a copy into {@code fetched} in the work folder, unless an earlier attempt has.
+   *
+   * @return what the destination has lost
+   */
+  private List<String> fetch(BackupCopy copy, StateOptions state)
+      throws IOException, InterruptedException {
+    Path lost = work.resolve(BackupCopy.LOST_FILE);
+    if (!BackupCopy.read(fetched()).equals(Optional.of(copy))
+        || Files.notExists(lost)
+        || Files.size(lost) > 0 && !state.isPartial()) {
       out().printf("Fetching the backups up to %s…%n", LogSummary.time(copy.timeMs()));
       FileTrees.delete(fetched());
-      destination().fetch(copy, FileTrees.createPrivate(fetched()));
+      Files.write(lost, destination().fetch(copy, FileTrees.createPrivate(fetched())));
       copy.write(fetched());
     }
+    List<String> names = Files.readAllLines(lost);
+    names.forEach(name -> out().println("Lost at the destination: " + Printable.of(name)));
+    return names;
   }
 
   private Path fetched() {
@@ -201,7 +270,7 @@ public final class DestinationDataCommand {
   /** Restores a copy into a host folder that never runs. */
   @Command(name = "drill")
   void drill(@Mixin StateOptions state) throws IOException, InterruptedException {
-    fetch(state);
+    Set<String> lost = new TreeSet<>(fetch(choose(state), state));
     Path folder = fetched().resolve(Destination.BACKUPS);
     BackupChain chain = state.choose(folder, out());
     out().printf("Restoring %s in a temporary folder.%n", chain);
@@ -209,18 +278,26 @@ public final class DestinationDataCommand {
     LogSummary summary = chain.requireConsistent(new HostData(host).replaceBy(chain, out()));
     FileTrees.delete(host.path());
     summary.lost().report(out());
-    long missing = 0;
+    PictureFolder pictures = BackupFolder.picturesOf(folder);
+    long intact = 0;
     for (String name : summary.files()) {
-      missing += BackupFolder.picturesOf(folder).peek(name).isPresent() ? 0 : 1;
+      String file = fetched().toAbsolutePath().relativize(pictures.file(name)).toString();
+      if (pictures.peek(name).isPresent()) {
+        intact++;
+      } else if (lost.add(file)) {
+        out().println("Lost at the destination: " + file);
+      }
     }
+    chain.gap().ifPresent(lost::add);
+    Files.write(work.resolve(BackupCopy.LOST_FILE), lost);
     out()
         .printf(
             "It holds %s, and %s of pictures and documents.%n",
-            summary, LogSummary.count(summary.files().size() - missing, "file"));
-    if (missing > 0) {
+            summary, LogSummary.count(intact, "file"));
+    if (!lost.isEmpty() && !state.isPartial()) {
       throw new IOException(
-          "the destination has lost or damaged %s of pictures and documents; check its disk, and run parley verify on the backup folder"
-              .formatted(LogSummary.count(missing, "file")));
+          "the destination has lost or damaged %s. A running host now uploads what it still has; to restore without it, add --partial"
+              .formatted(LogSummary.count(lost.size(), "file")));
     }
   }
 }

@@ -2,7 +2,9 @@ package parley.timelineservice.backup.destination;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import parley.common.BackupCopy;
 import parley.common.FileTrees;
 import parley.common.PictureFolder;
 import parley.common.config.DestinationAddress;
+import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 
 /** A mounted folder, in which each copy is an ordinary backup folder. It never gets keys. */
 record FolderDestination(Path root) implements Destination {
@@ -23,7 +26,7 @@ record FolderDestination(Path root) implements Destination {
   private static final int HEADER_BYTES = 128;
 
   @Override
-  public void prepare() throws IOException {
+  public Optional<String> prepare() throws IOException {
     refuseRepository();
     byte[] text =
         "Parley copies backups to this folder only while this file exists.\n"
@@ -33,6 +36,7 @@ record FolderDestination(Path root) implements Destination {
     if (!Arrays.equals(text, Files.readAllBytes(marker))) {
       throw new IOException(root + " does not return what was written; check its disk");
     }
+    return Optional.empty();
   }
 
   private void refuseRepository() throws IOException {
@@ -63,11 +67,15 @@ record FolderDestination(Path root) implements Destination {
   }
 
   @Override
-  public void upload(Source source) throws IOException {
-    Path target = mounted().resolve(source.copy().name());
+  public boolean overwrites() {
+    return true;
+  }
+
+  @Override
+  public void upload(Source source, BackupCopy own) throws IOException {
+    Path target = mounted().resolve(own.name());
     Optional<BackupCopy> previous =
-        BackupCopy.read(target)
-            .filter(copy -> copy.generation().equals(source.copy().generation()));
+        BackupCopy.read(target).filter(copy -> copy.generation().equals(own.generation()));
     if (previous.isPresent()) {
       for (Path file : source.filesAfter(previous.get().slot())) {
         mirror(file, target.resolve(source.folder().relativize(file)));
@@ -75,26 +83,45 @@ record FolderDestination(Path root) implements Destination {
     } else {
       mirror(source.folder(), target);
     }
-    source.copy().write(target);
+    own.write(target);
   }
 
   /**
    * Copies in the order of names, so that pictures are listed after the increments that need them.
    */
   private void mirror(Path from, Path to) throws IOException {
+    walk(
+        from,
+        to,
+        (file, copy) -> {
+          if (!isSame(file, copy)) {
+            copy(file, copy);
+          }
+        });
+  }
+
+  private interface Visitor {
+    void visit(Path file, Path copy) throws IOException;
+  }
+
+  private static void walk(Path from, Path to, Visitor visitor) throws IOException {
     if (from.toString().endsWith(AtomicFiles.UNFINISHED) || from.endsWith(BackupCopy.FILE)) {
       return;
     }
     if (Files.isDirectory(from)) {
       for (Path child : children(from)) {
-        mirror(child, to.resolve(child.getFileName()));
+        walk(child, to.resolve(child.getFileName()), visitor);
       }
-    } else if (Files.isRegularFile(from) && !isSame(from, to)) {
-      mounted();
-      FileTrees.createPrivate(to.getParent());
-      try (InputStream content = Files.newInputStream(from)) {
-        AtomicFiles.write(to, content);
-      }
+    } else if (Files.isRegularFile(from)) {
+      visitor.visit(from, to);
+    }
+  }
+
+  private void copy(Path from, Path to) throws IOException {
+    mounted();
+    FileTrees.createPrivate(to.getParent());
+    try (InputStream content = Files.newInputStream(from)) {
+      AtomicFiles.write(to, content);
     }
   }
 
@@ -118,35 +145,88 @@ record FolderDestination(Path root) implements Destination {
   }
 
   @Override
-  public void prune(Source source) throws IOException {
-    prune(source, source.folder(), mounted().resolve(source.copy().name()));
+  public void trim(Source source, BackupCopy own) throws IOException {
+    trim(source, source.folder(), mounted().resolve(own.name()));
   }
 
-  private static void prune(Source source, Path from, Path to) throws IOException {
+  private static void trim(Source source, Path from, Path to) throws IOException {
     if (Files.notExists(from) && !to.endsWith(BackupCopy.FILE)) {
-      source.requirePresent();
+      source.requireUnchanged();
       FileTrees.delete(to);
     } else if (Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
       for (Path child : children(to)) {
-        prune(source, from.resolve(child.getFileName()), child);
+        trim(source, from.resolve(child.getFileName()), child);
       }
     }
   }
 
   @Override
-  public void fetch(BackupCopy copy, Path target) throws IOException {
-    mirror(mounted().resolve(copy.name()), target.resolve(BACKUPS));
+  public void check(Source source, BackupCopy own, int part, int parts) throws IOException {
+    List<String> damaged = new ArrayList<>();
+    walk(
+        source.folder(),
+        mounted().resolve(own.name()),
+        (file, copy) -> {
+          String name = source.folder().relativize(file).toString();
+          // If the host's file is the damaged one, the copy may be the last good one.
+          if (Math.floorMod(name.hashCode(), parts) == part
+              && !(isReadable(copy) && Files.mismatch(file, copy) < 0)
+              && !source.filesAfter(own.slot()).contains(file)
+              && source.isIntact(file)) {
+            damaged.add(name);
+          }
+        });
+    if (!damaged.isEmpty()) {
+      throw new DestinationFailure(root + ": " + damaged.get(0), Reason.DAMAGED, damaged);
+    }
   }
 
-  /** Deletes the description last, so that an interrupted removal is still listed. */
-  @Override
-  public void remove(BackupCopy copy) throws IOException {
-    Path folder = mounted().resolve(copy.name());
-    for (Path child : children(folder)) {
-      if (!child.endsWith(BackupCopy.FILE)) {
-        FileTrees.delete(child);
-      }
+  private static boolean isReadable(Path file) throws AccessDeniedException {
+    try (InputStream in = Files.newInputStream(file)) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return true;
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException missingOrDamaged) {
+      return false;
     }
-    FileTrees.delete(folder);
+  }
+
+  @Override
+  public void repair(Source source, BackupCopy own, List<String> files, boolean mayDiscardShared)
+      throws IOException {
+    for (String name : files) {
+      copy(source.folder().resolve(name), mounted().resolve(own.name()).resolve(name));
+    }
+  }
+
+  @Override
+  public List<String> fetch(BackupCopy copy, Path target) throws IOException {
+    List<String> lost = new ArrayList<>();
+    walk(
+        mounted().resolve(copy.name()),
+        target.resolve(BACKUPS),
+        (file, fetched) -> {
+          if (isReadable(file)) {
+            copy(file, fetched);
+          } else {
+            lost.add(target.relativize(fetched).toString());
+          }
+        });
+    return lost;
+  }
+
+  /** Deletes each description last, so that an interrupted deletion is still listed. */
+  @Override
+  public void delete(List<BackupCopy> copies) throws IOException {
+    for (BackupCopy copy : copies) {
+      Path folder = mounted().resolve(copy.name());
+      for (Path child : children(folder)) {
+        if (!child.endsWith(BackupCopy.FILE)) {
+          FileTrees.delete(child);
+        }
+      }
+      FileTrees.delete(folder);
+    }
   }
 }

@@ -1,19 +1,21 @@
 package parley.timelineservice.backup.destination;
 
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.BackupCopy;
 import parley.common.BackupState;
 import parley.common.ConfigurationArchive;
+import parley.common.PictureFolder;
 import parley.common.RestoreReceipt;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupBase;
@@ -21,6 +23,7 @@ import parley.proto.store.BackupHeader;
 import parley.timelineservice.backup.file.BackupFile;
 import parley.timelineservice.backup.file.FullBackup;
 import parley.timelineservice.backup.saving.BackupFolder;
+import parley.timelineservice.backup.saving.LocalLog;
 import parley.timelineservice.backup.saving.Rotation;
 
 /**
@@ -28,9 +31,10 @@ import parley.timelineservice.backup.saving.Rotation;
  *
  * @param backups all in the folder, from new to old
  */
-record FolderSource(HostArguments host, BackupBase base, List<FullBackup> backups, BackupCopy copy)
+record FolderSource(
+    HostArguments host, BackupBase base, List<FullBackup> backups, DeletionRule rule)
     implements Destination.Source {
-  static FolderSource of(HostArguments host, BackupBase base, BackupState daily)
+  static FolderSource of(LocalLog log, HostArguments host, BackupBase base, BackupState daily)
       throws IOException {
     FullBackup newest = FullBackup.of(base);
     List<FullBackup> backups = FullBackup.newestFirst(newest.file().getParent());
@@ -41,18 +45,50 @@ record FolderSource(HostArguments host, BackupBase base, List<FullBackup> backup
             .hashUnencodedChars(
                 List.of(backups, base.getHeader().getId(), daily.madeMs()).toString())
             .toString();
-    return new FolderSource(
-        host,
-        base,
-        backups,
+    BackupCopy own =
         new BackupCopy(
             BackupCopy.historyName(tip.getCluster()),
             host.hostId(),
+            0,
             tip.getLastSlot(),
+            tip.getLogHash(),
             tip.getId(),
+            RestoreReceipt.read(host.folder().timeline()).map(it -> it.header().getId()).orElse(0L),
             RestoreReceipt.momentMs(tip),
             generation,
-            daily.days()));
+            daily.days());
+    // Release 1.4 stored no hash. The random id of a backup that is still here proves as much.
+    Supplier<Set<Long>> ids =
+        Suppliers.memoize(
+            () -> backups.stream().flatMap(FullBackup::ids).collect(Collectors.toSet()));
+    Predicate<BackupCopy> isInLog =
+        copy ->
+            copy.hash() == 0
+                ? ids.get().contains(copy.id())
+                : copy.hash() == log.reads().hashAt(copy.slot());
+    return new FolderSource(
+        host, base, backups, new DeletionRule(own, Rotation.lineage(base.getHeader()), isInLog));
+  }
+
+  @Override
+  public String day() {
+    return FullBackup.of(base).day();
+  }
+
+  @Override
+  public boolean isIntact(Path file) throws IOException {
+    String name = file.getFileName().toString();
+    if (PictureFolder.isName(name)) {
+      return BackupFolder.picturesOf(folder()).peek(name).isPresent();
+    }
+    try {
+      if (name.matches(".*\\.(backup|increment)")) {
+        BackupFile.increment(file).scan();
+      }
+      return true;
+    } catch (IOException damaged) {
+      return false;
+    }
   }
 
   @Override
@@ -86,43 +122,17 @@ record FolderSource(HostArguments host, BackupBase base, List<FullBackup> backup
   }
 
   @Override
-  public void requirePresent() throws IOException {
+  public void requireUnchanged() throws IOException {
     if (!FullBackup.of(base).exists()) {
       throw new IOException(
           base.getPath() + " is gone, so nothing is copied until the next full backup");
+    } else if (!FullBackup.newestFirst(folder()).equals(backups)) {
+      throw new IOException("the backups were rotated during the copy");
     }
   }
 
   /** Returns the histories of the folder's backups. */
   Stream<String> histories() {
     return backups.stream().flatMap(backup -> backup.history().stream());
-  }
-
-  /** Returns whether this host must leave the backups of a history alone. */
-  boolean isForeign(String history) {
-    return !Rotation.lineage(base.getHeader()).contains(history);
-  }
-
-  /**
-   * Returns whether another copy can go once this folder is copied. That is a predecessor's copy
-   * that was fetched into this folder, or one that nobody has updated for as long as backups are
-   * kept.
-   */
-  boolean supersedes(BackupCopy other) throws IOException {
-    if (isForeign(other.history()) || other.name().equals(copy.name())) {
-      return false;
-    }
-    Set<String> ownDays = new HashSet<>();
-    for (FullBackup backup : backups) {
-      Optional<BackupHeader> header = backup.anyHeader();
-      if (header.isPresent() && header.get().getCluster() == base.getHeader().getCluster()) {
-        ownDays.add(backup.day());
-      } else if (header.isPresent() && backup.hasState(other.id())) {
-        return true;
-      }
-    }
-    // The count of days guards against a clock that has jumped.
-    return ownDays.size() >= copy.days()
-        && copy.timeMs() - other.timeMs() > TimeUnit.DAYS.toMillis(other.days() + 1L);
   }
 }

@@ -4,26 +4,25 @@ import com.google.common.collect.Lists;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.common.AtomicFiles;
 import parley.common.BackupCopy;
 import parley.common.ConfigurationArchive;
 import parley.common.FileTrees;
-import parley.common.config.DestinationAddress;
-import parley.coordinator.supervision.HelperProcess;
+import parley.common.PictureFolder;
+import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 
 /**
  * A restic repository. Each upload is a snapshot of the whole backup folder, tagged with its {@link
@@ -32,67 +31,63 @@ import parley.coordinator.supervision.HelperProcess;
 final class ResticDestination implements Destination {
   private static final int IDS_PER_CALL = 1_000;
   private static final String PROBE = "parley-probe";
+  private static final Pattern NOT_RESTORED = Pattern.compile("(?m)^ignoring error for (/.*?): ");
 
   /** An element of {@code restic snapshots --json}, which omits empty lists. */
-  private record Snapshot(String id, String time, List<String> paths, List<String> tags) {
+  private record Snapshot(
+      String id, String time, String hostname, List<String> paths, List<String> tags) {
     Optional<BackupCopy> copy() {
       return Optional.ofNullable(tags).flatMap(BackupCopy::parse);
     }
-
-    boolean holds(BackupCopy state) {
-      return copy().equals(Optional.of(state));
-    }
-
-    boolean hasWriterOf(BackupCopy state) {
-      return copy().filter(copy -> copy.name().equals(state.name())).isPresent();
-    }
   }
 
-  private final DestinationAddress address;
-  private final Path conf;
-  private final Path data;
-  private final Path cache;
-  private final Runner runner;
-  private boolean mayHaveStaleLock = true;
+  private final Restic restic;
 
-  ResticDestination(DestinationAddress address, Path conf, Path data, Path cache, Runner runner) {
-    this.address = address;
-    this.conf = conf;
-    this.data = data;
-    this.cache = cache;
-    this.runner = runner;
+  /** The snapshots that the last listing could not read. */
+  private List<String> damagedSnapshots = List.of();
+
+  ResticDestination(Restic restic) {
+    this.restic = restic;
   }
 
   @Override
-  public void prepare() throws IOException, InterruptedException {
-    // Restic 0.14 has one exit status for all failures. It never initializes a repository twice.
-    HelperProcess.Result init = runner.run(restic(List.of("init")));
+  public Optional<String> prepare() throws IOException, InterruptedException {
+    // Restic never initializes a repository twice.
+    Restic.Result init = restic.run(List.of("init"));
     if (!init.output().matches("(?s).* already (exists|initialized).*")) {
-      requireSuccess("init", init, init.output());
+      restic.require(init);
     }
     String text = UUID.randomUUID().toString();
-    Files.writeString(cache.resolve(PROBE), text);
-    write(List.of("backup", "--host=" + PROBE, "--tag=" + text, PROBE));
-    String stored = run(List.of("dump", "--no-cache", "--tag=" + text, "latest", "/" + PROBE));
-    forget(snapshot -> List.of(text).equals(snapshot.tags()));
-    if (!stored.contains(text)) {
-      throw new IOException(address + " does not return what was written; run restic check");
+    Files.writeString(restic.folder().resolve(PROBE), text);
+    write(List.of("backup", "--force", "--host=" + PROBE, "--tag=" + text, PROBE));
+    Predicate<Snapshot> isProbe = snapshot -> List.of(text).equals(snapshot.tags());
+    String id = snapshots().stream().filter(isProbe).map(Snapshot::id).findAny().orElse("latest");
+    Restic.Result dump = restic.run(List.of("dump", "--no-cache", "--no-lock", id, "/" + PROBE));
+    if (!restic.require(dump).contains(text)) {
+      throw restic.failure(dump, Reason.DAMAGED);
+    }
+    try {
+      forget(isProbe);
+      return Optional.empty();
+    } catch (DestinationFailure e) {
+      // Uploads need no exclusive lock, and no right to delete.
+      return Optional.of(e.getMessage());
     }
   }
 
+  /** Restic exits with 0 even if it could list nothing. */
   private List<Snapshot> snapshots() throws IOException, InterruptedException {
-    Path file = cache.resolve("snapshots.json");
-    HelperProcess.Result result =
-        runner.run(
-            restic(List.of("snapshots", "--no-lock", "--json")).redirectOutput(file.toFile()));
-    String output =
-        Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-    Files.deleteIfExists(file);
-    requireSuccess("snapshots", result, output);
+    Restic.Result result = restic.run(List.of("snapshots", "--no-lock", "--json"));
+    // Other lines are warnings, also of ssh.
+    List<String> lists = restic.require(result).lines().filter(it -> it.startsWith("[")).toList();
+    damagedSnapshots = result.damagedFiles();
+    if (result.output().matches("(?s).*could not load snapshots.*")
+        || result.output().matches("(?s).*(Ignoring \"|could not load).*")
+            && damagedSnapshots.isEmpty()) {
+      throw restic.failure(result, result.reason());
+    }
     try {
-      // Other lines are warnings, also of ssh.
-      return output
-          .lines()
+      return lists.stream()
           .filter(line -> line.startsWith("[{"))
           .flatMap(line -> Stream.of(new Gson().fromJson(line, Snapshot[].class)))
           .toList();
@@ -103,130 +98,182 @@ final class ResticDestination implements Destination {
 
   @Override
   public List<BackupCopy> copies() throws IOException, InterruptedException {
-    Map<String, BackupCopy> newest = new TreeMap<>();
-    for (Snapshot snapshot : snapshots()) {
-      snapshot
-          .copy()
-          .ifPresent(
-              copy -> newest.merge(copy.name(), copy, BinaryOperator.maxBy(BackupCopy.ORDER)));
-    }
-    return List.copyOf(newest.values());
+    return snapshots().stream().flatMap(snapshot -> snapshot.copy().stream()).distinct().toList();
   }
 
   @Override
-  public void upload(Source source) throws IOException, InterruptedException {
+  public boolean overwrites() {
+    return false;
+  }
+
+  @Override
+  public void upload(Source source, BackupCopy own) throws IOException, InterruptedException {
+    backUp(source, own, false);
+  }
+
+  private void backUp(Source source, BackupCopy own, boolean readsAll)
+      throws IOException, InterruptedException {
     write(
         List.of(
             "backup",
-            "--host=parley-" + source.copy().name(),
-            "--tag=" + String.join(",", source.copy().fields()),
+            "--force=" + readsAll,
+            "--host=parley-" + own.name(),
+            "--tag=" + String.join(",", own.fields()),
             "--exclude=*" + AtomicFiles.UNFINISHED,
             source.folder().toRealPath().toString(),
             source.packConfiguration().toRealPath().toString()));
   }
 
   @Override
-  public void prune(Source source) throws IOException, InterruptedException {
-    source.requirePresent();
-    forget(snapshot -> snapshot.hasWriterOf(source.copy()) && !snapshot.holds(source.copy()));
-    deleteUnusedData();
-  }
-
-  @Override
-  public void remove(BackupCopy copy) throws IOException, InterruptedException {
-    forget(snapshot -> snapshot.hasWriterOf(copy));
-    deleteUnusedData();
-  }
-
-  private void forget(Predicate<Snapshot> isUnwanted) throws IOException, InterruptedException {
-    List<String> ids = snapshots().stream().filter(isUnwanted).map(Snapshot::id).toList();
-    for (List<String> some : Lists.partition(ids, IDS_PER_CALL)) {
-      write(Stream.concat(Stream.of("forget"), some.stream()).toList());
+  public void delete(List<BackupCopy> copies) throws IOException, InterruptedException {
+    Set<BackupCopy> unwanted = Set.copyOf(copies);
+    if (!unwanted.isEmpty()) {
+      forget(snapshot -> snapshot.copy().filter(unwanted::contains).isPresent());
     }
-  }
-
-  /** By default, restic leaves some deleted content in its packs. */
-  private void deleteUnusedData() throws IOException, InterruptedException {
-    write(List.of("prune", "--max-unused=0"));
-  }
-
-  @Override
-  public void fetch(BackupCopy copy, Path target) throws IOException, InterruptedException {
-    Snapshot snapshot =
-        snapshots().stream()
-            .filter(each -> each.holds(copy))
-            .max(Comparator.comparing(each -> OffsetDateTime.parse(each.time())))
-            .orElseThrow(() -> new IOException("the copy has just been replaced; try again"));
-    Path tree = target.resolve("tree").toAbsolutePath().normalize();
-    run(List.of("restore", "--no-lock", "--target=" + tree, snapshot.id()));
-    for (String path : snapshot.paths()) {
-      Path restored = Path.of(tree.toString(), Path.of("/", path).normalize().toString());
-      Files.move(
-          restored,
-          target.resolve(
-              restored.endsWith(ConfigurationArchive.NAME) ? ConfigurationArchive.NAME : BACKUPS));
-    }
-    FileTrees.delete(tree);
   }
 
   /**
-   * Runs a command that locks the repository. {@code unlock} removes only the locks of dead runs.
+   * Restic exits with 0 if append-only storage refuses, and may retry each snapshot for a minute.
+   * So the first call tries only one.
    */
+  private void forget(Predicate<Snapshot> isUnwanted) throws IOException, InterruptedException {
+    List<String> ids = snapshots().stream().filter(isUnwanted).map(Snapshot::id).toList();
+    List<List<String>> calls = new ArrayList<>();
+    if (!ids.isEmpty()) {
+      calls.add(ids.subList(0, 1));
+      calls.addAll(Lists.partition(ids.subList(1, ids.size()), IDS_PER_CALL));
+    }
+    for (List<String> some : calls) {
+      Restic.Result result =
+          restic.write(Stream.concat(Stream.of("forget"), some.stream()).toList());
+      if (!Collections.disjoint(some, Lists.transform(snapshots(), Snapshot::id))) {
+        boolean isRefused = result.hasSucceeded() || result.reason() == Reason.REFUSED;
+        throw restic.failure(
+            result,
+            isRefused && result.reason() != Reason.PERMISSION
+                ? Reason.APPEND_ONLY
+                : result.reason());
+      }
+    }
+  }
+
+  /** By default, restic leaves some deleted content in its packs, and in those of killed runs. */
+  @Override
+  public void deleteUnusedData() throws IOException, InterruptedException {
+    write(List.of("prune", "--max-unused=0"));
+    restic.deleteFiles(List.of("data/*/*-tmp-*", "data/*/*-restic-temp-*"));
+  }
+
+  @Override
+  public void check(Source source, BackupCopy own, int part, int parts)
+      throws IOException, InterruptedException {
+    restic.require(
+        restic.run(
+            List.of("check", "--no-lock", "--read-data-subset=%d/%d".formatted(part + 1, parts))));
+  }
+
+  /** Restic uploads a file again only after its index has forgotten the damaged pack. */
+  @Override
+  public void repair(Source source, BackupCopy own, List<String> files, boolean mayDiscardShared)
+      throws IOException, InterruptedException {
+    List<String> left = new ArrayList<>(files);
+    for (String pack : files.stream().filter(file -> file.startsWith("data/")).toList()) {
+      String id = Path.of(pack).getFileName().toString();
+      // Newer releases save the intact parts of the pack.
+      if (restic.write(List.of("repair", "packs", id)).hasSucceeded()) {
+        left.remove(pack);
+      }
+      Files.deleteIfExists(restic.folder().resolve("pack-" + id));
+    }
+    if (!left.isEmpty()
+        && mayDiscardShared
+        && snapshots().stream()
+            .allMatch(it -> it.copy().isPresent() || PROBE.equals(it.hostname()))) {
+      restic.deleteFiles(left);
+    }
+    write(List.of("rebuild-index"));
+    backUp(source, own, true);
+    // These have the same tags as the new snapshot, but may refer to lost folders.
+    List<Snapshot> older = branchUpTo(own).stream().skip(1).toList();
+    forget(it -> older.contains(it) && it.copy().equals(Optional.of(own)));
+  }
+
+  /** Returns the snapshots of a copy and of its predecessors, from new to old. */
+  private List<Snapshot> branchUpTo(BackupCopy last) throws IOException, InterruptedException {
+    return snapshots().stream()
+        .filter(
+            it ->
+                it.copy()
+                    .filter(copy -> copy.name().equals(last.name()))
+                    .filter(copy -> BackupCopy.ORDER.compare(copy, last) <= 0)
+                    .isPresent())
+        .sorted(
+            Comparator.comparing((Snapshot it) -> it.copy().orElseThrow(), BackupCopy.ORDER)
+                .thenComparing(it -> OffsetDateTime.parse(it.time()))
+                .reversed())
+        .toList();
+  }
+
+  @Override
+  public List<String> fetch(BackupCopy copy, Path target) throws IOException, InterruptedException {
+    List<Snapshot> snapshots = branchUpTo(copy);
+    if (snapshots.isEmpty()) {
+      throw new IOException("the copy has just been replaced; try again");
+    }
+    Path tree = target.resolve("tree").toAbsolutePath().normalize();
+    List<String> lost = restore(snapshots.get(0), tree, List.of());
+    // Snapshots share the data of files, but each has its own listing of a folder that has changed.
+    List<String> paths = snapshots.get(0).paths();
+    List<String> folders = lost.stream().filter(path -> isFolder(path, paths)).toList();
+    if (!folders.isEmpty() && snapshots.size() > 1) {
+      restore(snapshots.get(1), tree, folders.contains("/") ? paths : folders);
+    }
+    Stream<String> names = Stream.concat(damagedSnapshots.stream(), lost.stream());
+    for (String path : paths) {
+      Path restored = inTree(tree, path);
+      String name =
+          restored.endsWith(ConfigurationArchive.NAME) ? ConfigurationArchive.NAME : BACKUPS;
+      if (Files.exists(restored)) {
+        Files.move(restored, target.resolve(name));
+      }
+      names = names.map(it -> it.replace(path, name));
+    }
+    FileTrees.delete(tree);
+    return names.toList();
+  }
+
+  private static boolean isFolder(String path, List<String> roots) {
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    return !name.contains(".") && !PictureFolder.isName(name)
+        || !name.equals(ConfigurationArchive.NAME)
+            && roots.stream().anyMatch(root -> Path.of(root).startsWith(path));
+  }
+
+  /** Returns the paths that damage has kept restic from restoring. */
+  private List<String> restore(Snapshot snapshot, Path tree, List<String> only)
+      throws IOException, InterruptedException {
+    List<String> arguments =
+        new ArrayList<>(List.of("restore", "--no-lock", "--target=" + tree, snapshot.id()));
+    only.forEach(path -> arguments.add("--include=" + path));
+    Restic.Result result = restic.run(arguments);
+    List<String> lost =
+        NOT_RESTORED.matcher(result.output()).results().map(it -> it.group(1)).distinct().toList();
+    if (result.reason() != Reason.DAMAGED || !result.output().contains("Fatal: There were")) {
+      restic.require(result);
+    }
+    for (String path : lost) {
+      if (Files.isRegularFile(inTree(tree, path))) {
+        Files.delete(inTree(tree, path)); // It has holes.
+      }
+    }
+    return lost;
+  }
+
+  private static Path inTree(Path tree, String path) {
+    return Path.of(tree.toString(), Path.of("/", path).normalize().toString());
+  }
+
   private void write(List<String> arguments) throws IOException, InterruptedException {
-    if (mayHaveStaleLock) {
-      run(List.of("unlock"));
-    }
-    mayHaveStaleLock = true;
-    run(arguments);
-    mayHaveStaleLock = false;
-  }
-
-  private String run(List<String> arguments) throws IOException, InterruptedException {
-    HelperProcess.Result result = runner.run(restic(arguments));
-    requireSuccess(arguments.get(0), result, result.output());
-    return result.output();
-  }
-
-  private ProcessBuilder restic(List<String> arguments) throws IOException {
-    FileTrees.createPrivate(cache);
-    List<String> command =
-        new ArrayList<>(List.of("restic", "--quiet", "--cache-dir=" + cache.resolve("restic")));
-    if (address.sshServer().isPresent()) {
-      // Restic splits the option at spaces and commas, so it must contain no path of the operator.
-      link("key", conf.resolve(DestinationAddress.SSH_KEY_FILE));
-      link("known_hosts", data.resolve("backup.known-hosts"));
-      command.add(
-          "--option=sftp.command=ssh -i key -o BatchMode=yes -o UserKnownHostsFile=known_hosts -o StrictHostKeyChecking=accept-new -o ConnectTimeout=30 -o ServerAliveInterval=30 %s -s sftp"
-              .formatted(address.sshServer().get()));
-    }
-    command.addAll(arguments);
-    ProcessBuilder program =
-        new ProcessBuilder(command).directory(cache.toFile()).redirectErrorStream(true);
-    program.environment().keySet().removeIf(name -> name.startsWith("RESTIC_"));
-    program.environment().putAll(address.environment());
-    return program;
-  }
-
-  private void link(String name, Path target) throws IOException {
-    Files.deleteIfExists(cache.resolve(name));
-    Files.createSymbolicLink(cache.resolve(name), target.toAbsolutePath());
-  }
-
-  private void requireSuccess(String command, HelperProcess.Result result, String output)
-      throws IOException {
-    if (result.outcome() != HelperProcess.Outcome.SUCCEEDED) {
-      String ending =
-          result.outcome() == HelperProcess.Outcome.TIMED_OUT ? "made no progress" : "failed";
-      throw new IOException(
-          "restic %s %s at %s: %s"
-              .formatted(
-                  command,
-                  ending,
-                  address,
-                  output
-                      .replace(address.place(), address.toString())
-                      .strip()
-                      .replaceAll("\\s*\\R\\s*", " | ")));
-    }
+    restic.require(restic.write(arguments));
   }
 }

@@ -20,7 +20,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -138,13 +137,14 @@ public final class BackupFile implements Backup {
       try (FileChannel file = FileChannel.open(unfinished, options, OWN)) {
         OutputStream out = Channels.newOutputStream(file);
         out.write(headerMember(header));
-        long lastSlot = header.getPreviousSlot() + compress(new byte[0], log, out);
+        BackupHeader.Builder end = header.toBuilder().setLastSlot(header.getPreviousSlot());
+        compress(new byte[0], log, out, end);
         long endMs =
             header.getEndMs() != 0
                 ? header.getEndMs()
                 : header.getTimeMs() + copying.elapsed().toMillis();
         file.position(0);
-        out.write(headerMember(header.toBuilder().setLastSlot(lastSlot).setEndMs(endMs).build()));
+        out.write(headerMember(end.setEndMs(endMs).build()));
         file.force(true);
       }
       T result = check.of(new BackupFile(unfinished, new FilePlace(unfinished), kind));
@@ -169,7 +169,8 @@ public final class BackupFile implements Backup {
                     summary.onSlots(slots);
                     to.onSlots(slots);
                   }),
-          out);
+          out,
+          header.toBuilder());
     } catch (IOException e) {
       throw new IOException(
           "the backup in %s is incomplete: %s".formatted(name, FileProblem.words(e)), e);
@@ -187,10 +188,12 @@ public final class BackupFile implements Backup {
         .clearNotReplayed()
         .clearEndMs()
         .clearLastSlot()
+        .clearLogHash()
         .build()
         .writeTo(fields);
     fields.writeBool(BackupHeader.NOT_REPLAYED_FIELD_NUMBER, header.getNotReplayed());
     fields.writeSFixed64(BackupHeader.END_MS_FIELD_NUMBER, header.getEndMs());
+    fields.writeSFixed64(BackupHeader.LOG_HASH_FIELD_NUMBER, header.getLogHash());
     fields.flush();
     // A varint, padded to its longest form.
     message.write(BackupHeader.LAST_SLOT_FIELD_NUMBER << 3);
@@ -222,21 +225,20 @@ public final class BackupFile implements Backup {
     }
   }
 
-  /** Writes some bytes and then the log as one gzip member. Returns the number of slots. */
-  public long compress(byte[] start, Log log, OutputStream to) throws IOException {
+  /** Writes some bytes and then the log as one gzip member. Moves a header's end past it. */
+  public void compress(byte[] start, Log log, OutputStream to, BackupHeader.Builder end)
+      throws IOException {
     GzipMember out = new GzipMember(to, Deflater.DEFAULT_COMPRESSION);
     out.write(start);
-    AtomicLong written = new AtomicLong();
     log.copyTo(
         slots -> {
           // One large write costs the compressor less than many small ones.
           ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
           (kind == Kind.WITH_SECRETS ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
           chunk.writeTo(out);
-          written.addAndGet(slots.getSlotsCount());
+          end.setLastSlot(end.getLastSlot() + slots.getSlotsCount()).setLogHash(slots.getLogHash());
         });
     out.close(); // Not after a failure, because the member would look complete.
-    return written.get();
   }
 
   /** Copies a stream to a file, or a file to a stream. People see the copy under the same name. */

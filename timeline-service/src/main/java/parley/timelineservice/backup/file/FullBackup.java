@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.common.AtomicFiles;
 import parley.common.BackupCopy;
@@ -99,14 +98,13 @@ public record FullBackup(Path file) {
     return anyHeader().map(header -> BackupCopy.historyName(header.getCluster()));
   }
 
-  /** Returns whether this backup or one of its increments has an id. */
-  public boolean hasState(long id) throws IOException {
-    return exists()
-        && Stream.concat(
-                Stream.of(file),
-                IntStream.rangeClosed(1, incrementCount()).mapToObj(this::increment))
-            .flatMap(path -> headerOf(path).stream())
-            .anyMatch(header -> header.getId() == id);
+  /** Returns the ids of this backup and its increments. */
+  public Stream<Long> ids() {
+    return Stream.concat(
+            Stream.of(file),
+            Stream.iterate(1, number -> number + 1).map(this::increment).takeWhile(Files::exists))
+        .flatMap(path -> headerOf(path).stream())
+        .map(BackupHeader::getId);
   }
 
   public Path fileList() {

@@ -79,7 +79,7 @@ public final class HostOptions {
   }
 
   /** Does the same for a question that another option answers. */
-  static void confirm(boolean yes, String option, PrintWriter out, String question)
+  public static void confirm(boolean yes, String option, PrintWriter out, String question)
       throws IOException {
     if (yes) {
       return;

@@ -33,6 +33,8 @@ import picocli.CommandLine.Option;
 
 /** Chooses one state among those in a backup folder, and asks where the choice is not obvious. */
 public final class StateOptions {
+  private static final long SECOND_MS = 1_000;
+
   @Option(
       names = "--until",
       paramLabel = "TIME",
@@ -63,7 +65,7 @@ public final class StateOptions {
                 text.strip().replaceFirst(" ?UTC$", "Z").replaceFirst(" ", "T").replace(" ", ""));
         ZoneId zone =
             Objects.requireNonNullElse(time.query(TemporalQueries.zone()), ZoneId.systemDefault());
-        return LocalDateTime.from(time).atZone(zone).toEpochSecond() * 1_000 + 999;
+        return LocalDateTime.from(time).atZone(zone).toEpochSecond() * SECOND_MS + SECOND_MS - 1;
       } catch (DateTimeParseException e) {
         throw new CommandLine.TypeConversionException(
             "'%s' is not a time; write it like '2030-01-31 14:05'".formatted(text));
@@ -88,6 +90,18 @@ public final class StateOptions {
 
   public boolean isGiven() {
     return untilMs != Long.MAX_VALUE || !history.isEmpty() || partial;
+  }
+
+  public boolean isPartial() {
+    return partial;
+  }
+
+  public String history() {
+    return history;
+  }
+
+  public void setHistory(String chosen) {
+    history = chosen;
   }
 
   /** Lists a folder's backups from new to old, and fails if it has none. */
@@ -188,6 +202,14 @@ public final class StateOptions {
     }
     if (!histories.containsKey(history)) {
       throw new IOException("nothing was changed; choose one of these histories with --history ID");
+    }
+    long nowMs = System.currentTimeMillis();
+    // A time before the newest backup is meant, even if this machine's clock is behind.
+    if (untilMs != Long.MAX_VALUE
+        && untilMs > Math.max(nowMs, histories.get(history).timeMs()) + SECOND_MS) {
+      throw new IOException(
+          "--until is %s, which is in the future, so nothing was changed. This machine's time zone is %s, and now is %s. For another zone, add its offset, as in '2030-01-31 14:05+01:00'"
+              .formatted(LogSummary.time(untilMs), ZoneId.systemDefault(), LogSummary.time(nowMs)));
     }
     return history;
   }

@@ -44,7 +44,7 @@ final class LogCut {
       LogSummary.Builder summary = new LogSummary.Builder();
       whole.copyTo(
           chunk -> {
-            var kept = chunk.toBuilder().clearSlots().setUpToSlot(firstDropped - 1);
+            var kept = chunk.toBuilder().clearSlots().clearLogHash().setUpToSlot(firstDropped - 1);
             for (LogSlot slot : chunk.getSlotsList()) {
               if (slot.getSlot() < firstDropped) {
                 kept.addSlots(slot);

@@ -99,11 +99,8 @@ public final class IncrementWriter {
 
   private void extendChain(long monotonicMs, long localMs) throws IOException {
     ReplicaStatus status = source.status().get();
-    // A primary is behind its backups only if its machine was reverted. Its next slots differ.
     Optional<BackupHeader> tip =
-        folder
-            .tip(status.cluster())
-            .filter(last -> !status.serving() || last.getLastSlot() <= status.committedSlot());
+        folder.tip(status.cluster()).filter(last -> !hasDiverged(last, status));
     if (tip.isEmpty()) {
       knownBase = Optional.empty();
       control.startOver();
@@ -119,6 +116,14 @@ public final class IncrementWriter {
           localMs);
       dueMs = monotonicMs + intervalMs;
     }
+  }
+
+  /** The log was reverted without its backups. A primary is behind them only for this reason. */
+  private boolean hasDiverged(BackupHeader tip, ReplicaStatus status) {
+    long hash = source.reads().hashAt(tip.getLastSlot());
+    return hash == 0
+        ? status.serving() && tip.getLastSlot() > status.committedSlot()
+        : tip.getLogHash() != 0 && tip.getLogHash() != hash;
   }
 
   private void onSaved(long slot, long localMs) {

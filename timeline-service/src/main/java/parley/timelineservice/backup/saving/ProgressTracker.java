@@ -1,7 +1,6 @@
 package parley.timelineservice.backup.saving;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,26 +17,46 @@ import parley.proto.store.BackupProgress;
 public final class ProgressTracker {
   private static final Logger log = LoggerFactory.getLogger(ProgressTracker.class);
 
-  private final Path host;
-  private BackupProgress progress = BackupProgress.getDefaultInstance();
+  private final Store store;
+  private BackupProgress progress;
 
+  /** Keeps the progress over a restart. */
+  public interface Store {
+    void write(BackupProgress progress) throws IOException;
+  }
+
+  /** Continues from a stored progress. */
+  public ProgressTracker(BackupProgress stored, Store store) {
+    progress = stored;
+    this.store = store;
+  }
+
+  /** Continues from a host's folder. Only a failed check is not found again within minutes. */
   public ProgressTracker(HostFolder folder, BackupSettings settings) {
-    host = folder.path();
-    try {
-      progress = BackupLag.read(host).progress();
-    } catch (IOException e) {
-      log.warn("The lag of the backups is counted from now on: {}", FileProblem.words(e));
-    }
+    this(stored(folder), next -> new BackupLag(next).write(folder.path()));
+    boolean hasDestination = !settings.destination().isEmpty();
+    String check = hasDestination ? progress.getWarningsOrDefault(BackupLag.CHECK, "") : "";
     update(
         next ->
             next.clearWarnings()
+                .clearNotice()
                 .setIncrementSeconds(settings.incrementSeconds())
-                .setHasDestination(!settings.destination().isEmpty()));
+                .setHasDestination(hasDestination));
+    warn(BackupLag.CHECK, check);
     if (settings.keepsOnlyLastSnapshot()) {
       warn(
           "command",
           "backup.command has --keep-last 1, with which a new, empty host deletes the only copy;"
               + " use parley destination instead");
+    }
+  }
+
+  private static BackupProgress stored(HostFolder folder) {
+    try {
+      return BackupLag.read(folder.path()).progress();
+    } catch (IOException e) {
+      log.warn("The lag of the backups is counted from now on: {}", FileProblem.words(e));
+      return BackupProgress.getDefaultInstance();
     }
   }
 
@@ -66,12 +85,12 @@ public final class ProgressTracker {
             next.setCopyingMs(oldest(next.getCopyingMs(), next.getWaitingMs())).clearWaitingMs());
   }
 
-  public void onCopied() {
-    update(BackupProgress.Builder::clearCopyingMs);
+  public void onCopied(String name) {
+    update(next -> next.clearCopyingMs().setCopyName(name));
   }
 
-  public void onPruned(String generation) {
-    update(next -> next.setPruned(generation));
+  public boolean warnsOf(String topic) {
+    return get().containsWarnings(topic);
   }
 
   /** Counts a new success of {@code backup.command} as a copy, unless there is a destination. */
@@ -103,13 +122,13 @@ public final class ProgressTracker {
   }
 
   /** Continues from memory if the data disk is full, because backups may have another disk. */
-  private synchronized void update(Consumer<BackupProgress.Builder> change) {
+  public synchronized void update(Consumer<BackupProgress.Builder> change) {
     BackupProgress.Builder next = progress.toBuilder();
     change.accept(next);
     if (!next.build().equals(progress)) {
       progress = next.build();
       try {
-        new BackupLag(progress).write(host);
+        store.write(progress);
       } catch (IOException e) {
         log.warn("The lag of the backups cannot be stored: {}", FileProblem.words(e));
       }

@@ -66,6 +66,7 @@ final class ResumableBackup {
     BackupHeader begun = last.getHeader();
     Path written = Files.exists(file) ? file : target().map(FullBackup::file).orElse(file);
     if (!last.hasHeader()
+        || begun.getLogHash() == 0 // Release 1.4 has left less room for the header.
         || begun.getCluster() != now.getCluster()
         || begun.getLogFormat() != now.getLogFormat()
         || Math.abs(startMs - begun.getEndMs()) > PAUSE_MS_MAX
@@ -174,25 +175,23 @@ final class ResumableBackup {
   private void writeSegment(FileChannel channel) throws IOException {
     disk.requireRoomForLog(segmentBytes);
     BackupCheckpoint.Builder next = nextCheckpoint();
-    long slots =
-        new BackupFile(file)
-            .compress(
-                new byte[0],
-                to -> {
-                  for (LogSlots chunk : segment) {
-                    to.onSlots(chunk);
-                    next.setUpToSlot(Math.max(next.getUpToSlot(), chunk.getUpToSlot()));
-                  }
-                },
-                Channels.newOutputStream(channel.position(last.getBytes())));
+    new BackupFile(file)
+        .compress(
+            new byte[0],
+            to -> {
+              for (LogSlots chunk : segment) {
+                to.onSlots(chunk);
+                next.setUpToSlot(Math.max(next.getUpToSlot(), chunk.getUpToSlot()));
+              }
+            },
+            Channels.newOutputStream(channel.position(last.getBytes())),
+            next.getHeaderBuilder());
     disk.sync(file);
     segment.clear();
     segmentBytes = 0;
     Set<String> files = scanFrom(last.getBytes());
     pictures.addAll(files);
-    next.getHeaderBuilder()
-        .setLastSlot(last.getHeader().getLastSlot() + slots)
-        .setEndMs(startMs + running.elapsed().toMillis());
+    next.getHeaderBuilder().setEndMs(startMs + running.elapsed().toMillis());
     save(next.setBytes(channel.size()).addAllFiles(files));
   }
 

@@ -438,6 +438,12 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> SlotsTable.digest(c, index));
   }
 
+  /** Returns the running hash after a stored slot. */
+  public long digestAtSlot(long slot) {
+    long lastIndex = stored().progress().appliedIndex();
+    return readConnections.read(c -> SlotsTable.digestAtSlot(c, slot, lastIndex));
+  }
+
   /**
    * Waits for running queries, then closes the file. Data that was not written is lost, as in a
    * crash.

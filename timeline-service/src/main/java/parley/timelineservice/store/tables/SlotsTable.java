@@ -129,6 +129,20 @@ final class SlotsTable {
     }
   }
 
+  /** Bisects the indexes, because they are the table's key. Returns 0 before the first command. */
+  static long digestAtSlot(Connection connection, long slot, long lastIndex) throws SQLException {
+    long low = 0;
+    for (long high = lastIndex; low < high; ) {
+      Row row = rows(connection, (low + high + 1) / 2, false, 1).get(0);
+      if (row.slot() <= slot) {
+        low = row.lastIndex();
+      } else {
+        high = row.firstIndex() - 1;
+      }
+    }
+    return digest(connection, low).orElse(0);
+  }
+
   private static long firstIndexAtOrBelow(Connection connection, long index) throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(

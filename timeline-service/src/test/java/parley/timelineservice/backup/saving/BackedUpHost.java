@@ -38,9 +38,9 @@ public final class BackedUpHost implements BackupDisk, AutoCloseable {
   }
 
   public final HostArguments arguments;
-  final TestReplica replica;
-  final BackupControl control;
-  final LocalLog log;
+  public final TestReplica replica;
+  public final BackupControl control;
+  public final LocalLog log;
   final StringWriter out = new StringWriter();
   public final long cluster;
   public ProgressTracker progress;
@@ -90,12 +90,12 @@ public final class BackedUpHost implements BackupDisk, AutoCloseable {
             .toArray());
   }
 
-  void restart() {
+  public void restart() {
     progress =
         new ProgressTracker(
             arguments.folder(),
             new BackupSettings(
-                "backups", days, new Secret(""), incrementSeconds, new Secret("/place")));
+                "backups", days, new Secret(""), incrementSeconds, new Secret("/place"), true));
     writer = new IncrementWriter(log, backups(), progress);
   }
 
@@ -144,7 +144,7 @@ public final class BackedUpHost implements BackupDisk, AutoCloseable {
     return new BackupFolder(this, arguments.folder());
   }
 
-  FullBackup newest() throws IOException {
+  public FullBackup newest() throws IOException {
     return FullBackup.newestFirst(folder()).get(0);
   }
 
@@ -208,7 +208,7 @@ public final class BackedUpHost implements BackupDisk, AutoCloseable {
   public StatusReply report() throws IOException {
     StatusReply.Builder status = StatusReply.newBuilder();
     status.getBackupsBuilder().setExists(true);
-    BackupLag.read(control.host()).addTo(status, nowMs);
+    BackupLag.read(control.host()).addTo(status, nowMs, control.hasDrillFailed());
     return status.build();
   }
 

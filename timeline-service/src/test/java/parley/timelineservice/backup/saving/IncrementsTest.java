@@ -141,6 +141,7 @@ class IncrementsTest {
     assertThat(restore("--until=2030-01-02 12:05 UTC").out()).contains("2 posts");
     assertThat(restore("--until=2030-01-02T13:03+01:00").out()).contains("1 post,");
     assertThat(restore("--until=2029-01-01 00:00").err()).contains("has no backup up to");
+    assertThat(restore("--until=2999-01-02 13:03").err()).contains("future", "time zone", "+01:00");
     assertThat(restore("--until=noon").exitCode()).isEqualTo(2);
   }
 

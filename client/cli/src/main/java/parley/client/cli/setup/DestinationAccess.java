@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.client.cli.shared.UserError;
 import parley.common.AtomicFiles;
 import parley.common.FileTrees;
@@ -49,7 +51,13 @@ final class DestinationAccess {
   }
 
   /** Creates the destination if it is new, and proves that the host can write and read there. */
-  void prepare(boolean allowsSameDisk) throws IOException, InterruptedException, UserError {
+  void prepare(boolean allowsSameDisk)
+      throws IOException, InterruptedException, UserError, ConfigException {
+    if (files.config().settings().isTrial()) {
+      throw new UserError(
+          "this is a trial, which writes to no destination; to keep it, set trial=no in "
+              + files.settings());
+    }
     if (address.localPath().isPresent()) {
       prepareFolder(address.localPath().get(), allowsSameDisk);
     }
@@ -223,15 +231,17 @@ final class DestinationAccess {
 
   /** Prints what an operator needs when this machine is gone. */
   void printPaper(String domain) {
-    String place =
-        address.place().matches("[\\w/:@.-]+")
-            ? address.place()
-            : "'" + address.place().replace("'", "'\\''") + "'";
+    String place = quoted(address.place());
     dialog.tell(
         "Keep this on paper, away from this machine. To bring the community back, install Parley"
             + " and run:");
     if (address.isEncrypted()) {
-      dialog.tell("    sudo parley setup --restore " + place);
+      String variables =
+          Stream.of("AWS_DEFAULT_REGION", DestinationAddress.AUTHORITY)
+              .filter(address.credentials()::containsKey)
+              .map(name -> name + "=" + quoted(address.credentials().get(name)) + " ")
+              .collect(Collectors.joining());
+      dialog.tell("    sudo %sparley setup --restore %s".formatted(variables, place));
       dialog.tell(
           "    Password of the repository: "
               + address.credentials().get(DestinationAddress.PASSWORD));
@@ -247,6 +257,10 @@ final class DestinationAccess {
               .formatted(files.conf(), place));
     }
     dialog.tell("In a few minutes, test the copy with: sudo parley drill");
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w/:@.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Creates a private folder for the host's user, on the data disk. */
@@ -265,34 +279,30 @@ final class DestinationAccess {
     }
   }
 
-  /** Runs such a step. A drill may not adopt another user's files, so root reads those. */
+  /** Runs such a step in a given folder. */
   void run(String step, List<String> arguments, Path work)
       throws IOException, InterruptedException, UserError {
-    HostUser runner =
-        step.equals("drill") && formerOwner().isPresent() ? new HostUser(Path.of("/")) : user;
-    List<String> command =
-        new ArrayList<>(
-            List.of("destination-data", "--conf=" + files.conf(), "--work=" + work, step));
-    command.addAll(arguments);
-    if (!runParley(runner, command)) {
+    if (!tryRun(step, arguments, work)) {
       throw new UserError(
           step.equals("prepare")
-              ? "the destination was not added. " + accessAdvice()
+              ? "the destination was not added, for the reason above"
               : "stopped for the reason above");
     }
   }
 
-  private String accessAdvice() throws IOException {
-    return (address.localPath().isPresent()
-            ? "If permission is denied, let the user %s write there. "
-                .formatted(Files.getOwner(files.data()).getName())
-            : "")
-        + (address.sshServer().isPresent()
-            ? "If the server denies access, add the key %s.pub there. ".formatted(sshKey())
-            : "")
-        + (address.isEncrypted()
-            ? "If the repository's password is wrong, set RESTIC_PASSWORD."
-            : "");
+  /** Does the same, and returns whether it has succeeded. Root reads another machine's files. */
+  boolean tryRun(String step, List<String> arguments, Path work)
+      throws IOException, InterruptedException, UserError {
+    boolean needsRoot = List.of("drill", "fetch").contains(step) && formerOwner().isPresent();
+    List<String> command =
+        new ArrayList<>(
+            List.of("destination-data", "--conf=" + files.conf(), "--work=" + work, step));
+    command.addAll(arguments);
+    boolean hasSucceeded = runParley(needsRoot ? new HostUser(Path.of("/")) : user, command);
+    if (needsRoot) {
+      LocalHost.run(List.of("chown", "-hR", user.id().toString(), work.toString()));
+    }
+    return hasSucceeded;
   }
 
   /** Runs a command at this terminal, and returns whether it has succeeded. */

@@ -51,7 +51,7 @@ public final class DestinationCommand implements Callable<Integer> {
   @Option(
       names = "--remove",
       paramLabel = "ID",
-      description = "Deletes the backups of another history, here and at the destination.")
+      description = "Deletes another history, here and at the destination, or one copy.")
   private String removed;
 
   @Option(names = "--yes", description = "Do not ask before deleting.")

@@ -4,14 +4,19 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.UserError;
+import parley.common.BackupControl;
+import parley.common.BackupCopy;
+import parley.common.BackupLag;
 import parley.common.ConfigurationArchive;
 import parley.common.FileTrees;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.config.HostFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -66,8 +71,19 @@ public final class DrillCommand implements Callable<Integer> {
     destination.open();
     FileTrees.delete(files.data().resolve("drill"));
     Path work = destination.workFolder("drill");
+    boolean triesNewest = !state.selectsState();
+    Optional<Path> host = state.hasHistory() ? Optional.empty() : writerOf(chosen, files);
+    if (host.isPresent()) {
+      state.setHistory(BackupLag.read(host.get()).copyName());
+    }
     try {
-      destination.run("drill", state.arguments(), work);
+      boolean hasRestored = destination.tryRun("drill", state.arguments(), work);
+      if (host.isPresent() && (triesNewest || hasLost(work))) {
+        new BackupControl(host.get()).setDrillFailed(!hasRestored || hasLost(work));
+      }
+      if (!hasRestored) {
+        throw new UserError("the drill has failed for the reason above");
+      }
       Path archive = work.resolve("fetched").resolve(ConfigurationArchive.NAME);
       if (Files.exists(archive)) {
         Path conf = work.resolve("conf");
@@ -78,9 +94,9 @@ public final class DrillCommand implements Callable<Integer> {
       } else {
         out.println("It has no settings or keys, so a restore asks for the domain.");
       }
-      out.println("The drill has passed.");
+      out.println(hasLost(work) ? "The drill has passed only in part." : "The drill has passed.");
     } finally {
-      if (keep) {
+      if (keep && Files.exists(work.resolve("fetched/backups"))) {
         out.printf(
             "The backups are in %s; delete %s when you are done.%n",
             work.resolve("fetched/backups"), work);
@@ -88,5 +104,23 @@ public final class DrillCommand implements Callable<Integer> {
         FileTrees.delete(work);
       }
     }
+  }
+
+  private static boolean hasLost(Path work) {
+    return work.resolve(BackupCopy.LOST_FILE).toFile().length() > 0;
+  }
+
+  /** Finds the folder of a host on this machine that has a copy at a place. */
+  private static Optional<Path> writerOf(String place, SetupFiles files)
+      throws ConfigException, IOException {
+    if (files.config().settings().backup().destination().text().equals(place)) {
+      for (int id : files.config().voters()) {
+        Path host = HostFolder.of(files.data(), id).path();
+        if (!BackupLag.read(host).copyName().isEmpty()) {
+          return Optional.of(host);
+        }
+      }
+    }
+    return Optional.empty();
   }
 }

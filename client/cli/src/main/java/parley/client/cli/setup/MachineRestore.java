@@ -3,8 +3,10 @@ package parley.client.cli.setup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import parley.client.cli.shared.UserError;
 import parley.common.BackupCopy;
@@ -13,6 +15,7 @@ import parley.common.FileTrees;
 import parley.common.RestoreReceipt;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
+import parley.common.config.Settings;
 import parley.common.config.SetupHost;
 
 /**
@@ -21,6 +24,9 @@ import parley.common.config.SetupHost;
  */
 final class MachineRestore {
   private static final String WORK = "restoring";
+
+  /** A machine that has written its copy within this time may still run. */
+  private static final Duration RECENT = Duration.ofMinutes(15);
 
   /** Files that must stay this machine's. */
   private static final Set<String> OWN_FILES =
@@ -57,13 +63,17 @@ final class MachineRestore {
   }
 
   /** Fetches the copy, and installs its settings and keys. The host must be stopped. */
-  void fetch() throws IOException, InterruptedException, UserError, ConfigException {
+  void fetch(Optional<String> trialDomain)
+      throws IOException, InterruptedException, UserError, ConfigException {
     if (!files.folder().lacksDatabase()) {
       return;
     }
     destination.open();
-    destination.adoptFolder();
-    destination.run("fetch", state.arguments(), destination.workFolder(WORK));
+    List<String> arguments = new ArrayList<>(state.arguments());
+    if (trialDomain.isEmpty()) {
+      arguments.add("--recent-ms=" + (System.currentTimeMillis() - RECENT.toMillis()));
+    }
+    destination.run("fetch", arguments, destination.workFolder(WORK));
     BackupCopy copy = BackupCopy.read(fetched).orElseThrow();
     if (Files.exists(archive.file())) {
       archive.unpack(ConfigurationArchive.CONF, files.conf(), files.data(), OWN_FILES);
@@ -76,7 +86,24 @@ final class MachineRestore {
               + " up again.");
       files.set("backup.days", Integer.toString(copy.days()));
     }
-    destination.configure();
+    Settings original = files.config().settings();
+    if (trialDomain.isPresent()) {
+      if (!original.isTrial() && original.httpsName().equalsIgnoreCase(trialDomain.get())) {
+        throw new UserError(
+            "%s is the community's own domain; give the trial another one"
+                .formatted(trialDomain.get()));
+      }
+      files.set("trial", "yes");
+      files.set("backup.destination", "");
+      // The original's folder may be on a disk that both machines have mounted.
+      files.set("backup.folder", "backups");
+    } else {
+      if (original.isTrial()) {
+        files.set("trial", "no");
+      }
+      destination.adoptFolder();
+      destination.configure();
+    }
     Path folder = Path.of(files.config().settings().backup().folder());
     if (folder.isAbsolute() && !Files.isDirectory(folder)) {
       dialog.tell(

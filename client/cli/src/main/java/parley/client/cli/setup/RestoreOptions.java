@@ -17,13 +17,22 @@ final class RestoreOptions {
   @Option(
       names = "--history",
       paramLabel = "ID",
-      description = "The history to restore, if the destination has several.")
+      description = "The history or the copy to restore, if the destination has several.")
   private String history;
 
   @Option(
       names = "--partial",
-      description = "Do not ask before restoring the state before a damaged or missing file.")
+      description = "Do not ask before restoring without a damaged file, or the state before it.")
   private boolean partial;
+
+  /** Returns whether the options ask for something other than the newest state. */
+  boolean selectsState() {
+    return until != null || history != null;
+  }
+
+  boolean hasHistory() {
+    return history != null;
+  }
 
   void setHistory(String chosen) {
     history = chosen;

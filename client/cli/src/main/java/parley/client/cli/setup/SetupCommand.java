@@ -72,6 +72,13 @@ public final class SetupCommand implements Callable<Integer> {
       description = "Brings a community back from its destination, instead of starting a new one.")
   private String restoreFrom;
 
+  @Option(
+      names = "--trial",
+      description =
+          "With --restore and another --domain: serves a copy that writes nothing to the"
+              + " destination, and sends nothing.")
+  private boolean isTrial;
+
   @CommandLine.Mixin private RestoreOptions state;
   @CommandLine.Mixin private FolderOptions folders;
 
@@ -90,6 +97,8 @@ public final class SetupCommand implements Callable<Integer> {
     dialog = new Dialog(spec.commandLine().getErr());
     if (restoreFrom == null && !state.arguments().isEmpty()) {
       throw wrongUsage("--until, --history and --partial need --restore");
+    } else if (isTrial && (restoreFrom == null || domain == null)) {
+      throw wrongUsage("--trial needs --restore, and a name of its own in --domain");
     } else if (restoreFrom != null
         && (restoreFrom.isEmpty() || administrator != null || place != null)) {
       throw wrongUsage("--restore needs a place, and takes no --administrator or --destination");
@@ -165,7 +174,7 @@ public final class SetupCommand implements Callable<Integer> {
             state,
             dialog);
     host.stop();
-    restore.fetch();
+    restore.fetch(isTrial ? Optional.of(domain("")) : Optional.empty());
     String oldDomain = files.config().settings().httpsName();
     String newDomain = files.preview(domain(oldDomain)).settings().httpsName();
     NetworkChecks.resolve(newDomain).ifPresent(this::tell);
@@ -183,7 +192,10 @@ public final class SetupCommand implements Callable<Integer> {
     host.awaitHttps(timeout);
     host.bootAdvice().ifPresent(this::tell);
     tell(
-        "The community is back at %s, and its backups continue."
+        (files.config().settings().isTrial()
+                ? "A copy of the community runs at %s. It sends nothing, and leaves the destination"
+                    + " alone."
+                : "The community is back at %s, and its backups continue.")
             .formatted(files.config().settings().httpsAddress(newDomain)));
   }
 
@@ -202,7 +214,7 @@ public final class SetupCommand implements Callable<Integer> {
   }
 
   private Optional<DestinationAccess> prepareDestination(SetupFiles files)
-      throws IOException, InterruptedException, UserError {
+      throws ConfigException, IOException, InterruptedException, UserError {
     if (place == null || place.isEmpty() || place.equals("nowhere")) {
       return Optional.empty();
     }
