@@ -186,7 +186,7 @@ class AwkwardEventsTest {
             List.of(service.bindService()),
             List.of(),
             null,
-            new WebSettings(false, Set.of(), 64, 4_096),
+            new WebSettings(false, Set.of(), 64, 4_096, false),
             () -> 0,
             () -> 0)) {
       web.serve(host, bytes -> {});

@@ -136,7 +136,13 @@ public final class ClusterProbe implements AutoCloseable {
         views.stream()
             .filter(view -> !view.getServiceNotice().isEmpty())
             .map(view -> "host " + view.getAnsweringHost() + ": " + view.getServiceNotice());
-    return Stream.concat(service, format).toList();
+    Stream<String> backups =
+        views.stream()
+            .flatMap(view -> view.getHostsList().stream())
+            .filter(host -> !host.getBackups().getNotice().isEmpty())
+            .map(host -> "host " + host.getId() + ": " + host.getBackups().getNotice())
+            .distinct();
+    return Stream.concat(Stream.concat(backups, service), format).toList();
   }
 
   /**

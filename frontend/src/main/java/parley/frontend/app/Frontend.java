@@ -59,6 +59,7 @@ import parley.frontend.replicas.Replicas;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.community.RestoreWorker;
+import parley.frontend.v1.notifications.HealthNotifier;
 import parley.frontend.v1.pictures.LoggedPictures;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.retention.RetentionWorker;
@@ -357,7 +358,8 @@ public final class Frontend implements AutoCloseable {
             settings.webPlaintext(),
             settings.webProxies(),
             settings.nameBytesMax(),
-            settings.textBytesMax());
+            settings.textBytesMax(),
+            settings.isTrial());
     List<ServerServiceDefinition> inProcess = new ArrayList<>(definitions);
     inProcess.add(parley.linkedAccounts());
     inProcess.add(parley.formerMembers());
@@ -401,6 +403,7 @@ public final class Frontend implements AutoCloseable {
     PostTimer.start(steps, role);
     RetentionWorker.start(steps, role);
     RestoreWorker.start(steps, role, cluster);
+    HealthNotifier.start(steps, role, cluster);
     integrations
         .pages()
         .ifPresent(

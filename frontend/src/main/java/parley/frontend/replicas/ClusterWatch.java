@@ -145,7 +145,10 @@ public final class ClusterWatch {
     askers.add(asker);
     if (asked == 0) {
       asked = 1 + replicas.hosts().size();
-      replicas.hosts().forEach(host -> askReplica(host, false, reply -> onReply(host, reply)));
+      replicas
+          .hosts()
+          .forEach(
+              host -> askReplica(host, StatusRequest.newBuilder(), reply -> onReply(host, reply)));
       ownHost.look(
           seen ->
               loop.execute(
@@ -174,21 +177,25 @@ public final class ClusterWatch {
   public void askMetrics(Consumer<String> asker) {
     askReplica(
         replicas.ownHost(),
-        true,
+        StatusRequest.newBuilder().setWithMetrics(true),
         reply -> asker.accept(reply.map(StatusReply::getMetrics).orElse("")));
   }
 
   /** Asks each host's timeline service for its status. A silent one's answer is empty. */
   public void askEach(Consumer<Optional<StatusReply>> asker) {
-    replicas.hosts().forEach(host -> askReplica(host, false, asker));
+    replicas.hosts().forEach(host -> askReplica(host, StatusRequest.newBuilder(), asker));
   }
 
-  private void askReplica(int host, boolean withMetrics, Consumer<Optional<StatusReply>> asker) {
+  /** Leaves this host's problem where other frontends see it. A later call repeats a lost one. */
+  public void publish(String problem) {
+    askReplica(ownHost(), StatusRequest.newBuilder().setFrontendProblem(problem), reply -> {});
+  }
+
+  private void askReplica(
+      int host, StatusRequest.Builder request, Consumer<Optional<StatusReply>> asker) {
     StoreGrpc.newStub(replicas.channel(host))
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
-        .status(
-            StatusRequest.newBuilder().setWithMetrics(withMetrics).build(),
-            LoopCall.unary(loop, (reply, status) -> asker.accept(reply)));
+        .status(request.build(), LoopCall.unary(loop, (reply, status) -> asker.accept(reply)));
   }
 
   private void tell() {

@@ -177,6 +177,7 @@ public record ClusterMethods(
         .setIncrementSeconds(backups.getIncrementSeconds())
         .setHasDestination(backups.getHasDestination())
         .setCopyOverdue(backups.getCopyOverdue())
+        .setNotice(backups.getNotice())
         .build();
   }
 

@@ -25,6 +25,7 @@ export const KNOWN_KINDS = [
   'SHEET_CANCELLED',
   'SHEET_ANSWER_REMOVED',
   'SHEET_PLACE_FREED',
+  'SERVER_HEALTH',
 ];
 
 const NOTHING = { unread: 0, newestIndex: '0', unreadTalks: 0 };

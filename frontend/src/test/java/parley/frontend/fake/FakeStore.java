@@ -475,6 +475,11 @@ public final class FakeStore implements AutoCloseable {
     hosts.get(host).backups = Optional.of(backups);
   }
 
+  /** Sets the warning of a host's timeline service; empty ends it. */
+  public synchronized void warn(int host, String line) {
+    hosts.get(host).warnings = line.isEmpty() ? List.of() : List.of(line);
+  }
+
   public synchronized boolean hasPush(String user) {
     return state.graph().community().phones().has(user);
   }
@@ -738,6 +743,8 @@ public final class FakeStore implements AutoCloseable {
     private final List<ServerCallStreamObserver<StatusUpdate>> watches = new ArrayList<>();
     private Optional<RestoreReceipt> receipt = Optional.empty();
     private Optional<BackupStatus> backups = Optional.empty();
+    private List<String> warnings = List.of();
+    private String frontendProblem = "";
     private StatusUpdate last;
     private long lastNanos;
     long cutOffAt = Long.MAX_VALUE;
@@ -815,6 +822,9 @@ public final class FakeStore implements AutoCloseable {
         RestoreQuery.of(state.graph().community().lastRestore(), receipt, identity)
             .ifPresent(reply::setRestore);
         backups.ifPresent(reply::setBackups);
+        frontendProblem =
+            request.hasFrontendProblem() ? request.getFrontendProblem() : frontendProblem;
+        reply.addAllWarnings(warnings).setFrontendProblem(frontendProblem);
         out.onNext(
             reply
                 .setStatus(status())

@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 34;
+  public static final int FORMAT = 35;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -155,6 +155,9 @@ public final class EntryCodec {
 
   /** The first format whose replicas store the keys of posts by index. It has no new commands. */
   public static final int POST_KEYS_FORMAT = 34;
+
+  /** The first format that notifies administrators of the hosts' problems. */
+  public static final int HEALTH_FORMAT = 35;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

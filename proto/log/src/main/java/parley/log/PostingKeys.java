@@ -167,7 +167,7 @@ public final class PostingKeys {
     if (command instanceof Command.Report report) {
       return report.told().stream().filter(name -> !report.users().contains(name)).toList();
     }
-    if (ScheduledPosts.isFailure(command)) {
+    if (ScheduledPosts.isFailure(command) || RecordKind.SERVER_HEALTH.isStoredBy(command)) {
       return command.users();
     }
     if (command instanceof Command.Notifying notifying) {

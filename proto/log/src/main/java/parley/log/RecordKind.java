@@ -69,7 +69,10 @@ public enum RecordKind {
    * A group that the owner has lost until the sign-on provider decides, by its id. It has no value.
    * Meanwhile, she keeps her answers on the group's sheets.
    */
-  PROVISIONAL_REMOVAL(28, 2_000, 0, Readers.HOSTS, EntryCodec.PROVISIONAL_FORMAT);
+  PROVISIONAL_REMOVAL(28, 2_000, 0, Readers.HOSTS, EntryCodec.PROVISIONAL_FORMAT),
+
+  /** An administrator's last HealthNotice, under key 0. Each write is a notification. */
+  SERVER_HEALTH(29, 1, 16_384, Readers.OWNER, EntryCodec.HEALTH_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {
@@ -113,6 +116,11 @@ public enum RecordKind {
    */
   public boolean existsIn(int logFormat) {
     return logFormat >= format;
+  }
+
+  /** Returns whether a command stores a record of this kind. */
+  public boolean isStoredBy(Command command) {
+    return command instanceof Command.Put put && put.kind() == number;
   }
 
   public int number() {

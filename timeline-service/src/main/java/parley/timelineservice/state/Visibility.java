@@ -267,6 +267,9 @@ public final class Visibility {
       return (Deed.isHost(caller) || step.told().contains(caller))
           && mayRead(entry.group().scope(), step.author());
     }
+    if (RecordKind.SERVER_HEALTH.isStoredBy(command)) {
+      return isOwn(command.user());
+    }
     if (ScheduledPosts.isWrite(command)) {
       // Hosts look for the uses of a file, and the post may be for a group.
       return Deed.isHost(caller)

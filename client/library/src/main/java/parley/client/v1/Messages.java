@@ -341,6 +341,11 @@ final class Messages {
     }
 
     @Override
+    public List<String> problems() {
+      return message.getProblemsList();
+    }
+
+    @Override
     public int rule() {
       return message.getRule();
     }

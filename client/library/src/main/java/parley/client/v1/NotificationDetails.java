@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import java.util.List;
 import java.util.Optional;
 import parley.client.v1.Conversations.Notification;
 
@@ -44,7 +45,9 @@ public interface NotificationDetails {
     /** The notified user's answer was removed from the post's sheet. */
     SHEET_ANSWER_REMOVED,
     /** For its author: a limited place on the post's sheet has become free. */
-    SHEET_PLACE_FREED
+    SHEET_PLACE_FREED,
+    /** For administrators: the hosts have {@link #problems}, or all is well again. */
+    SERVER_HEALTH
   }
 
   Notification notification();
@@ -65,6 +68,11 @@ public interface NotificationDetails {
    */
   default String about() {
     return "";
+  }
+
+  /** Returns a line in English for each host with a lasting problem; otherwise empty. */
+  default List<String> problems() {
+    return List.of();
   }
 
   /** Returns the group in which it happened; empty for none. */

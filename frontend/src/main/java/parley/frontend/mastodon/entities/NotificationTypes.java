@@ -3,6 +3,7 @@ package parley.frontend.mastodon.entities;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.i18n.HealthText;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
@@ -36,6 +37,7 @@ public final class NotificationTypes {
           MENTION,
           MESSAGE,
           SCHEDULE_FAILED,
+          SERVER_HEALTH,
           SHEET_REMINDER,
           SHEET_DELETED,
           SHEET_ANSWER_REMOVED,
@@ -71,6 +73,11 @@ public final class NotificationTypes {
     return switch (notification.getKind()) {
       case SCHEDULE_FAILED ->
           withMessage(language, notification, Text.of("A scheduled post was not published"));
+      case SERVER_HEALTH -> {
+        String title = HealthText.title(notification).in(language);
+        String text = title + "\n\n" + HealthText.details(notification, language);
+        yield withMessage(language, notification, Text.verbatim(text.strip()));
+      }
       case SHEET_DELETED ->
           withMessage(language, notification, SheetText.deleted(notification.getUser()));
       case SHEET_REMINDER -> withFullHint(language, fromOrganizer(notification));

@@ -16,6 +16,7 @@ import parley.log.Command.React;
 import parley.log.Command.SheetStep;
 import parley.log.GroupRole;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.proto.v1.Notification.Kind;
 
@@ -158,6 +159,12 @@ record NotificationKind(
               NotificationSubject.ACTOR,
               Audience.ON_REQUEST,
               Urgency.ORDINARY),
+          new NotificationKind(
+              Kind.SERVER_HEALTH,
+              command(Command.Put.class, RecordKind.SERVER_HEALTH::isStoredBy),
+              NotificationSubject.HEALTH,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
           new NotificationKind(
               Kind.MESSAGE,
               command(Command.TalkMessage.class).readApart(),

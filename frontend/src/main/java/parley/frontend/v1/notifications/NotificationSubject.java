@@ -1,10 +1,12 @@
 package parley.frontend.v1.notifications;
 
 import java.util.stream.IntStream;
+import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.log.Command;
 import parley.log.Command.SheetStep;
+import parley.proto.records.HealthNotice;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -25,6 +27,8 @@ enum NotificationSubject {
   REPORT_RESULT,
   /** The rule that an unnamed administrator has applied. */
   RULE,
+  /** The problems of the hosts. */
+  HEALTH,
   NOTHING;
 
   boolean isGone(Posting posting) {
@@ -91,6 +95,13 @@ enum NotificationSubject {
             .setReportResult(Report.Result.valueOf(close.result().name()));
       }
       case RULE -> notification.setRule(posting.deed().rule());
+      case HEALTH -> {
+        HealthNotice notice = HealthNotifier.decode(((Command.Put) posting.command()).value());
+        yield notification
+            .setUser(posting.user())
+            .setTime(PostMapping.time(notice.getTimeMs()))
+            .addAllProblems(notice.getProblemsList());
+      }
       case NOTHING -> notification;
     };
   }

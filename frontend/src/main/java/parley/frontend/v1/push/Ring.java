@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import com.google.common.net.UrlEscapers;
 import java.util.List;
 import java.util.Optional;
+import parley.frontend.i18n.HealthText;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
@@ -121,33 +122,39 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
       case SHEET_REMINDER ->
           words.mention(Text.of("{name} is waiting for your answer", organizer), post);
       case SHEET_CHANGED ->
-          words.sheet(
+          words.forAll(
               UPDATE,
               Text.of("{name} changed a sign-up", organizer),
               SheetText.withSubjects(body(post), notification),
               url(post));
       case SHEET_CANCELLED ->
-          words.sheet(
+          words.forAll(
               UPDATE,
               Text.of("{name} cancelled a sign-up", organizer),
               cut(SheetText.title(post)),
               url(post));
       case SHEET_ANSWER_REMOVED ->
-          words.sheet(
+          words.forAll(
               MENTION,
               Text.of("{name} removed your answer from a sign-up", organizer),
               body(post),
               url(post));
       case SHEET_PLACE_FREED ->
-          words.sheet(
+          words.forAll(
               MENTION,
               SheetText.vacancy(notification),
               SheetText.withSubjects(body(post), notification),
               url(post));
       case SHEET_DELETED ->
-          words.sheet(MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
+          words.forAll(MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
       case SCHEDULE_FAILED ->
           words.official(MENTION, Text.of("A scheduled post was not published"));
+      case SERVER_HEALTH ->
+          words.forAll(
+              MENTION,
+              HealthText.title(notification),
+              cut(String.join("; ", notification.getProblemsList())),
+              "/cluster");
       case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
       case REPORTED ->
           words.official(
@@ -265,9 +272,9 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
     }
 
     /**
-     * A cancelled match must reach all who have answered, even if they do not follow its author.
+     * Is urgent, and ignores who follows whom: a cancelled match must reach all who have answered.
      */
-    Ring sheet(String type, Text title, Text body, String url) {
+    Ring forAll(String type, Text title, Text body, String url) {
       return new Ring(
           new PushMessage(index, type, title, body, icon(actor), url, "", true),
           type,

@@ -17,6 +17,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.error.Requester;
+import parley.frontend.i18n.HealthText;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.push.PushMessage;
@@ -149,7 +150,9 @@ public record UnreadNews(
           && one.getIndex() > seenIndex
           && !dismissed.contains(one.getIndex())) {
         boolean namesEvent = kind == Notification.Kind.SHEET_CANCELLED;
-        add(Kind.MENTION, ring, timeMs, namesEvent ? SheetText.title(one.getPost()) : "");
+        String text =
+            namesEvent ? SheetText.title(one.getPost()) : HealthText.details(one, language);
+        add(Kind.MENTION, ring, timeMs, text);
       }
     }
 

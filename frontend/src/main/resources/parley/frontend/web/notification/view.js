@@ -36,7 +36,7 @@ import { requestsElement } from './follow-requests.js';
  * @property {{description?: string}[]} [pictures]
  * @property {{name: string}[]} [documents]
  */
-/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: Post, rule?: number, time?: string, sheetChanges?: import('../sheet/changes.js').Change[], freedOptions?: number[]}} Notice */
+/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: Post, rule?: number, time?: string, sheetChanges?: import('../sheet/changes.js').Change[], freedOptions?: number[], problems?: string[]}} Notice */
 /** @typedef {Notice & {users: Set<string>, draw?: () => void}} Line The newest notification of a line, and all its people. */
 /** @typedef {(Node | string)[]} Words */
 
@@ -120,6 +120,10 @@ const OFFICIAL = {
   },
   REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
   SCHEDULE_FAILED: () => ['clock', '/scheduled', t('A scheduled post was not published')],
+  SERVER_HEALTH: ({ problems }) =>
+    problems?.length
+      ? ['warning', '/cluster', t('The server needs attention')]
+      : ['check', '/cluster', t('The server works normally again')],
   SHEET_DELETED: ({ user }) => [
     'remove',
     `/@${user}`,
@@ -281,7 +285,7 @@ function answerElement(notification, isNew) {
 
 /** @param {Line} notification @param {boolean} isNew */
 function officialElement(notification, isNew) {
-  const { kind, time, users, group } = notification;
+  const { kind, time, users, group, problems = [] } = notification;
   const [picture, href, words] = OFFICIAL[kind](notification);
   const link = h('a', { href });
   notification.draw = () => {
@@ -294,6 +298,8 @@ function officialElement(notification, isNew) {
     { class: 'notice-row official', 'data-kind': kind, 'data-opens': href, tabindex: '-1' },
     h('span', { class: 'kind' }, icon(picture)),
     h('header', {}, link, time && timeOf(time)),
+    problems.map(line => h('p', { class: 'muted', lang: 'en', dir: 'ltr' }, line)),
+    problems.length > 0 && h('p', {}, t('Tell the person who runs the server. The page Cluster has the details.')),
   );
 }
 

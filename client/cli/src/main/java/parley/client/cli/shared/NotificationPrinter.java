@@ -66,6 +66,10 @@ public record NotificationPrinter(PostPrinter posts) {
           case SHEET_ANSWER_REMOVED -> organizer + " has removed your answer";
           case SHEET_PLACE_FREED -> "a place has become free on your sign-up";
           case SHEET_DELETED -> "a sign-up by " + user + " that you answered was deleted";
+          case SERVER_HEALTH ->
+              details.problems().isEmpty()
+                  ? "the server works normally again"
+                  : "see parley status: " + String.join("; ", details.problems());
           case SECOND_FACTORS_RESET -> "an administrator has removed your second factor";
           case MODERATED ->
               "an administrator has deleted one of your posts"
