@@ -168,13 +168,16 @@ public final class BackupCopier {
       reviewDueMs = monotonicMs + (warns ? REVIEW_AFTER_WARNING_MS : REVIEW_MS);
     } else if (uploads) {
       keeper.get().update(source);
-    } else if (keeper.get().check(source, monotonicMs)) {
-      control.setDrillFailed(false);
     }
     seenBackups = backups;
     seenSlot = slot;
     failures = 0;
     progress.warn("copies", "");
+    // Also after an upload, because a busy host always has one.
+    if (keeper.filter(it -> it.isCheckDue(monotonicMs)).isPresent()
+        && keeper.get().check(source, monotonicMs)) {
+      control.setDrillFailed(false);
+    }
   }
 
   private void warnOfForeign(FolderSource source, List<BackupCopy> copies) {
