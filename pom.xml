@@ -720,6 +720,8 @@
                       -Xep:JavaLangClash:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF
                       -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
                       -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
+                      <!-- Code names a command as Command.Follow, whichever file declares it. -->
+                      -Xep:NonCanonicalType:OFF
                       <!-- Values: nobody compares records with arrays, figures for people may be rounded.
                            WriteCodec and EntryHash store enum ordinals on purpose, so only append constants. -->
                       -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF

@@ -83,7 +83,7 @@
               <!-- It warns of each property that Maven has already, so .mvn/jvm.config silences this plugin. -->
               <exportAntProperties>true</exportAntProperties>
               <target>
-                <java sourcefile="${project.basedir}/../../acceptance/src/main/java/parley/acceptance/build/StaleOutput.java"
+                <java sourcefile="${project.basedir}/src/test/java/parley/testing/StaleOutput.java"
                       fork="true" resultproperty="stale.status" outputproperty="stale.output">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg file="${project.basedir}/../.."/>

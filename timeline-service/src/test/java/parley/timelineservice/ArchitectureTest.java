@@ -1,8 +1,14 @@
 package parley.timelineservice;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import parley.proto.store.Entry.CommandCase;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -44,6 +50,7 @@ class ArchitectureTest {
     "parley.timelineservice.state..",
     "parley.timelineservice.primary.."
   };
+  private static final String STATE = "parley.timelineservice.state..";
   private static final String STORAGE = "parley.timelineservice.store..";
   private static final String FILES = "parley.timelineservice.store.files";
   private static final String WAL = "parley.timelineservice.store.wal";
@@ -65,6 +72,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(PURE)
+                  .or(type(CommandCase.class))
                   .or(
                       resideInAnyPackage(
                           "java.lang",
@@ -137,6 +145,28 @@ class ArchitectureTest {
           .because("what entries mean does not depend on how they were agreed on");
 
   @ArchTest
+  static final ArchRule domainsFormNoCycle =
+      slices()
+          .matching("parley.timelineservice.(**)")
+          .that(describe("are of the state", slice -> slice.getNamePart(1).startsWith("state")))
+          .should()
+          .beFreeOfCycles()
+          .because("a rule across domains is a class in .state.community");
+
+  @ArchTest
+  static final ArchRule onlyTheStateMachineChangesTheState =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(STATE)
+          .or()
+          .resideInAPackage("parley.timelineservice.state.reads")
+          .should()
+          .callMethodWhere(
+              target(owner(resideInAnyPackage(STATE)))
+                  .and(target(nameMatching("make|take|settle|begin.*|endDeletion|setHidden"))))
+          .because("replicas must change alike: send a command");
+
+  @ArchTest
   static final ArchRule databaseStaysBehindStorage =
       noClassOutside(STORAGE, SQL)
           .resideInAnyPackage("java.sql..", "javax.sql..", "org.h2..")
@@ -206,8 +236,13 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule wireTypesStayInAdapters =
-      noClassOutside(RPC, QUERY, BACKUP)
-          .resideInAnyPackage("parley.proto..", "com.google.protobuf..")
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(RPC, QUERY, BACKUP)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("parley.proto..", "com.google.protobuf..")
+                  .and(not(type(CommandCase.class))))
           .because("wire formats change: use the records of .state, .paxos and .primary");
 
   @ArchTest

@@ -12,9 +12,9 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.client.ReplicaStatus;
-import parley.common.BackupLag;
-import parley.common.BackupState;
 import parley.common.config.HostFolder;
+import parley.common.host.BackupLag;
+import parley.common.host.BackupState;
 
 /** Checks that the increments which hosts have written during faults restore all of their log. */
 record BackupChains(LocalCluster hosts, Progress progress) {

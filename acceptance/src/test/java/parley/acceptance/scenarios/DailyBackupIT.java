@@ -30,8 +30,8 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
-import parley.common.BackupLag;
-import parley.common.BackupState;
+import parley.common.host.BackupLag;
+import parley.common.host.BackupState;
 
 /** Runs backups on three hosts with a real restic, from the settings to the loss of every disk. */
 @Tag("operations")

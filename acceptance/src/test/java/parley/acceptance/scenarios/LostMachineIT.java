@@ -24,7 +24,7 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProgressWait;
-import parley.common.BackupLag;
+import parley.common.host.BackupLag;
 
 /**
  * Loses a machine under load, and brings its community back on an empty Debian, as backups.md says.

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Random;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.v1.ParleyClient;
-import parley.common.PictureFolder;
 import parley.common.config.HostFolder;
+import parley.common.host.PictureFolder;
 
 /** A post with a large document on real hosts. */
 final class PostedDocument {

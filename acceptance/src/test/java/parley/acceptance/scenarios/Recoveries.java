@@ -23,8 +23,8 @@ import parley.acceptance.cluster.StoredPost;
 import parley.acceptance.fake.DamagedTables;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
-import parley.common.RestoreReceipt;
 import parley.common.config.HostFolder;
+import parley.common.host.RestoreReceipt;
 
 /** Tests the recovery from a lost majority, as design/operators/recovery.md describes it. */
 interface Recoveries extends Scenario {

@@ -7,9 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.client.TestCluster;
-import parley.log.Command.Mute;
-import parley.log.Command.React;
-import parley.log.Command.Unfollow;
+import parley.log.FollowCommands.Unfollow;
+import parley.log.ModerationCommands.Mute;
+import parley.log.PostCommands.React;
 
 /** People answer, like and mute each other, and find what belongs together. */
 class ConversationCommandsTest extends ClusterCommandTest {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.client.FrontendProxy;
-import parley.log.Command.Post;
+import parley.log.PostCommands.Post;
 
 /** People read and search timelines, also live while a frontend dies. */
 class TimelineCommandTest extends ClusterCommandTest {

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.JoinProgress;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
+import parley.common.host.JoinProgress;
 
 /**
  * The common part of the three processes of a host: arguments, configuration, the liveness port,

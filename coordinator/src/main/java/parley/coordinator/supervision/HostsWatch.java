@@ -8,9 +8,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.host.RepeatedTask;
 
 /**
  * Keeps a process's hosts as zoo.cfg names them, so that a machine can be replaced without a

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
+import parley.common.host.RepeatedTask;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
 

@@ -11,7 +11,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.util.List;
 import java.util.stream.Stream;
-import parley.common.StrictRequests;
+import parley.common.host.StrictRequests;
 
 /** Offers the public interfaces on gRPC servers, with gRPC's health and reflection services. */
 final class GrpcServices {

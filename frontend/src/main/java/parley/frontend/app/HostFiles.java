@@ -1,7 +1,7 @@
 package parley.frontend.app;
 
 import java.nio.file.Path;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.clips.ClipConverter;
 
 /**

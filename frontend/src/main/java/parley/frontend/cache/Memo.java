@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
-import parley.common.Doorkeeper;
+import parley.common.host.Doorkeeper;
 
 /**
  * Remembers the results of a pure function for inputs that recur. The key is the function's whole

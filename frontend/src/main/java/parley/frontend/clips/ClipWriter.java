@@ -13,7 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.CommandResult;
 import parley.frontend.error.ApiError;

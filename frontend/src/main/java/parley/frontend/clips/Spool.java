@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.DiskReserve;
+import parley.common.host.DiskReserve;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.Platform;
 import parley.proto.v1.ErrorReason;

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
+import parley.common.FileProblem;
 import parley.common.config.Settings;
-import parley.common.terminal.FileProblem;
 import parley.frontend.loop.SystemPlatform;
 
 /**

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 
 /**
  * Answers authorities that check whether a domain name belongs to this cluster. The answer to each

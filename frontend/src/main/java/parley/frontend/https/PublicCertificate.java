@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
+import parley.common.host.RepeatedTask;
 
 /**
  * The certificate and key that this host shows to clients, from files. It reads the files again

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import parley.common.UserHandle;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
+import parley.common.host.UserHandle;
 import parley.log.Identity;
 
 /**

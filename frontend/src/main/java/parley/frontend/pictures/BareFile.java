@@ -3,7 +3,7 @@ package parley.frontend.pictures;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import parley.common.PictureFormats;
+import parley.common.host.PictureFormats;
 import parley.proto.v1.ErrorReason;
 
 /**

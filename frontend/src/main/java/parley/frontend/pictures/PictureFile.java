@@ -3,7 +3,7 @@ package parley.frontend.pictures;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 
 /**
  * The file that hosts keep of a picture. It has 16 random bytes, the length of the small picture in

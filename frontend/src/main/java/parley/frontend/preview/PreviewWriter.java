@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.background.HostSteps;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;

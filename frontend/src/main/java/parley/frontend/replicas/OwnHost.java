@@ -3,7 +3,7 @@ package parley.frontend.replicas;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 
 /**
  * Reads the state of this frontend's host without its timeline service, which may be the broken

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;
-import parley.common.PerHost;
+import parley.common.host.PerHost;
 
 /**
  * Keeps one channel to each timeline service, or to each other frontend. Its settings make gRPC

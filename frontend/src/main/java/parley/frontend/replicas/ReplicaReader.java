@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
 import parley.frontend.error.Requester;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
-import parley.common.PictureFormats;
+import parley.common.host.PictureFormats;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.resources.WebSources;

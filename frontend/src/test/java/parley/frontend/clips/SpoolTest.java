@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.DiskReserve;
+import parley.common.host.DiskReserve;
 import parley.frontend.fake.Simulation;
 
 class SpoolTest {

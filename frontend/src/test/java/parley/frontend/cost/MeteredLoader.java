@@ -12,7 +12,7 @@ import java.net.URL;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import parley.common.Doorkeeper;
+import parley.common.host.Doorkeeper;
 import parley.timelineservice.query.MemoryTimeline;
 
 /**

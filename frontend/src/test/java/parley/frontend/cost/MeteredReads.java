@@ -6,9 +6,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.function.Predicate;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
 
 /**
  * Charges a read of the in-memory timeline as if it had the real storage's indexes: for what it

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.cost.Work.Unit;
 import parley.log.Command;
 import parley.timelineservice.query.MemoryTimeline;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.values.Followees;
 
 /** The meter sees the cheapest ways to scan a community, and ignores the fake storage's scans. */
 class WorkMeterTest {
@@ -70,8 +70,7 @@ class WorkMeterTest {
               }
               TimelineReads reads = timeline.reads();
               TimelineReads.Selection byAnn =
-                  TimelineReads.Selection.newest(
-                      SocialGraph.Followees.only(0), reads.appliedIndex(), 20);
+                  TimelineReads.Selection.newest(Followees.only(0), reads.appliedIndex(), 20);
               return WorkMeter.measure(() -> reads.posts(byAnn));
             });
 

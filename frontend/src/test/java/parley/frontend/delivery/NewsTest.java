@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
-import parley.log.Command.PostKey;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.More;
+import parley.log.PostCommands.PostKey;
 
 /** Listeners hear once of each user for whom a run may have something new. */
 class NewsTest {

@@ -3,7 +3,7 @@ package parley.frontend.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.advance;
 import static parley.frontend.fake.Simulation.runUntil;
-import static parley.log.Command.React.Kind.BOOST;
+import static parley.log.PostCommands.React.Kind.BOOST;
 
 import java.io.BufferedReader;
 import java.time.Duration;

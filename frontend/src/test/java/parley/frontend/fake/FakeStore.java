@@ -37,8 +37,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
-import parley.common.PictureFolder;
-import parley.common.RestoreReceipt;
+import parley.common.host.PictureFolder;
+import parley.common.host.RestoreReceipt;
 import parley.frontend.call.AccessToken;
 import parley.frontend.pictures.PictureFile;
 import parley.log.Command;
@@ -88,7 +88,7 @@ import parley.timelineservice.rpc.DirectQueries;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Three timeline services that share one log in memory, and whose failures a test directs: changes
@@ -481,7 +481,7 @@ public final class FakeStore implements AutoCloseable {
   }
 
   public synchronized boolean hasPush(String user) {
-    return state.graph().community().phones().has(user);
+    return state.community().phones().has(user);
   }
 
   public synchronized long identity() {
@@ -490,7 +490,7 @@ public final class FakeStore implements AutoCloseable {
 
   /** Returns the values of an owner's records, ordered by key. */
   public synchronized List<ByteString> records(String owner, RecordKind kind) {
-    return state.graph().community().records().of(owner, kind.number()).stream()
+    return state.community().records().of(owner, kind.number()).stream()
         .map(stored -> stored.put().content())
         .toList();
   }
@@ -560,7 +560,7 @@ public final class FakeStore implements AutoCloseable {
   public synchronized GroupRef createGroup(String name, String manager, String... members) {
     commitIn(
         GroupRef.NONE, Deed.NONE, new Command.CreateGroup(manager, name, "", "", true, timeMs));
-    GroupRef group = state.graph().groups().find(name).orElseThrow().ref();
+    GroupRef group = state.community().groups().find(name).orElseThrow().ref();
     for (String member : members) {
       commitIn(group, Deed.NONE, new Command.SetMembership(manager, member, GroupRole.MEMBER));
     }
@@ -585,7 +585,7 @@ public final class FakeStore implements AutoCloseable {
 
   /** Replaces the settings of the community, and returns the index. */
   public synchronized long setCommunity(CommunitySettings settings) {
-    long replaces = state.graph().community().settings().index();
+    long replaces = state.community().settings().current().index();
     return commitDeed(new Command.SetCommunity(settings, replaces), 0);
   }
 
@@ -819,7 +819,7 @@ public final class FakeStore implements AutoCloseable {
       synchronized (FakeStore.this) {
         calls.add("Status");
         StatusReply.Builder reply = StatusReply.newBuilder();
-        RestoreQuery.of(state.graph().community().lastRestore(), receipt, identity)
+        RestoreQuery.of(state.community().settings().lastRestore(), receipt, identity)
             .ifPresent(reply::setRestore);
         backups.ifPresent(reply::setBackups);
         frontendProblem =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import parley.common.PictureFormats;
+import parley.common.host.PictureFormats;
 import parley.frontend.error.ApiError;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeConverter;

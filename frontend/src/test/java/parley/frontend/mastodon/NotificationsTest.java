@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
-import parley.log.Command.React;
+import parley.log.PostCommands.React;
 
 /** Filters and groups of notifications, for a user who gets many. */
 class NotificationsTest extends MastodonTest {

@@ -2,7 +2,7 @@ package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
-import static parley.log.Command.React.Kind.LIKE;
+import static parley.log.PostCommands.React.Kind.LIKE;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;

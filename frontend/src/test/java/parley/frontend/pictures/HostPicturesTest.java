@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.MemoryNetwork;
 import parley.frontend.fake.Simulation;

@@ -17,7 +17,7 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.FrontendProcess;

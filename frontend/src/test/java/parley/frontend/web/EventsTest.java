@@ -16,8 +16,8 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
 import parley.log.Command;
-import parley.log.Command.PostKey;
 import parley.log.More;
+import parley.log.PostCommands.PostKey;
 
 /** The home timeline as server-sent events, and posts as lines of JSON. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import parley.log.Command.React;
+import parley.log.PostCommands.React;
 
 /** Decides in which lists of the posting index a command is entered. */
 public final class PostingKeys {
@@ -70,6 +70,7 @@ public final class PostingKeys {
                   noticesOf(command, group, ids))
               .distinct()
               .toArray();
+      // Which files they show is an option in log.proto, and whom they notify stands below.
       default ->
           Picture.shownBy(command).isEmpty() && noticed(command).isEmpty()
               ? NONE
@@ -163,34 +164,86 @@ public final class PostingKeys {
     return user.isEmpty() || user.equals(entry.sender()) ? List.of() : List.of(user);
   }
 
+  /** It has no default, so a new command compiles only once it says whom it notifies. */
   private static List<String> noticed(Command command) {
-    if (command instanceof Command.Report report) {
-      return report.told().stream().filter(name -> !report.users().contains(name)).toList();
-    }
-    if (ScheduledPosts.isFailure(command) || RecordKind.SERVER_HEALTH.isStoredBy(command)) {
-      return command.users();
-    }
-    if (command instanceof Command.Notifying notifying) {
-      return notifying.told();
-    }
-    if (command instanceof Command.Post post) {
-      return post.more().isEmpty() ? List.of() : addressed(post);
-    }
-    if (command instanceof React react) {
-      boolean isTold =
-          !react.isEnd()
-              && react.kind() != React.Kind.BOOKMARK
-              && !react.author().equals(react.name());
-      return isTold ? List.of(react.author()) : List.of();
-    }
-    if (command instanceof Command.RequestFollow request) {
-      return List.of(request.followee());
-    }
-    // Follows from before format 2 have no time. They notify nobody, because users would find years
-    // of them at once.
-    return command instanceof Command.Follow follow && follow.timeMs() != 0
-        ? List.of(follow.followee())
-        : List.of();
+    return switch (command.commandCase()) {
+      case POST ->
+          command instanceof Command.Post post && !post.more().isEmpty()
+              ? addressed(post)
+              : List.of();
+      case REACT -> noticed((React) command);
+      case REPORT ->
+          ((Command.Report) command)
+              .told().stream().filter(name -> !command.users().contains(name)).toList();
+      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, END_POLL, SHEET_STEP ->
+          ((Command.Notifying) command).told();
+      case PUT ->
+          ScheduledPosts.isFailure(command) || RecordKind.SERVER_HEALTH.isStoredBy(command)
+              ? command.users()
+              : List.of();
+      case REQUEST_FOLLOW -> List.of(((Command.RequestFollow) command).followee());
+      // Follows from before format 2 have no time. They notify nobody, because users would find
+      // years of them at once.
+      case FOLLOW ->
+          command.timeMs() == 0 ? List.of() : List.of(((Command.Follow) command).followee());
+      case ADD_LINKS,
+          ADD_PICTURE,
+          ADD_TOKEN,
+          ANSWER,
+          ANSWER_FOLLOW,
+          CLOSE_REPORT,
+          CLOSE_THREAD,
+          CREATE_GROUP,
+          DROP,
+          EDIT_POST,
+          LEAVE_TALK,
+          MARK_EXPIRED,
+          MARK_PUSHED,
+          MARK_READ,
+          MESSAGE,
+          MUTE,
+          NOTE_RESTORE,
+          RAISE_FORMAT,
+          REGISTER,
+          REMOVE_LINKS,
+          REMOVE_MESSAGE,
+          REMOVE_PICTURE,
+          REMOVE_POST,
+          REMOVE_SECOND_FACTORS,
+          REMOVE_TOKEN,
+          REMOVE_USER,
+          RENEW_TOKEN,
+          SET_ASSET,
+          SET_CHALLENGE_KEY,
+          SET_COMMUNITY,
+          SET_DELETION,
+          SET_GROUP,
+          SET_JOIN_REASON,
+          SET_LOCKED,
+          SET_PASSWORD,
+          SET_PROFILE,
+          SET_PUSH,
+          SET_PUSH_KEY,
+          SET_RETENTION,
+          SET_RETENTION_CLOCK,
+          SET_SECOND_FACTORS,
+          SET_STAFF,
+          SET_STANDING,
+          SIGN_OUT_EVERYBODY,
+          UNFOLLOW,
+          USE_SECOND_FACTORS,
+          VOTE ->
+          List.of();
+      case COMMAND_NOT_SET -> throw new IllegalArgumentException("has no case: " + command);
+    };
+  }
+
+  private static List<String> noticed(React react) {
+    boolean isTold =
+        !react.isEnd()
+            && react.kind() != React.Kind.BOOKMARK
+            && !react.author().equals(react.name());
+    return isTold ? List.of(react.author()) : List.of();
   }
 
   private static List<String> addressed(Command.Post post) {

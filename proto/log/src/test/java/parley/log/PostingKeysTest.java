@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import parley.log.Command.React;
+import parley.log.PostCommands.React;
 import parley.proto.v1.CreatePostRequest;
 
 /** Each command stands in exactly the lists where readers look for it. */

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import parley.log.Command.EditPost;
-import parley.log.Command.PostKey;
-import parley.log.Command.SetPush;
-import parley.log.Command.TalkMessage;
+import parley.log.AccountCommands.SetPush;
+import parley.log.MessageCommands.TalkMessage;
+import parley.log.PostCommands.EditPost;
+import parley.log.PostCommands.PostKey;
 
 /** Edits, messages and push subscriptions in the log: encoded, timed, erased and bounded. */
 class TalkEntriesTest {

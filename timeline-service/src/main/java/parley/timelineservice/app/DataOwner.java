@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 import parley.coordinator.supervision.StartFailure;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.replica.PeerCheck;

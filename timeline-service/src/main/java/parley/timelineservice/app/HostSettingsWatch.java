@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.HostSettings;
-import parley.common.RepeatedTask;
+import parley.common.FileProblem;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
-import parley.common.terminal.FileProblem;
+import parley.common.host.HostSettings;
+import parley.common.host.RepeatedTask;
 import parley.timelineservice.rpc.HostLists.Report;
 
 /** Keeps this host's {@link HostSettings} up to date. One thread at a time calls it. */

@@ -2,7 +2,7 @@ package parley.timelineservice.app;
 
 import java.time.Duration;
 import java.util.Optional;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 
 /**
  * Estimates the time left from how fast the remaining work has shrunk since the first sample. So it

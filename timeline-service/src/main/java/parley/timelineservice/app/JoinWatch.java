@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 import parley.coordinator.supervision.HostProcess;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaStatus;

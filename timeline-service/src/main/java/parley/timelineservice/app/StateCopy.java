@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.StateSource;
 import parley.timelineservice.store.files.StorageFailure;

@@ -26,8 +26,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PictureFolder;
-import parley.common.UpgradeBackup;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -35,6 +33,8 @@ import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
+import parley.common.host.PictureFolder;
+import parley.common.host.UpgradeBackup;
 import parley.common.tls.HostAddresses;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.supervision.HostProcess;
@@ -71,8 +71,8 @@ import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
 import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Community;
 import parley.timelineservice.state.PeerCheckStorage.LogFingerprint;
+import parley.timelineservice.state.community.Community;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.search.Machine;
@@ -153,8 +153,8 @@ final class TimelineService {
     long incarnation = storage.durableState().incarnation();
     FoundingGuard founding = new FoundingGuard(config, self.id(), process.folder());
     DurableState admitted = founding.admit(storage.durableState());
-    Community community = storage.timeline().graph().community();
-    founding.onSettings(community.settings().settings());
+    Community community = storage.timeline().community();
+    founding.onSettings(community.settings().values());
     PaxosReplica core =
         new PaxosReplica(paxosConfig(config, self.id(), random.nextLong()), admitted);
 
@@ -209,7 +209,7 @@ final class TimelineService {
             new StorageDisk(storage),
             (slot, batch) -> {
               storage.reads().applied(slot, batch);
-              founding.onSettings(community.settings().settings());
+              founding.onSettings(community.settings().values());
             },
             peers::send,
             election,
@@ -239,7 +239,7 @@ final class TimelineService {
         access);
     loop.start(rpcThreads.io());
     phases.begin("peers");
-    phases.logWhenVoting(loop::status, storage.reads().graph()::buildIndexes);
+    phases.logWhenVoting(loop::status, storage.reads().community()::buildIndexes);
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);

@@ -6,9 +6,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
 import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
+import parley.common.host.RepeatedTask;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.TenthProcess;
@@ -20,7 +20,7 @@ import parley.timelineservice.backup.saving.LocalLog;
 import parley.timelineservice.backup.saving.ProgressTracker;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.rpc.ClusterClock;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Runs the {@link IncrementWriter} and the {@link BackupCopier} in the timeline service. Each has a

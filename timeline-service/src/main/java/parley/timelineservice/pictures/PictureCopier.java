@@ -18,7 +18,7 @@ import parley.common.Backoff;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Finds the files that this host lacks, and copies them from other hosts, the newest first. A
@@ -130,7 +130,7 @@ final class PictureCopier {
 
   /** Returns the pictures that have outlasted their users, and their uploads, in open reports. */
   private Stream<Picture> reportedOfRemovedUsers() {
-    return reads.graph().reportsAboutRemovedUsers().stream()
+    return reads.community().reports().aboutRemovedUsers().stream()
         .flatMap(report -> reads.commands(new TreeSet<>(List.of(report))).stream())
         .flatMap(found -> Picture.shownBy(found.entry().command()).stream());
   }

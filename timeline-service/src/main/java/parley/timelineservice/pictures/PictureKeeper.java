@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
 import parley.log.DamagedBatch;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Makes sure that this host has the files of all pictures that the log describes, and no others.

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import parley.common.PictureFolder;
-import parley.timelineservice.state.PictureUse;
-import parley.timelineservice.state.TimelineReads;
+import parley.common.host.PictureFolder;
+import parley.timelineservice.state.reads.PictureUse;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Removes pictures that were not shown for two days. Deletes files that the log no longer

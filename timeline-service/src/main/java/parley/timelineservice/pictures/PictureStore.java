@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import parley.common.DiskReserve;
-import parley.common.PictureFolder;
+import parley.common.host.DiskReserve;
+import parley.common.host.PictureFolder;
 
 /**
  * Stores files of pictures, as long as this host's disk has room for them. Posts need the same

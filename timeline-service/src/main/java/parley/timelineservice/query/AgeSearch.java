@@ -14,9 +14,9 @@ import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
-import parley.timelineservice.state.Retention;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Run;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Run;
+import parley.timelineservice.state.retention.Retention;
 
 /**
  * Finds the index up to which all entries have a given age. An entry is at least as old as any
@@ -54,7 +54,7 @@ final class AgeSearch {
    */
   AgeSearch(TimelineReads reads, long clusterMs) {
     this.reads = reads;
-    Retention retention = reads.graph().community().retention();
+    Retention retention = reads.community().retention();
     clock = retention.clock();
     start = retention.start();
     long tickedMs = start.last().timeMs() + RetentionPolicy.TICK.toMillis() * clock.last().tick();

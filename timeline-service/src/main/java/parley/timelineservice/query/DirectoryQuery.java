@@ -17,10 +17,11 @@ import org.roaringbitmap.RoaringBitmap;
 import parley.concurrent.Cancellation;
 import parley.log.PostingKind;
 import parley.proto.store.UsersRequest;
-import parley.timelineservice.state.Mutes;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.values.Mutes;
 
 /**
  * Finds a page of the member directory by its offset. Recent authors may come first, and all other
@@ -56,14 +57,14 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
 
   /** Tests only the candidates, because the caller may follow a million users. */
   private UsersQuery.Page suggestions(RoaringBitmap listed) {
-    SocialGraph graph = reads.graph();
-    int caller = graph.id(request.getCaller());
+    Community community = reads.community();
+    int caller = community.users().id(request.getCaller());
     IntPredicate isSuggested =
         id ->
             id != caller
                 && listed.contains(id)
                 && visibility.standing(id).isMember()
-                && (caller == SocialGraph.UNKNOWN || !graph.follows(caller, id));
+                && (caller == Users.UNKNOWN || !community.follows().has(caller, id));
     int end = (int) Math.min(2L * RANKED_MAX, (long) request.getFrom() + request.getLimit());
     Set<Integer> found = new LinkedHashSet<>(recentAuthors(isSuggested, end + 1));
     IntIterator newest = listed.getReverseIntIterator();
@@ -79,16 +80,16 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
 
   /** Returns the users whom neither a mute nor a block hides from the caller. */
   private RoaringBitmap listed() {
-    SocialGraph graph = reads.graph();
+    Community community = reads.community();
     String caller = request.getCaller();
-    RoaringBitmap listed = graph.sets().admitted();
-    Mutes mutes = graph.mutes(graph.id(caller));
+    RoaringBitmap listed = community.sets().admitted();
+    Mutes mutes = community.mutes().of(community.users().id(caller));
     Arrays.stream(mutes.ids())
         .filter(id -> mutes.include(id, request.getNowMs()))
         .forEach(listed::remove);
-    Stream.of(graph.community().blockedBy(caller), graph.community().blockersOf(caller))
+    Stream.of(community.blocks().blockedBy(caller), community.blocks().blockersOf(caller))
         .flatMap(List::stream)
-        .forEach(name -> listed.remove(graph.idEver(name)));
+        .forEach(name -> listed.remove(community.users().idEver(name)));
     return listed;
   }
 
@@ -117,7 +118,7 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
               new TimelineReads.Selection(
                   Optional.empty(), 0, upTo, POSTS_PER_READ, false, false, Optional.empty()));
       Lists.reverse(found.posts()).stream()
-          .map(post -> reads.graph().id(post.post().author()))
+          .map(post -> reads.community().users().id(post.post().author()))
           .filter(isListed::test)
           .forEach(authors::add);
       upTo =

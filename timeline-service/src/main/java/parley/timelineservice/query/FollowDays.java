@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import parley.log.Entry;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Finds the days in the list of a user's followers by binary search. The cluster's time rarely

@@ -24,11 +24,11 @@ import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.GroupsReply;
 import parley.proto.store.GroupsRequest;
 import parley.proto.store.Profile;
-import parley.timelineservice.state.Groups;
-import parley.timelineservice.state.Records;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.groups.Groups;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.records.Records;
 
 /** Answers one request for groups, or for the members of one. For one thread and one request. */
 final class GroupsQuery {
@@ -43,7 +43,7 @@ final class GroupsQuery {
   private static final int READ_POSTS_MAX = 2_000;
 
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final Community community;
   private final Groups groups;
   private final Visibility visibility;
   private final String caller;
@@ -56,8 +56,8 @@ final class GroupsQuery {
     this.reads = reads;
     this.caller = caller;
     this.visibility = visibility;
-    graph = reads.graph();
-    groups = graph.groups();
+    community = reads.community();
+    groups = community.groups();
   }
 
   GroupsReply answer(GroupsRequest request) {
@@ -129,10 +129,10 @@ final class GroupsQuery {
     NameQuery called = SearchQuery.forNames(request.getContaining());
     IntStream ids =
         request.getMine()
-            ? groups.of(graph.id(caller)).stream()
+            ? groups.of(community.users().id(caller)).stream()
                 .mapToInt(own -> own.group().id())
                 .filter(id -> id >= request.getFrom())
-            : groups.ids().and(graph.candidates(called)).from(request.getFrom());
+            : groups.ids().and(community.candidates(called)).from(request.getFrom());
     return ids.mapToObj(groups::find)
         .flatMap(Optional::stream)
         .filter(
@@ -143,7 +143,7 @@ final class GroupsQuery {
   private Group.Builder describe(Groups.Group group, boolean withUnread) {
     int id = group.ref().id();
     Command.SetGroup settings = group.settings();
-    Groups.Membership own = groups.of(graph.id(caller), id);
+    Groups.Membership own = groups.of(community.users().id(caller), id);
     Group.Builder reply =
         Group.newBuilder()
             .setId(id)
@@ -154,9 +154,10 @@ final class GroupsQuery {
             .setManagersOnly(settings.managersOnly())
             .setDeleting(settings.deleting())
             .setOnlyManager(
-                own.role() == GroupRole.MANAGER && graph.isOnlyManager(graph.id(caller), id))
+                own.role() == GroupRole.MANAGER
+                    && community.groups().isOnlyManager(community.users().id(caller), id))
             .setSettingsIndex(group.settingsIndex())
-            .setCreatedMs(graph.user(id).createdMs())
+            .setCreatedMs(community.member(id).createdMs())
             .setMembers(group.members())
             .setRequests(manages(id) ? group.requests() : 0)
             .setRole(own.role().message())
@@ -164,12 +165,12 @@ final class GroupsQuery {
     groups
         .users(id, GroupRole.MANAGER, 0)
         .limit(Command.Report.TOLD_MAX)
-        .mapToObj(graph::name)
+        .mapToObj(community.users()::name)
         .forEach(reply::addManagers);
     if (visibility.administers()) {
       reply
-          .setNeedsManager(!graph.hasManager(id))
-          .setCreator(graph.name(group.origin().creator()))
+          .setNeedsManager(!community.groups().hasManager(id))
+          .setCreator(community.users().name(group.origin().creator()))
           .setCreatedByAdministrator(group.origin().byAdministrator());
     }
     boolean isMember = visibility.role(id).isMember() && own.role().isMember();
@@ -178,11 +179,11 @@ final class GroupsQuery {
           .users(id, GroupRole.MANAGER, 0)
           .filter(visibility::knows)
           .limit(VISIBLE_MANAGERS_MAX)
-          .mapToObj(graph::name)
+          .mapToObj(community.users()::name)
           .forEach(reply::addVisibleManagers);
     }
     if (isMember) {
-      Records records = graph.community().records();
+      Records records = community.records();
       reply
           .setNotify(
               records
@@ -240,7 +241,7 @@ final class GroupsQuery {
     String author = found.post().author();
     return !author.equals(caller)
         && visibility.mayRead(found)
-        && !visibility.isMuted(graph.idEver(author));
+        && !visibility.isMuted(community.users().idEver(author));
   }
 
   /**
@@ -260,7 +261,7 @@ final class GroupsQuery {
     }
     IntStream users =
         request.getNamesCount() > 0
-            ? request.getNamesList().stream().mapToInt(graph::idInAnyCase)
+            ? request.getNamesList().stream().mapToInt(community.users()::idInAnyCase)
             : groups.users(
                 group,
                 request.getRequests() ? GroupRole.REQUESTED : GroupRole.MEMBER,

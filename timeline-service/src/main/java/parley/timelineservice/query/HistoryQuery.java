@@ -22,12 +22,14 @@ import parley.log.TextLinks;
 import parley.log.TimelineSettings;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
-import parley.timelineservice.state.Groups;
-import parley.timelineservice.state.Records;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.groups.Groups;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.records.Records;
+import parley.timelineservice.state.values.Followees;
 
 /**
  * Answers one request for posts: by one author, by the users whom a reader follows, in one group,
@@ -40,13 +42,13 @@ final class HistoryQuery {
 
   private final HistoryRequest request;
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final Community community;
   private final Optional<PageQuery> page;
 
   private final Visibility visibility;
   private final Optional<SearchQuery> search;
 
-  /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
+  /** The author or the reader; {@link Users#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
 
   /** Empty unless the reader asks for a timeline of their own. */
@@ -60,7 +62,7 @@ final class HistoryQuery {
     this.page = page;
     this.request = request;
     this.reads = reads;
-    graph = reads.graph();
+    community = reads.community();
     this.visibility = visibility;
     search =
         request.getWords().isBlank()
@@ -69,7 +71,7 @@ final class HistoryQuery {
     user =
         request.hasAuthorId()
             ? request.getAuthorId()
-            : graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
+            : community.users().id(request.hasReader() ? request.getReader() : request.getAuthor());
     settings = new TimelineSettings(user);
   }
 
@@ -88,7 +90,8 @@ final class HistoryQuery {
     if (!visibility.knows(user)) {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
-    return posts(Optional.of(authors())).setHasPassword(graph.packedAccount(user).isProtected());
+    return posts(Optional.of(authors()))
+        .setHasPassword(community.accounts().packed(user).isProtected());
   }
 
   /**
@@ -97,7 +100,7 @@ final class HistoryQuery {
    */
   private boolean readsGroup(int id) {
     return visibility.role(id).isMember()
-        && (graph.groups().findEvenHidden(id).isPresent() || graph.isThere(id));
+        && (community.groups().findEvenHidden(id).isPresent() || community.users().isThere(id));
   }
 
   private String me() {
@@ -109,18 +112,16 @@ final class HistoryQuery {
   }
 
   /** Returns the user whom all names and the request agree on, even a muted one; or nobody. */
-  private SocialGraph.Followees namedAuthor(List<String> names) {
-    int id = isByAnybody() ? graph.idInAnyCase(names.get(0)) : user;
+  private Followees namedAuthor(List<String> names) {
+    int id = isByAnybody() ? community.users().idInAnyCase(names.get(0)) : user;
     boolean isFound =
         visibility.knows(id)
-            && visibility.mayRead(graph.name(id))
-            && names.stream().allMatch(name -> graph.idInAnyCase(name) == id);
-    return isFound
-        ? SocialGraph.Followees.only(id)
-        : new SocialGraph.Followees(new int[0], new long[0]);
+            && visibility.mayRead(community.users().name(id))
+            && names.stream().allMatch(name -> community.users().idInAnyCase(name) == id);
+    return isFound ? Followees.only(id) : new Followees(new int[0], new long[0]);
   }
 
-  private HistoryReply.Builder posts(Optional<SocialGraph.Followees> authors) {
+  private HistoryReply.Builder posts(Optional<Followees> authors) {
     TimelineReads.Selection wanted =
         new TimelineReads.Selection(
             authors,
@@ -146,11 +147,11 @@ final class HistoryQuery {
   /**
    * Returns the authors whose posts are wanted, and for each one the index after which they count.
    */
-  private SocialGraph.Followees authors() {
-    SocialGraph.Followees followees =
+  private Followees authors() {
+    Followees followees =
         request.hasReader()
-            ? graph.followees(user, 0, Integer.MAX_VALUE)
-            : new SocialGraph.Followees(new int[0], new long[0]);
+            ? community.follows().followees(user, 0, Integer.MAX_VALUE)
+            : new Followees(new int[0], new long[0]);
     if (request.hasReader() && request.getReader().equals(request.getViewer())) {
       readSettings(followees);
     }
@@ -166,7 +167,7 @@ final class HistoryQuery {
         since[count++] = Math.max(request.getSinceFollow() ? follow : 0, request.getBehindIndex());
       }
     }
-    return new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
+    return new Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
   }
 
   private boolean isInTime(long follow) {
@@ -202,16 +203,13 @@ final class HistoryQuery {
       }
     }
     return new TimelineReads.Sources(
-        true,
-        new SocialGraph.Followees(Ints.toArray(since.keySet()), Longs.toArray(since.values())),
-        false);
+        true, new Followees(Ints.toArray(since.keySet()), Longs.toArray(since.values())), false);
   }
 
-  private void readSettings(SocialGraph.Followees followees) {
+  private void readSettings(Followees followees) {
     for (RecordKind kind : TimelineSettings.KINDS) {
       if (visibility.mayRead(kind)) {
-        for (Records.Stored stored :
-            graph.community().records().of(request.getReader(), kind.number())) {
+        for (Records.Stored stored : community.records().of(request.getReader(), kind.number())) {
           TimelineSettings.Update.of(stored.put())
               .ifPresent(
                   update -> settings.apply(update, index -> followedSince(followees, index)));
@@ -220,7 +218,7 @@ final class HistoryQuery {
     }
   }
 
-  private static IntPredicate followedSince(SocialGraph.Followees followees, long index) {
+  private static IntPredicate followedSince(Followees followees, long index) {
     BitSet followed = new BitSet();
     for (int i = 0; i < followees.ids().length; i++) {
       followed.set(followees.ids()[i], followees.since()[i] <= index);
@@ -234,7 +232,7 @@ final class HistoryQuery {
         : settings.listMatches(request.getList(), list -> list.has(author));
   }
 
-  private Optional<Predicate<IndexedPost>> filter(Optional<SocialGraph.Followees> authors) {
+  private Optional<Predicate<IndexedPost>> filter(Optional<Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
     filters.add(visibility::mayRead);
     search.ifPresent(
@@ -246,7 +244,7 @@ final class HistoryQuery {
       filters.add(
           post ->
               Arrays.stream(authors.get().ids())
-                  .anyMatch(id -> id == graph.id(post.post().author())));
+                  .anyMatch(id -> id == community.users().id(post.post().author())));
     }
     Predicate<IndexedPost> ifPublic = publicFilter(authors);
     filters.add(
@@ -259,24 +257,24 @@ final class HistoryQuery {
     return filters.stream().reduce(Predicate::and);
   }
 
-  private boolean isByOneOf(SocialGraph.Followees authors, IndexedPost post) {
-    int position = Ints.indexOf(authors.ids(), graph.id(post.post().author()));
+  private boolean isByOneOf(Followees authors, IndexedPost post) {
+    int position = Ints.indexOf(authors.ids(), community.users().id(post.post().author()));
     return position >= 0 && post.index() > authors.since()[position];
   }
 
   private boolean isWantedInGroup(Command.Post post) {
-    return !(visibility.hasMutes() && visibility.isMuted(graph.idEver(post.author())))
+    return !(visibility.hasMutes() && visibility.isMuted(community.users().idEver(post.author())))
         && (request.getWithOwn() || !post.author().equals(request.getReader()))
         && (request.getTag().isEmpty()
             || TextLinks.tags(post.text()).contains(TextLinks.tag(request.getTag())));
   }
 
-  private Predicate<IndexedPost> publicFilter(Optional<SocialGraph.Followees> authors) {
+  private Predicate<IndexedPost> publicFilter(Optional<Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
     if (request.getListed()) {
       filters.add(post -> isListed(post.post()));
     }
-    if (isPublicTimeline() && graph.community().settings().settings().onlyStaffStartPosts()) {
+    if (isPublicTimeline() && community.settings().values().onlyStaffStartPosts()) {
       // Otherwise any member could reach everyone by replying.
       filters.add(post -> !isUnofficialReply(post.post()));
     }
@@ -295,7 +293,7 @@ final class HistoryQuery {
     // Muted users are not among the authors, but an author may have boosted their posts. Among
     // everybody, a muted user may also have boosted the post of another.
     if (visibility.hasMutes() && (authors.isEmpty() || request.getWithBoosts())) {
-      filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
+      filters.add(post -> visibility.shows(community.users().idEver(post.post().author())));
       filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }
     return filters.stream().reduce(Predicate::and).orElse(post -> true);
@@ -306,15 +304,16 @@ final class HistoryQuery {
   }
 
   private boolean isUnofficialReply(Command.Post post) {
-    return More.decode(post.more()).replyTo() != 0 && !graph.community().isOfficial(post.author());
+    return More.decode(post.more()).replyTo() != 0
+        && !community.standings().isOfficial(post.author());
   }
 
   private boolean isHiddenByReader(Command.React boost) {
-    return settings.hidesBoosts(graph.idEver(boost.name()));
+    return settings.hidesBoosts(community.users().idEver(boost.name()));
   }
 
   private boolean isShown(Command.React boost) {
-    return visibility.shows(graph.idEver(boost.name()));
+    return visibility.shows(community.users().idEver(boost.name()));
   }
 
   private boolean isListed(Command.Post post) {
@@ -333,24 +332,25 @@ final class HistoryQuery {
         || post.author().equals(request.getReader())) {
       return true;
     }
-    int to = graph.id(answered);
+    int to = community.users().id(answered);
     return request.hasReader()
-        && to != SocialGraph.UNKNOWN
-        && (to == user || graph.followsSince(user, to) != 0);
+        && to != Users.UNKNOWN
+        && (to == user || community.follows().since(user, to) != 0);
   }
 
   private boolean isForList(Command.Post post) {
     String answered = More.decode(post.more()).replyToAuthor();
-    int to = graph.id(answered);
-    boolean isFollowed = to != SocialGraph.UNKNOWN && graph.followsSince(user, to) != 0;
+    int to = community.users().id(answered);
+    boolean isFollowed = to != Users.UNKNOWN && community.follows().since(user, to) != 0;
     return answered.isEmpty()
         || settings.listMatches(
-            request.getList(), list -> list.showsReply(graph.id(post.author()), to, isFollowed));
+            request.getList(),
+            list -> list.showsReply(community.users().id(post.author()), to, isFollowed));
   }
 
   /** Returns whether a post belongs in the home timeline, by its author or by a followed tag. */
   private boolean isForHome(Command.Post post, BitSet authors) {
-    int author = graph.idEver(post.author());
+    int author = community.users().idEver(post.author());
     if (authors.get(author) && (!request.getFewerReplies() || isForReader(post))) {
       return true;
     }

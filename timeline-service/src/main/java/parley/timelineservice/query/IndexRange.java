@@ -3,7 +3,7 @@ package parley.timelineservice.query;
 import java.util.Comparator;
 import java.util.List;
 import parley.proto.store.LookupRequest;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * The indexes above {@code low} and up to {@code high}, with a reading direction.

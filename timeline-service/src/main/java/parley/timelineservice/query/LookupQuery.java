@@ -31,10 +31,10 @@ import parley.proto.store.Postings;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
 import parley.proto.store.Talk;
-import parley.timelineservice.state.Groups;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.groups.Groups;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Answers one question to the posting index. The answer has lists, their lengths, and commands:
@@ -190,7 +190,8 @@ final class LookupQuery {
     }
     if (request.hasNoticeGroups()) {
       NoticeQuery notices =
-          new NoticeQuery(request, reads, visibility, reads.graph().id(request.getViewer()));
+          new NoticeQuery(
+              request, reads, visibility, reads.community().users().id(request.getViewer()));
       request
           .getNoticeGroups()
           .getKeysList()
@@ -282,7 +283,6 @@ final class LookupQuery {
         .setTalkForbidden(
             request.getTalks().getOthersCount() > 0
                 && !reads
-                    .graph()
                     .community()
                     .allowsTalk(request.getCaller(), request.getTalks().getOthersList()))
         .setUnreadTalks(query.unread())
@@ -316,7 +316,7 @@ final class LookupQuery {
 
   /** Merges the authors' lists here, so that the reply has the commands of only one list. */
   private List<Long> alertedPosts() {
-    int viewer = reads.graph().id(request.getViewer());
+    int viewer = reads.community().users().id(request.getViewer());
     List<Long> posts = new ArrayList<>();
     request
         .getPostAlertsMap()
@@ -336,7 +336,7 @@ final class LookupQuery {
   }
 
   private long[] alertKeys(int followed) {
-    if (reads.graph().isGroup(followed)) {
+    if (reads.community().users().isGroup(followed)) {
       return new long[] {PostingKind.GROUP.key(followed)};
     }
     return visibility.readsThreadsAfter(followed) == ReadRule.NO_THREADS
@@ -346,11 +346,11 @@ final class LookupQuery {
 
   /** Returns the index at which the viewer followed a user or joined a group; 0 for neither. */
   private long followsSince(int viewer, int followed) {
-    Groups.Membership own = reads.graph().groups().of(viewer, followed);
+    Groups.Membership own = reads.community().groups().of(viewer, followed);
     if (own.role().isMember() && visibility.readsGroupsOf(viewer)) {
       return own.since();
     }
-    return viewer == SocialGraph.UNKNOWN ? 0 : reads.graph().followsSince(viewer, followed);
+    return viewer == Users.UNKNOWN ? 0 : reads.community().follows().since(viewer, followed);
   }
 
   // ------------------------------------------------------------------ commands
@@ -436,7 +436,8 @@ final class LookupQuery {
         && entry.command() instanceof Command.Joining joining
         && joining.told().contains(request.getCaller())) {
       String user = joining.user();
-      for (Groups.Membership joined : reads.graph().groups().of(reads.graph().id(user))) {
+      for (Groups.Membership joined :
+          reads.community().groups().of(reads.community().users().id(user))) {
         if (joined.since() == found.index()
             && visibility.role(joined.group().id()) == GroupRole.MANAGER) {
           return new Entry(

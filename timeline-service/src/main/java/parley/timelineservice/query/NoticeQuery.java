@@ -15,9 +15,9 @@ import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.NoticeFilter;
 import parley.proto.store.NoticeSummary;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedEntry;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.reads.Visibility;
 
 /** Lists one user's notifications, and summarizes their groups. For one thread and one request. */
 final class NoticeQuery {
@@ -228,7 +228,7 @@ final class NoticeQuery {
   }
 
   private boolean isByUser(IndexedEntry found) {
-    return reads.graph().id(found.entry().command().user()) == user;
+    return reads.community().users().id(found.entry().command().user()) == user;
   }
 
   private Optional<IndexedEntry> read(long index) {

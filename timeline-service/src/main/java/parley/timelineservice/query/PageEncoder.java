@@ -9,10 +9,10 @@ import parley.log.More;
 import parley.log.Standing;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
-import parley.timelineservice.state.PackedAccount;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.values.PackedAccount;
 
 /**
  * Encodes the posts and profiles of pages. It keeps the profiles, which cost a read of the log, and
@@ -66,11 +66,11 @@ final class PageEncoder {
     if (more.isReply()) {
       addressed.add(more.replyToAuthor());
     }
-    int author = reads.graph().idEver(found.post().author());
+    int author = reads.community().users().idEver(found.post().author());
     int[] authors =
         found
             .boost()
-            .map(boost -> new int[] {author, reads.graph().idEver(boost.name())})
+            .map(boost -> new int[] {author, reads.community().users().idEver(boost.name())})
             .orElse(new int[] {author});
     IndexedPost.Builder post = ReplyCodec.toProto(found);
     long index = found.boost().isPresent() ? found.boost().get().index() : found.index();
@@ -91,13 +91,13 @@ final class PageEncoder {
    * @param lastPost the index of the user's newest post; 0 to leave its time out
    */
   ByteString profile(int id, long lastPost, Visibility visibility) {
-    SocialGraph graph = reads.graph();
-    SocialGraph.User user = graph.user(id);
-    PackedAccount account = graph.packedAccount(id);
+    Community community = reads.community();
+    Community.Member user = community.member(id);
+    PackedAccount account = community.accounts().packed(id);
     int postCount = reads.postCount(id);
     Standing standing = visibility.standing(id);
-    boolean staff = graph.community().isStaff(user.name());
-    boolean locked = graph.community().locks().isLocked(user.name());
+    boolean staff = community.standings().isStaff(user.name());
+    boolean locked = community.locks().isLocked(user.name());
     long shownPost = visibility.mayRead(user.name()) ? lastPost : 0;
     EncodedProfile known = profiles.getIfPresent(id);
     if (known != null

@@ -30,16 +30,17 @@ import java.util.function.Supplier;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
-import parley.log.Command.React;
+import parley.log.PostCommands.React;
 import parley.log.PostingKind;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.Profile;
 import parley.timelineservice.query.PageEncoder.EncodedPost;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Adds counts, the viewer's reactions, poll results, related posts and profiles to the posts of an
@@ -59,7 +60,7 @@ final class PageQuery {
 
   private final HistoryRequest.Details request;
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final Community community;
   private final PageEncoder encoder;
   private final Visibility visibility;
   private final Supplier<Visibility> ofViewer;
@@ -84,7 +85,7 @@ final class PageQuery {
     this.encoder = encoder;
     this.request = request;
     this.reads = reads;
-    this.graph = reads.graph();
+    this.community = reads.community();
     this.visibility = visibility;
     this.ofViewer = ofViewer;
   }
@@ -129,7 +130,8 @@ final class PageQuery {
       addProfiles(actors);
     }
     if (request.getIsOwn()) {
-      reply.setReadIndex(graph.packedAccount(graph.id(request.getViewer())).read().timeline());
+      reply.setReadIndex(
+          community.accounts().packed(community.users().id(request.getViewer())).read().timeline());
     }
     return reply.setHasDetails(true).setHasRelated(request.getWithRelated());
   }
@@ -207,13 +209,13 @@ final class PageQuery {
       IndexedPost post = posts.get(i);
       indexes[i] = post.boost().isPresent() ? post.boost().get().index() : post.index();
     }
-    int viewer = graph.id(request.getViewer());
+    int viewer = community.users().id(request.getViewer());
     int[] replies = lengths(REPLIES, indexes);
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
     int[] quotes = new QuoteQuery(reads, visibility, request.getAppliedIndex()).counts(indexes);
     Map<Long, Integer> reactions =
-        viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
+        viewer == Users.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
     List<EncodedPost> encoded = new ArrayList<>(indexes.length);
     List<Long> polls = new ArrayList<>();
     PolicyQuery policies = new PolicyQuery(reads, request.getIsOwn() ? request.getViewer() : "");
@@ -289,7 +291,7 @@ final class PageQuery {
 
   private void addProfiles(Collection<String> actors) {
     Set<Integer> users = new LinkedHashSet<>();
-    actors.forEach(name -> users.add(graph.id(name)));
+    actors.forEach(name -> users.add(community.users().id(name)));
     for (EncodedPost post : named) {
       for (int author : post.authors()) {
         users.add(author);
@@ -297,7 +299,7 @@ final class PageQuery {
     }
     int[] acting = known(users);
     for (EncodedPost post : named) {
-      post.addressed().forEach(name -> users.add(graph.id(name)));
+      post.addressed().forEach(name -> users.add(community.users().id(name)));
     }
     if (users.size() > (request.getWithRelated() ? PROFILES_MAX : OLDER_PROFILES_MAX)) {
       return;

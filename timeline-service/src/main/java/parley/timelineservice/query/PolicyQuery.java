@@ -12,10 +12,11 @@ import parley.proto.store.IndexedPost;
 import parley.proto.store.Policy;
 import parley.proto.store.PolicyChange;
 import parley.proto.store.PostRules;
-import parley.timelineservice.state.Community;
-import parley.timelineservice.state.Records;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.moderation.ClosedThreads;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.records.Records;
 
 /**
  * Finds the present policies of posts, and applies them to one user. A post has the policies with
@@ -36,7 +37,7 @@ record PolicyQuery(TimelineReads reads, String user) {
       page.setViewerMayQuote(mayQuote(post));
     }
     page.setThreadClosed(
-        community().closure(more.isReply() ? more.highestAncestor() : index).isPresent());
+        community().threads().closure(more.isReply() ? more.highestAncestor() : index).isPresent());
   }
 
   /** Returns the rules for a post, whose thread begins at {@code root}. */
@@ -44,7 +45,7 @@ record PolicyQuery(TimelineReads reads, String user) {
     Subject post = read(index);
     Subject first = root == index ? post : read(root);
     Policy replies = first.more.message().getReplyPolicy();
-    String closedBy = community().closure(root).map(Community.Closure::by).orElse("");
+    String closedBy = community().threads().closure(root).map(ClosedThreads.Closure::by).orElse("");
     return PostRules.newBuilder()
         .setRoot(root)
         .setRootAuthor(first.author)
@@ -60,16 +61,16 @@ record PolicyQuery(TimelineReads reads, String user) {
   }
 
   private boolean admits(Subject post, Policy policy) {
-    SocialGraph graph = reads.graph();
-    int id = graph.id(user);
-    int author = graph.id(post.author);
+    Community community = reads.community();
+    int id = community.users().id(user);
+    int author = community.users().id(post.author);
     return PolicyRule.admits(
         policy,
         user.equals(post.author),
         post.more.mentions().contains(user),
-        id != SocialGraph.UNKNOWN
-            && author != SocialGraph.UNKNOWN
-            && graph.followsSince(id, author) != 0);
+        id != Users.UNKNOWN
+            && author != Users.UNKNOWN
+            && community.follows().since(id, author) != 0);
   }
 
   private Subject read(long index) {
@@ -98,6 +99,6 @@ record PolicyQuery(TimelineReads reads, String user) {
   }
 
   private Community community() {
-    return reads.graph().community();
+    return reads.community();
   }
 }

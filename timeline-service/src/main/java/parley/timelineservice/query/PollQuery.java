@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
-import parley.log.Command.SheetStep.Kind;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.log.PostingKind;
+import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetStep.Kind;
 import parley.proto.store.PollResults;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 import parley.timelineservice.state.sheets.Sheets;
 
 /**
@@ -62,7 +62,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     int[] lengths = reads.lengths(keys, upToIndex);
     PollResults.Builder results = PollResults.newBuilder().setVoters(lengths[options]);
     Arrays.stream(lengths, 0, options).forEach(results::addTotals);
-    if (results.getVoters() > 0 && visibility.callerId() != SocialGraph.UNKNOWN) {
+    if (results.getVoters() > 0 && visibility.callerId() != Users.UNKNOWN) {
       results.mergeFrom(own(post));
     }
     return results.build();
@@ -76,8 +76,8 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     long post = found.index();
     SheetRights rights = SheetRights.of(reads, visibility, found.entry());
     int caller = visibility.callerId();
-    String user = caller == SocialGraph.UNKNOWN ? "" : reads.graph().name(caller);
-    Sheets.Snapshot sheet = reads.graph().community().sheets().at(post, user);
+    String user = caller == Users.UNKNOWN ? "" : reads.community().users().name(caller);
+    Sheets.Snapshot sheet = reads.community().sheets().at(post, user);
     Optional<SheetStep> closing = closing(post);
     List<Integer> totals = closing.map(SheetStep::totals).orElse(sheet.totals());
     PollResults.Builder results =
@@ -147,7 +147,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
     for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(candidates))) {
       Command command = found.entry().command();
-      boolean isOwn = reads.graph().id(command.user()) == visibility.callerId();
+      boolean isOwn = reads.community().users().id(command.user()) == visibility.callerId();
       if (isOwn && command instanceof Command.Vote vote && vote.index() == post) {
         return PollResults.newBuilder().addAllOwnChoices(vote.choices()).build();
       } else if (isOwn && command instanceof Command.Answer answer && answer.index() == post) {

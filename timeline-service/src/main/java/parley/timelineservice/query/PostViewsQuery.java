@@ -12,9 +12,10 @@ import parley.log.Command;
 import parley.log.More;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PostView;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /** Finds how each of many users sees one post. For one thread and one request. */
 record PostViewsQuery(LookupRequest request, TimelineReads reads) {
@@ -24,20 +25,20 @@ record PostViewsQuery(LookupRequest request, TimelineReads reads) {
     if (found.isEmpty() || !(found.get(0).entry().command() instanceof Command.Post post)) {
       return Collections.nCopies(request.getPostReadersCount(), PostView.getDefaultInstance());
     }
-    SocialGraph graph = reads.graph();
-    int author = graph.idEver(post.author());
+    Community community = reads.community();
+    int author = community.users().idEver(post.author());
     boolean hasPoll = More.decode(post.more()).poll().isPresent();
     Map<String, Integer> reactions = reactions(index);
     List<PostView> views = new ArrayList<>();
     for (String reader : request.getPostReadersList()) {
       Visibility visibility =
-          Visibility.of(graph, reader, reader, request.getNowMs(), request.getWithGroups());
+          Visibility.of(community, reader, reader, request.getNowMs(), request.getWithGroups());
       PostView.Builder view = PostView.newBuilder();
-      if (visibility.callerId() != SocialGraph.UNKNOWN
+      if (visibility.callerId() != Users.UNKNOWN
           && visibility.admits()
           && visibility.shows(index, found.get(0).entry())) {
         view.setShown(true)
-            .setFollowsAuthor(graph.followsSince(visibility.callerId(), author) != 0)
+            .setFollowsAuthor(community.follows().since(visibility.callerId(), author) != 0)
             .setReactions(reactions.getOrDefault(reader, 0));
         if (hasPoll) {
           var own = new PollQuery(reads, visibility, request.getAppliedIndex()).own(index);
@@ -53,7 +54,7 @@ record PostViewsQuery(LookupRequest request, TimelineReads reads) {
   private Map<String, Integer> reactions(long post) {
     LongArrayList keys = new LongArrayList();
     for (String reader : request.getPostReadersList()) {
-      int id = reads.graph().id(reader);
+      int id = reads.community().users().id(reader);
       for (Command.React.Kind kind : Command.React.Kind.values()) {
         keys.addLong(kind.mine().mine(id, post));
       }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.TreeSet;
 import parley.log.PostingKind;
 import parley.proto.store.Profile;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Reads the profiles of users whom the caller knows, with their relations to a viewer. For one
@@ -19,8 +20,8 @@ import parley.timelineservice.state.Visibility;
  */
 record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerName) {
   List<Profile> profiles(List<Integer> ids, boolean withLastPosts) {
-    int named = reads.graph().id(viewerName);
-    int viewer = visibility.knows(named) ? named : SocialGraph.UNKNOWN;
+    int named = reads.community().users().id(viewerName);
+    int viewer = visibility.knows(named) ? named : Users.UNKNOWN;
     long[] lastPosts =
         withLastPosts ? lastPosts(reads, Ints.toArray(ids), reads.appliedIndex()) : null;
     List<Profile> profiles = new ArrayList<>(ids.size());
@@ -53,14 +54,14 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
   }
 
   private Profile.Builder profile(int id, int viewer) {
-    SocialGraph graph = reads.graph();
-    SocialGraph.User user = graph.user(id);
-    return ReplyCodec.toProto(id, user, graph.packedAccount(id))
+    Community community = reads.community();
+    Community.Member user = community.member(id);
+    return ReplyCodec.toProto(id, user, community.accounts().packed(id))
         .setPosts(reads.postCount(id))
-        .setStaff(graph.community().isStaff(user.name()))
-        .setFollowedByViewer(graph.follows(viewer, id))
-        .setFollowsViewer(graph.follows(id, viewer))
-        .setLocked(graph.community().locks().isLocked(user.name()))
+        .setStaff(community.standings().isStaff(user.name()))
+        .setFollowedByViewer(community.follows().has(viewer, id))
+        .setFollowsViewer(community.follows().has(id, viewer))
+        .setLocked(community.locks().isLocked(user.name()))
         .setRequestedByViewer(visibility.isRequested(id))
         .setRequestsViewer(visibility.isRequesting(id))
         .setFollowRequests(visibility.followRequests(id))

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.PostingKind;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedEntry;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Lists and counts the quotes of posts. A quote counts while it is attached and the quoted author
@@ -67,13 +67,13 @@ record QuoteQuery(TimelineReads reads, Visibility visibility, long asOfIndex) {
     String author = more.quotedAuthor();
     return more.isQuote()
         && (quote.entry().group().isNone() || visibility.mayRead(quote.index(), quote.entry()))
-        && Visibility.of(reads.graph(), author, author, 0, true)
+        && Visibility.of(reads.community(), author, author, 0, true)
             .mayRead(quote.index(), quote.entry());
   }
 
   /** A host reads all groups, but passes its counts on to many users. */
   private boolean readsGroups() {
-    return visibility.callerId() != SocialGraph.UNKNOWN
+    return visibility.callerId() != Users.UNKNOWN
         && visibility.readsGroupsOf(visibility.callerId());
   }
 

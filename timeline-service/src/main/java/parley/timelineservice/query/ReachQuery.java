@@ -5,7 +5,7 @@ import parley.concurrent.Cancellation;
 import parley.log.PostingKind;
 import parley.proto.store.ReachReply;
 import parley.proto.store.ReachRequest;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Finds how a post has reached users who do not follow its author. No client sees the answer, so it
@@ -43,7 +43,8 @@ public final class ReachQuery {
     }
     for (long boost : boosts) {
       Cancellation.check();
-      reply.addBoosters(reads.graph().idAt(reads.withoutTexts(boost).command().user(), boost));
+      reply.addBoosters(
+          reads.community().users().idAt(reads.withoutTexts(boost).command().user(), boost));
     }
     return reply.build();
   }

@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import parley.concurrent.Cancellation;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * One list of the likes or boosts that a user has received. It skips the reactions to a post

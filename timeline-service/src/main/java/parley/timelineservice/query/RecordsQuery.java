@@ -10,8 +10,8 @@ import parley.log.RecordKind;
 import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
 import parley.proto.v1.Preferences;
-import parley.timelineservice.state.Records;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.records.Records;
 
 /**
  * Answers one request for an owner's records, or for the owners of a key.

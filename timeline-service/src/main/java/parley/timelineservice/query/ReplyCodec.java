@@ -14,13 +14,13 @@ import parley.proto.store.HistoryReply;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
 import parley.proto.store.SetSecondFactors;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.Community;
-import parley.timelineservice.state.Invitations;
-import parley.timelineservice.state.PackedAccount;
-import parley.timelineservice.state.SecondFactors;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.accounts.SecondFactors;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.invitations.Invitations;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.settings.Settings;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.PackedAccount;
 
 /** Converts posts, users and invitations to the protobuf messages of replies. */
 final class ReplyCodec {
@@ -28,7 +28,7 @@ final class ReplyCodec {
 
   /** Lists the assets that are neither removed nor erased, and adds the content of some kinds. */
   static void addAssets(
-      Map<Integer, Community.StoredAsset> assets,
+      Map<Integer, Settings.StoredAsset> assets,
       List<Integer> kinds,
       CommunityReply.Builder reply) {
     assets.forEach(
@@ -82,7 +82,7 @@ final class ReplyCodec {
   }
 
   /** Converts the public facts of a user. Leaves out those that depend on a viewer. */
-  static Profile.Builder toProto(int id, SocialGraph.User user, PackedAccount account) {
+  static Profile.Builder toProto(int id, Community.Member user, PackedAccount account) {
     Command.Profile texts = account.profile();
     Profile.Builder profile =
         Profile.newBuilder()

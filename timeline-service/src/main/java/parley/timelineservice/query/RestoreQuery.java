@@ -1,9 +1,9 @@
 package parley.timelineservice.query;
 
 import java.util.Optional;
-import parley.common.RestoreReceipt;
+import parley.common.host.RestoreReceipt;
 import parley.proto.store.RestoreStatus;
-import parley.timelineservice.state.LastRestore;
+import parley.timelineservice.state.settings.LastRestore;
 
 /** Describes the cluster's last restore. */
 public final class RestoreQuery {

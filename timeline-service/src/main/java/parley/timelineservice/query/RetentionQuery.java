@@ -23,11 +23,11 @@ import parley.proto.store.ExpiredReply;
 import parley.proto.store.ExpiredRequest;
 import parley.proto.store.RetentionReply;
 import parley.proto.store.RetentionRequest;
-import parley.timelineservice.state.Retention;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedEntry;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.retention.Retention;
 
 /**
  * Answers one request for retention rules and pending deletions, or for a page of what has expired.
@@ -58,7 +58,7 @@ public final class RetentionQuery {
       throw QueryException.notApplied(host, appliedIndex, reads.appliedIndex());
     }
     this.reads = reads;
-    retention = reads.graph().community().retention();
+    retention = reads.community().retention();
     tickMs = retention.clock().last().timeMs();
   }
 
@@ -108,8 +108,8 @@ public final class RetentionQuery {
   }
 
   private Stream<PendingDeletion> deletionsFor(String caller, boolean isScoped, long afterIndex) {
-    SocialGraph graph = reads.graph();
-    Visibility visibility = Visibility.of(graph, caller, "", 0, true).forToken(isScoped);
+    Community community = reads.community();
+    Visibility visibility = Visibility.of(community, caller, "", 0, true).forToken(isScoped);
     if (visibility.administers()) {
       return retention.deletionsAfter(afterIndex);
     }
@@ -121,14 +121,19 @@ public final class RetentionQuery {
   }
 
   private RetentionReply.Deletion.Builder describe(PendingDeletion deletion) {
-    SocialGraph graph = reads.graph();
+    Community community = reads.community();
     String displayName =
-        graph
+        community
             .groups()
             .findEvenHidden(deletion.entry().group().id())
             .map(group -> group.settings().displayName())
             .orElseGet(
-                () -> graph.packedAccount(graph.id(deletion.name())).profile().displayName());
+                () ->
+                    community
+                        .accounts()
+                        .packed(community.users().id(deletion.name()))
+                        .profile()
+                        .displayName());
     return RetentionReply.Deletion.newBuilder()
         .setIndex(deletion.index())
         .setEntry(EntryCodec.message(deletion.entry()))
@@ -318,7 +323,10 @@ public final class RetentionQuery {
 
   private boolean isPinned(IndexedEntry found) {
     Entry entry = found.entry();
-    return reads.graph().community().isPinned(found.index(), entry.command().user(), entry.group());
+    return reads
+        .community()
+        .records()
+        .isPinned(found.index(), entry.command().user(), entry.group());
   }
 
   private static parley.proto.store.Entry message(GroupRef group, Command command) {

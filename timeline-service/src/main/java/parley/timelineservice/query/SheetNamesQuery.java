@@ -12,9 +12,9 @@ import parley.log.GroupRole;
 import parley.log.PostingKind;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 import parley.timelineservice.state.sheets.Sheets;
 
 /** Lists who has answered a sign-up sheet, or who has not. For one thread and one request. */
@@ -75,7 +75,7 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     }
     List<Long> members =
         reads
-            .graph()
+            .community()
             .groups()
             .users(group.id(), GroupRole.MEMBER, Ints.saturatedCast(request.getFrom()))
             .limit(request.getLimit())
@@ -110,7 +110,7 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
   }
 
   private String name(long user) {
-    return reads.graph().name((int) user);
+    return reads.community().users().name((int) user);
   }
 
   /** Call this after reading the memory, which a release may have begun to empty. */
@@ -127,11 +127,11 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
   }
 
   private Optional<SheetReply.Row.Builder> row(GroupRef group, String user) {
-    int id = reads.graph().id(user);
-    if (id == SocialGraph.UNKNOWN || !visibility.mayRead(group.scope(), user)) {
+    int id = reads.community().users().id(user);
+    if (id == Users.UNKNOWN || !visibility.mayRead(group.scope(), user)) {
       return Optional.empty();
     }
-    String displayName = reads.graph().packedAccount(id).profile().displayName();
+    String displayName = reads.community().accounts().packed(id).profile().displayName();
     return Optional.of(
         SheetReply.Row.newBuilder()
             .setUser(user)
@@ -139,6 +139,6 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
   }
 
   private Sheets sheets() {
-    return reads.graph().community().sheets();
+    return reads.community().sheets();
   }
 }

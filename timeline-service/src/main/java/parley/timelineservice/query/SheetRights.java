@@ -4,9 +4,9 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Poll;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /** What a reader of a sign-up sheet may do there, beyond answering. */
 record SheetRights(boolean organizes, boolean seesNames) {
@@ -15,10 +15,10 @@ record SheetRights(boolean organizes, boolean seesNames) {
   /** Returns the caller's present rights, which are none if the entry has no sheet. */
   static SheetRights of(TimelineReads reads, Visibility visibility, Entry post) {
     int caller = visibility.callerId();
-    if (caller == SocialGraph.UNKNOWN || !visibility.standing(caller).isMember()) {
+    if (caller == Users.UNKNOWN || !visibility.standing(caller).isMember()) {
       return NONE;
     }
-    boolean isAuthor = reads.graph().id(post.command().user()) == caller;
+    boolean isAuthor = reads.community().users().id(post.command().user()) == caller;
     boolean manages =
         reads.format() >= EntryCodec.ORGANIZER_FORMAT
             && visibility.role(post.group().id()) == GroupRole.MANAGER;

@@ -10,22 +10,23 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
-import parley.log.Command.SheetStep.Kind;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Poll;
+import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetStep.Kind;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Sheet;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.timelineservice.state.IdSet;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.collections.IdSet;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 import parley.timelineservice.state.sheets.Sheets;
 
 /**
@@ -54,7 +55,7 @@ final class SheetStepQuery {
     polls = new PollQuery(reads, visibility, reads.appliedIndex());
     this.request = request;
     this.reads = reads;
-    sheets = reads.graph().community().sheets();
+    sheets = reads.community().sheets();
     post = request.getSheet().getIndex();
     limit = request.getSheet().getLimit();
     sheet = sheets.at(post, "");
@@ -73,9 +74,9 @@ final class SheetStepQuery {
           .setNext(posts.size() == limit ? posts.get(limit - 1) + 1 : 0);
     } else if (!sheet.exists()) {
       return firstStep();
-    } else if (sheet.isClosed() || reads.graph().id(sheet.author()) == SocialGraph.UNKNOWN) {
+    } else if (sheet.isClosed() || reads.community().users().id(sheet.author()) == Users.UNKNOWN) {
       return due(step(Kind.RELEASE, 0));
-    } else if (reads.graph().isRemoved(post, sheet.author())) {
+    } else if (reads.community().posts().isRemoved(post, sheet.author())) {
       return due(tellAnswered(step(Kind.DELETED, 0), any -> true).orElse(step(Kind.RELEASE, 0)));
     }
     Optional<Poll> poll = readPost().flatMap(entry -> Poll.in(entry.command()));
@@ -276,16 +277,16 @@ final class SheetStepQuery {
 
   /** Notifies the next members from an id on. The step's progress is an id plus the offset. */
   private SheetStep tellUnanswered(SheetStep step, long fromId, long offset) {
-    SocialGraph graph = reads.graph();
+    Community community = reads.community();
     int[] batch =
-        graph
+        community
             .groups()
             .users(sheet.group().id(), GroupRole.MEMBER, (int) fromId)
-            .filter(member -> sheets.answerOf(graph.name(member), post).isEmpty())
+            .filter(member -> sheets.answerOf(community.users().name(member), post).isEmpty())
             .limit(limit)
             .toArray();
     return step.telling(
-        others(step, Arrays.stream(batch).mapToObj(graph::name)),
+        others(step, Arrays.stream(batch).mapToObj(community.users()::name)),
         offset + (batch.length < limit ? IdSet.END : batch[limit - 1] + 1L));
   }
 

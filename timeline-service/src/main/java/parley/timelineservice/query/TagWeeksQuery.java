@@ -8,11 +8,10 @@ import java.util.stream.Stream;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.TagWeekCounts;
-import parley.timelineservice.state.Community;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TagWeek;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TagWeek;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /** Answers a lookup with {@code counted_tags}. For one thread and one request. */
 record TagWeeksQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
@@ -39,16 +38,18 @@ record TagWeeksQuery(LookupRequest request, TimelineReads reads, Visibility visi
 
   /** Only blocks and mutes hide public posts. */
   private Set<Integer> hiddenAuthors() {
-    SocialGraph graph = reads.graph();
-    Community community = graph.community();
+    Community community = reads.community();
     Stream<Integer> blocks =
         Stream.of(request.getCaller(), request.getViewer())
             .flatMap(
                 user ->
                     Stream.concat(
-                        community.blockedBy(user).stream(), community.blockersOf(user).stream()))
-            .map(graph::idEver);
-    Stream<Integer> mutes = Arrays.stream(graph.mutes(graph.id(request.getViewer())).ids()).boxed();
+                        community.blocks().blockedBy(user).stream(),
+                        community.blocks().blockersOf(user).stream()))
+            .map(community.users()::idEver);
+    Stream<Integer> mutes =
+        Arrays.stream(community.mutes().of(community.users().id(request.getViewer())).ids())
+            .boxed();
     return Stream.concat(blocks, mutes)
         .filter(user -> !visibility.shows(user))
         .collect(Collectors.toSet());

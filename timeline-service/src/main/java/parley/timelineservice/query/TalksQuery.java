@@ -11,9 +11,9 @@ import parley.log.PostingKind;
 import parley.log.Scope;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Talk;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Finds the talks of a question's caller, with their newest messages. One question to the posting
@@ -44,7 +44,7 @@ final class TalksQuery {
 
   private final LookupRequest request;
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final Community community;
   private final Visibility visibility;
   private final int caller;
 
@@ -61,10 +61,10 @@ final class TalksQuery {
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
-    graph = reads.graph();
-    caller = graph.id(request.getCaller());
+    community = reads.community();
+    caller = community.users().id(request.getCaller());
     appliedIndex = Math.max(request.getAppliedIndex(), request.getUpToIndex());
-    List<Long> talks = asksForOne() ? List.of() : ownTalks(graph.talks().of(caller));
+    List<Long> talks = asksForOne() ? List.of() : ownTalks(community.talks().of(caller));
     List<List<Long>> newest = newest(talks, 1);
     for (int i = 0; i < talks.size(); i++) {
       seats.add(seat(talks.get(i), newest.get(i).isEmpty() ? 0 : newest.get(i).get(0)));
@@ -78,25 +78,25 @@ final class TalksQuery {
    */
   private List<Long> ownTalks(List<Long> candidates) {
     return candidates.stream()
-        .filter(talk -> talk <= appliedIndex && graph.talks().hasSeat(caller, talk))
+        .filter(talk -> talk <= appliedIndex && community.talks().hasSeat(caller, talk))
         .toList();
   }
 
   /**
    * Returns whether a request examines so many talks that it belongs with the expensive queries.
    */
-  static boolean isExpensive(LookupRequest request, SocialGraph graph) {
+  static boolean isExpensive(LookupRequest request, Community community) {
     return request.hasTalks()
         && request.getTalks().getTalk() == 0
-        && graph.talks().count(withFewestTalks(request, graph)) > ORDINARY_TALKS_MAX;
+        && community.talks().count(withFewestTalks(request, community)) > ORDINARY_TALKS_MAX;
   }
 
   /** Chooses among the caller and the named others, who all have a seat in each wanted talk. */
-  private static int withFewestTalks(LookupRequest request, SocialGraph graph) {
+  private static int withFewestTalks(LookupRequest request, Community community) {
     return Stream.concat(
             Stream.of(request.getCaller()), request.getTalks().getOthersList().stream())
-        .map(graph::id)
-        .min(Comparator.comparingInt(graph.talks()::count))
+        .map(community.users()::id)
+        .min(Comparator.comparingInt(community.talks()::count))
         .orElseThrow();
   }
 
@@ -105,7 +105,7 @@ final class TalksQuery {
   }
 
   private Seat seat(long talk, long lastIndex) {
-    return new Seat(talk, graph.talks().readIndex(caller, talk), lastIndex);
+    return new Seat(talk, community.talks().readIndex(caller, talk), lastIndex);
   }
 
   /** Returns the talks that the request selects. */
@@ -115,7 +115,7 @@ final class TalksQuery {
     }
     long named = request.getTalks().getTalk();
     List<Long> candidates =
-        named == 0 ? graph.talks().of(withFewestTalks(request, graph)) : List.of(named);
+        named == 0 ? community.talks().of(withFewestTalks(request, community)) : List.of(named);
     return ownTalks(candidates).stream()
         .filter(this::isNamed)
         .max(Comparator.naturalOrder())
@@ -188,7 +188,7 @@ final class TalksQuery {
             .setTalk(seat.talk())
             .setReadIndex(Math.max(0, seat.readIndex()))
             .addAllOthers(others)
-            .setReadOnly(!graph.community().allowsTalk(request.getCaller(), others))
+            .setReadOnly(!community.allowsTalk(request.getCaller(), others))
             .addAllHidden(
                 others.stream().filter(other -> !visibility.mayRead(scope, other)).toList());
     long newsBehind = request.getTalks().getByNews() ? 0 : seat.readIndex();
@@ -202,7 +202,7 @@ final class TalksQuery {
         if (found.entry().command() instanceof Command.TalkMessage message
             && visibility.mayRead(index, found.entry())) {
           talk.setNewestIndex(Math.max(talk.getNewestIndex(), index));
-          int author = graph.idEver(message.author());
+          int author = community.users().idEver(message.author());
           if (index > newsBehind && author != caller && !visibility.isMuted(author)) {
             talk.setNewsIndex(index);
           }
@@ -216,7 +216,7 @@ final class TalksQuery {
   }
 
   private List<String> others(long talk) {
-    return graph.talks().others(caller, talk).stream().map(graph::name).toList();
+    return community.talks().others(caller, talk).stream().map(community.users()::name).toList();
   }
 
   private List<List<Long>> newest(List<Long> talks, int limit) {

@@ -15,7 +15,7 @@ import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ThreadCursor;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Walks the threads of one {@link LookupQuery}, across deleted replies. A deleted reply that links

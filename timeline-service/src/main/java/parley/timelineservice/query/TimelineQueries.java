@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
@@ -43,15 +43,18 @@ import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
-import parley.timelineservice.state.Community;
-import parley.timelineservice.state.Groups;
-import parley.timelineservice.state.Invitations;
-import parley.timelineservice.state.Mutes;
-import parley.timelineservice.state.Phones;
-import parley.timelineservice.state.Retention;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.accounts.Phones;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.groups.Groups;
+import parley.timelineservice.state.invitations.Invitations;
+import parley.timelineservice.state.members.Standings;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.retention.Retention;
+import parley.timelineservice.state.settings.Settings;
+import parley.timelineservice.state.values.Followees;
+import parley.timelineservice.state.values.Mutes;
 
 /**
  * Answers the questions of frontends about users, follows and posts. It may block on the disk, and
@@ -205,7 +208,7 @@ public final class TimelineQueries {
           "%d users are asked for; it must be %d at most".formatted(wanted, MAX_PROFILES));
     }
     requireApplied(request.getAppliedIndex());
-    SocialGraph graph = reads.graph();
+    Community community = reads.community();
     Visibility visibility =
         admit(
             request.getCaller(),
@@ -213,7 +216,8 @@ public final class TimelineQueries {
             request.getViewer(),
             request.getNowMs(),
             request.getWithGroups());
-    ToIntFunction<String> ids = request.getAnyCase() ? graph::idInAnyCase : graph::id;
+    ToIntFunction<String> ids =
+        request.getAnyCase() ? community.users()::idInAnyCase : community.users()::id;
     List<Integer> found =
         IntStream.concat(
                 request.getNamesList().stream().mapToInt(ids),
@@ -230,18 +234,21 @@ public final class TimelineQueries {
 
   public AccountReply account(AccountRequest request) {
     requireApplied(request.getAppliedIndex());
-    SocialGraph graph = reads.graph();
+    Community community = reads.community();
     Identity identity = new Identity(request.getIdentity());
-    int user = identity.isNone() ? graph.id(request.getName()) : graph.linkedTo(identity);
-    if (user == SocialGraph.UNKNOWN) {
+    int user =
+        identity.isNone()
+            ? community.users().id(request.getName())
+            : community.accounts().linkedTo(identity);
+    if (user == Users.UNKNOWN) {
       return AccountReply.newBuilder().setUnknownUser(true).build();
     }
-    String name = graph.name(user);
-    Community.Status status = graph.community().status(name);
+    String name = community.users().name(user);
+    Standings.Status status = community.standings().status(name);
     AccountReply.Builder reply =
-        ReplyCodec.toProto(graph.account(user)).setName(identity.isNone() ? "" : name);
+        ReplyCodec.toProto(community.accounts().of(user)).setName(identity.isNone() ? "" : name);
     if (request.getWithPush()) {
-      Phones phones = reads.graph().community().phones();
+      Phones phones = reads.community().phones();
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
         phones
             .reachable(name, new TokenDigest(token.getDigest()))
@@ -250,8 +257,7 @@ public final class TimelineQueries {
                     token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
       }
     }
-    graph
-        .community()
+    community
         .secondFactors()
         .of(name)
         .ifPresent(
@@ -259,13 +265,13 @@ public final class TimelineQueries {
                 reply
                     .setSecondFactors(ReplyCodec.toProto(factors))
                     .setSecondFactorsIndex(factors.index()));
-    Retention retention = graph.community().retention();
+    Retention retention = community.retention();
     retention
         .deletionOf(name)
         .map(deletion -> retention.isErasing(name) ? 0 : deletion.minutesToWait(retention.clock()))
         .ifPresent(reply::setMinutesUntilErasure);
     return reply
-        .setStaff(graph.community().isStaff(name))
+        .setStaff(community.standings().isStaff(name))
         .setMembershipEnded(status.membershipEnded())
         .setUser(user)
         .setStanding(status.standing().message())
@@ -281,21 +287,23 @@ public final class TimelineQueries {
             : request.getWithNames() ? MAX_NAMES : MAX_FOLLOWEES);
     requireApplied(request.getAppliedIndex());
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
-    SocialGraph graph = reads.graph();
-    int user = request.hasUserId() ? request.getUserId() : graph.id(request.getUser());
+    Community community = reads.community();
+    int user = request.hasUserId() ? request.getUserId() : community.users().id(request.getUser());
     Visibility visibility =
         admit(request.getCaller(), request.getScoped(), "", 0, request.getWithGroups());
     if (!visibility.knows(user)) {
       return reply.setUnknownUser(true).build();
     }
     // Ask for one more than wanted, to see whether there are more.
-    SocialGraph.Followees found =
-        graph.followees(user, request.getBehindIndex(), request.getLimit() + 1, visibility::knows);
+    Followees found =
+        community
+            .follows()
+            .followees(user, request.getBehindIndex(), request.getLimit() + 1, visibility::knows);
     int count = Math.min(found.ids().length, request.getLimit());
     for (int i = 0; i < count; i++) {
       reply.addIds(found.ids()[i]).addSince(found.since()[i]);
       if (request.getWithNames()) {
-        reply.addNames(graph.name(found.ids()[i]));
+        reply.addNames(community.users().name(found.ids()[i]));
       }
     }
     if (request.getWithProfiles()) {
@@ -305,10 +313,9 @@ public final class TimelineQueries {
     } else if (request.getBehindIndex() == 0) {
       visibility.audiencesOf(user).stream()
           .filter(
-              audience ->
-                  graph.community().locks().isApproved(request.getUser(), audience.followersOf()))
+              audience -> community.locks().isApproved(request.getUser(), audience.followersOf()))
           .forEach(audience -> reply.addApproved(audience.id()));
-      Mutes mutes = graph.mutes(user);
+      Mutes mutes = community.mutes().of(user);
       Arrays.stream(mutes.ids()).forEach(reply::addMuted);
       Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);
       for (Groups.Membership own : visibility.groupsWithHidden(user)) {
@@ -317,11 +324,11 @@ public final class TimelineQueries {
             .setGroup(own.group().message())
             .setRole(own.role().message())
             .setSince(own.since())
-            .setHidden(graph.groups().isHidden(own.group().id()));
+            .setHidden(community.groups().isHidden(own.group().id()));
       }
       if (visibility.isOwn(request.getUser())) {
-        reply.addAllBlocked(ids(graph.community().blockedBy(request.getUser())));
-        reply.addAllBlockedBy(ids(graph.community().blockersOf(request.getUser())));
+        reply.addAllBlocked(ids(community.blocks().blockedBy(request.getUser())));
+        reply.addAllBlockedBy(ids(community.blocks().blockersOf(request.getUser())));
         if (!request.getWithNames()) {
           reply.addAllSettings(timelineSettings(request).getRecordsList());
         }
@@ -330,7 +337,7 @@ public final class TimelineQueries {
     return reply
         .setUser(user)
         .setMore(count < found.ids().length)
-        .setHasPassword(graph.packedAccount(user).isProtected())
+        .setHasPassword(community.accounts().packed(user).isProtected())
         .build();
   }
 
@@ -342,18 +349,17 @@ public final class TimelineQueries {
   }
 
   private List<Integer> ids(List<String> users) {
-    return users.stream().map(reads.graph()::idEver).sorted().toList();
+    return users.stream().map(reads.community().users()::idEver).sorted().toList();
   }
 
   /** Anybody gets the settings, and the invitation of a link that the caller has. */
   public CommunityReply community(CommunityRequest request) {
     requireApplied(request.getAppliedIndex());
-    SocialGraph graph = reads.graph();
-    Community community = graph.community();
+    Community community = reads.community();
     Visibility visibility =
-        Visibility.of(graph, request.getCaller(), "", request.getNowMs())
+        Visibility.of(community, request.getCaller(), "", request.getNowMs())
             .forToken(request.getScoped());
-    Community.Settings inForce = community.settings();
+    Settings.Current inForce = community.settings().current();
     CommunityReply.Builder reply =
         CommunityReply.newBuilder().setSettings(inForce.settings().message(inForce.index()));
     Invitations invitations = community.invitations();
@@ -361,7 +367,7 @@ public final class TimelineQueries {
     long nowMs = request.getNowMs();
     invitations
         .ofLink(link, nowMs)
-        .filter(one -> !community.isOnHold(one.deed().by()))
+        .filter(one -> !community.records().isOnHold(one.deed().by()))
         .ifPresent(one -> reply.setOfLink(ReplyCodec.toProto(one, nowMs)));
     if (reply.hasOfLink() && !visibility.administers()) {
       reply.getOfLinkBuilder().clearFirstLabel();
@@ -369,8 +375,8 @@ public final class TimelineQueries {
     reply
         .setLinkUsedUp(invitations.isUsedUp(link))
         .setCallerIsLocked(community.locks().isLocked(request.getCaller()))
-        .setCallerIsStaff(community.isStaff(request.getCaller()));
-    ReplyCodec.addAssets(community.assets(), request.getAssetsList(), reply);
+        .setCallerIsStaff(community.standings().isStaff(request.getCaller()));
+    ReplyCodec.addAssets(community.settings().assets(), request.getAssetsList(), reply);
     Phones phones = community.phones();
     phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));
     if (Deed.isHost(request.getCaller())) {
@@ -383,17 +389,17 @@ public final class TimelineQueries {
               key -> reply.setChallengeKey(key.command().key()).setChallengeKeyIndex(key.index()));
     }
     if (visibility.admits()) {
-      community.users(Standing.ADMINISTRATOR).stream()
-          .filter(name -> !community.isOnHold(name))
-          .map(graph::id)
+      community.standings().users(Standing.ADMINISTRATOR).stream()
+          .filter(name -> !community.records().isOnHold(name))
+          .map(community.users()::id)
           .filter(visibility::knows)
           .sorted()
-          .forEach(id -> reply.addAdministrators(graph.name(id)));
+          .forEach(id -> reply.addAdministrators(community.users().name(id)));
       if (inForce.settings().closed()) {
         reply.setMembers(
-            graph.presentUsers()
-                - community.count(Standing.WAITING)
-                - community.count(Standing.SUSPENDED));
+            community.users().present()
+                - community.standings().count(Standing.WAITING)
+                - community.standings().count(Standing.SUSPENDED));
       }
     }
     Set<String> managed = managedGroups(request.getCaller());
@@ -407,10 +413,10 @@ public final class TimelineQueries {
           .forEach(one -> reply.addInvitations(describe(one, request, visibility)));
     }
     if (visibility.administers()) {
-      RestoreQuery.of(community.lastRestore()).ifPresent(reply::setRestore);
+      RestoreQuery.of(community.settings().lastRestore()).ifPresent(reply::setRestore);
       reply
-          .setWaiting(community.count(Standing.WAITING))
-          .setSuspended(community.count(Standing.SUSPENDED));
+          .setWaiting(community.standings().count(Standing.WAITING))
+          .setSuspended(community.standings().count(Standing.SUSPENDED));
     }
     if (visibility.moderates()) {
       long upTo = request.getReportsUpTo() == 0 ? Long.MAX_VALUE : request.getReportsUpTo();
@@ -419,8 +425,8 @@ public final class TimelineQueries {
               ? Ints.constrainToRange(request.getReportsLimit(), 0, MAX_REPORTS)
               : MAX_REPORTS;
       reply
-          .addAllReports(community.reportsFor(request.getCaller(), upTo, limit))
-          .setOpenReports(community.reportCountFor(request.getCaller()));
+          .addAllReports(community.reports().openFor(request.getCaller(), upTo, limit))
+          .setOpenReports(community.reports().countFor(request.getCaller()));
     }
     return reply.build();
   }
@@ -440,8 +446,8 @@ public final class TimelineQueries {
 
   private CommunityReply.Invitation.Builder describe(
       Invitations.Invitation invitation, CommunityRequest request, Visibility visibility) {
-    SocialGraph graph = reads.graph();
-    Invitations invitations = graph.community().invitations();
+    Community community = reads.community();
+    Invitations invitations = community.invitations();
     CommunityReply.Invitation.Builder message = ReplyCodec.toProto(invitation, request.getNowMs());
     int number = 1;
     for (Invitations.Link link : invitations.linksOf(request.getInvitation())) {
@@ -450,7 +456,9 @@ public final class TimelineQueries {
           .setLabel(invitation.command().label(number++))
           .setUsed(link.used())
           .addAllUsedBy(
-              link.usedBy().stream().filter(name -> visibility.knows(graph.id(name))).toList())
+              link.usedBy().stream()
+                  .filter(name -> visibility.knows(community.users().id(name)))
+                  .toList())
           .setUsedUp(link.usedUp())
           .setWithdrawn(link.withdrawn());
     }
@@ -459,7 +467,7 @@ public final class TimelineQueries {
   }
 
   private Set<String> managedGroups(String user) {
-    return reads.graph().groups().of(reads.graph().id(user)).stream()
+    return reads.community().groups().of(reads.community().users().id(user)).stream()
         .filter(own -> own.role() == GroupRole.MANAGER)
         .map(own -> own.group().name())
         .collect(Collectors.toSet());
@@ -468,7 +476,8 @@ public final class TimelineQueries {
   /** Returns whether a request is expensive by its form, or by its caller's data. Reads no disk. */
   public boolean isExpensive(Message request) {
     return QueryLane.of(request).isExpensive()
-        || request instanceof LookupRequest lookup && TalksQuery.isExpensive(lookup, reads.graph());
+        || request instanceof LookupRequest lookup
+            && TalksQuery.isExpensive(lookup, reads.community());
   }
 
   public GroupsReply groups(GroupsRequest request) {
@@ -490,7 +499,7 @@ public final class TimelineQueries {
   public RecordsReply records(RecordsRequest request) {
     requireApplied(request.getAppliedIndex());
     Visibility visibility = admit(request.getCaller(), request.getScoped(), request.getOwner(), 0);
-    return new RecordsQuery(request, reads.graph().community().records(), visibility).answer();
+    return new RecordsQuery(request, reads.community().records(), visibility).answer();
   }
 
   /** Returns the rule for a question, or refuses a caller who may read nothing. */
@@ -501,7 +510,7 @@ public final class TimelineQueries {
   private Visibility admit(
       String caller, boolean isScoped, String viewer, long nowMs, boolean withGroups) {
     Visibility visibility =
-        Visibility.of(reads.graph(), caller, viewer, nowMs, withGroups).forToken(isScoped);
+        Visibility.of(reads.community(), caller, viewer, nowMs, withGroups).forToken(isScoped);
     if (!visibility.admits()) {
       throw QueryException.notMember();
     }

@@ -6,13 +6,13 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
 import parley.log.PostingKind;
+import parley.log.SheetCommands.SheetStep;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.SheetReply;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Finds the sign-up sheets of the caller's groups, and those that she has written or answered. For
@@ -26,13 +26,8 @@ record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visi
     SheetReply.Builder reply =
         SheetReply.newBuilder()
             .addAllIndexes(
-                reads
-                    .graph()
-                    .community()
-                    .sheets()
-                    .concerning(request.getCaller(), groups, limit()));
-    if (request.getSheet().getClosedSinceMs() != 0
-        && visibility.callerId() != SocialGraph.UNKNOWN) {
+                reads.community().sheets().concerning(request.getCaller(), groups, limit()));
+    if (request.getSheet().getClosedSinceMs() != 0 && visibility.callerId() != Users.UNKNOWN) {
       reply.addAllClosed(closed(groups));
     }
     return reply.build();

@@ -15,13 +15,13 @@ import parley.log.Standing;
 import parley.proto.store.Profile;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.AccountLocks;
-import parley.timelineservice.state.IdSet;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.UserSets.Kind;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.collections.IdSet;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.follows.AccountLocks;
+import parley.timelineservice.state.members.UserSets.Kind;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.values.Account;
 
 /**
  * Answers one request for a page of users. Each filter narrows the candidates with an index, and
@@ -37,7 +37,7 @@ final class UsersQuery {
 
   private final UsersRequest request;
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final Community community;
   private final Visibility visibility;
   private IdSet candidates;
   private IntPredicate condition;
@@ -46,8 +46,8 @@ final class UsersQuery {
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
-    graph = reads.graph();
-    candidates = graph.sets().with(Kind.PRESENT);
+    community = reads.community();
+    candidates = community.sets().with(Kind.PRESENT);
     condition = visibility::knows;
   }
 
@@ -67,7 +67,7 @@ final class UsersQuery {
     }
     if ((hasFollowee() && !visibility.knows(followee()))
         || Stream.of(request.getMutedBy(), request.getBlockedBy())
-            .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
+            .anyMatch(name -> !name.isEmpty() && !visibility.knows(community.users().id(name)))) {
       return UsersReply.newBuilder().setUnknownUser(true).build();
     }
     Page page =
@@ -77,7 +77,7 @@ final class UsersQuery {
             .setNext(page.next())
             .setMore(page.more())
             .setIsDirectory(request.hasDirectory());
-    page.ids().forEach(id -> reply.addNames(graph.name(id)));
+    page.ids().forEach(id -> reply.addNames(community.users().name(id)));
     if (request.getWithProfiles()) {
       reply.addAllProfiles(profiles.apply(page.ids()));
     }
@@ -94,12 +94,14 @@ final class UsersQuery {
   }
 
   private int followee() {
-    return request.hasFolloweeId() ? request.getFolloweeId() : graph.id(request.getFollowee());
+    return request.hasFolloweeId()
+        ? request.getFolloweeId()
+        : community.users().id(request.getFollowee());
   }
 
   private Page page() {
     // A caller may continue from the last page's `next`, and must then find all newer users.
-    int end = graph.users();
+    int end = community.users().created();
     filterByRelations();
     filterByRoles();
     filterByDevices();
@@ -124,20 +126,19 @@ final class UsersQuery {
 
   private void filterByRelations() {
     if (hasFollowee()) {
-      within(graph.followers(followee()));
+      within(community.follows().followers(followee()));
     }
     if (request.getRequestingViewer()) {
-      List<AccountLocks.Request> requests =
-          graph.community().locks().requestsTo(request.getViewer());
+      List<AccountLocks.Request> requests = community.locks().requestsTo(request.getViewer());
       within(
           named(requests.stream().map(AccountLocks.Request::follower), visibility::isRequesting));
     }
     if (!request.getMutedBy().isEmpty()) {
-      within(IdSet.of(graph.mutes(graph.id(request.getMutedBy())).ids()));
+      within(IdSet.of(community.mutes().of(community.users().id(request.getMutedBy())).ids()));
       require(viewedBy(request.getMutedBy())::isMuted);
     }
     if (!request.getBlockedBy().isEmpty()) {
-      List<String> blocked = graph.community().blockedBy(request.getBlockedBy());
+      List<String> blocked = community.blocks().blockedBy(request.getBlockedBy());
       within(named(blocked.stream(), viewedBy(request.getBlockedBy())::isBlocked));
     }
   }
@@ -147,12 +148,12 @@ final class UsersQuery {
       require(id -> visibility.standing(id).message() == request.getStanding());
       Stream.of(Standing.WAITING, Standing.SUSPENDED, Standing.ADMINISTRATOR)
           .filter(standing -> standing.message() == request.getStanding())
-          .forEach(standing -> within(graph.sets().with(Kind.valueOf(standing.name()))));
+          .forEach(standing -> within(community.sets().with(Kind.valueOf(standing.name()))));
     } else if (!request.getWithTokens()) {
       require(id -> visibility.standing(id) != Standing.WAITING);
     }
     if (request.getStaff()) {
-      within(graph.sets().with(Kind.STAFF));
+      within(community.sets().with(Kind.STAFF));
     }
     if (request.hasByGroups()) {
       filterByGroups(request.getByGroups().getGroup());
@@ -165,11 +166,11 @@ final class UsersQuery {
     }
     if (!group.isEmpty()) {
       within(
-          graph
+          community
               .groups()
               .findEver(group)
               .filter(found -> found.name().equals(group))
-              .map(found -> graph.groups().users(found.id(), GroupRole.MEMBER))
+              .map(found -> community.groups().users(found.id(), GroupRole.MEMBER))
               .orElse(NOBODY));
     }
     if (request.getByGroups().getNoOtherGroup()) {
@@ -179,18 +180,19 @@ final class UsersQuery {
 
   private void filterByDevices() {
     if (request.getWithPush()) {
-      within(graph.sets().with(Kind.PUSH));
-      require(id -> visibility.isOwn(graph.name(id)));
+      within(community.sets().with(Kind.PUSH));
+      require(id -> visibility.isOwn(community.users().name(id)));
     }
     if (request.getWithTokens()) {
-      require(id -> Deed.isHost(request.getCaller()) && graph.packedAccount(id).hasTokens());
+      require(
+          id -> Deed.isHost(request.getCaller()) && community.accounts().packed(id).hasTokens());
     }
     if (request.getSignedOn()) {
-      within(Deed.isHost(request.getCaller()) ? graph.sets().with(Kind.SIGNED_ON) : NOBODY);
+      within(Deed.isHost(request.getCaller()) ? community.sets().with(Kind.SIGNED_ON) : NOBODY);
       ByteString session = request.getSession();
       if (!session.isEmpty()) {
-        within(graph.sets().withSession(session.hashCode()));
-        require(id -> hasSession(graph.account(id), session));
+        within(community.sets().withSession(session.hashCode()));
+        require(id -> hasSession(community.accounts().of(id), session));
       }
     }
   }
@@ -198,11 +200,11 @@ final class UsersQuery {
   private void filterByName() {
     if (!request.getContaining().isBlank()) {
       NameQuery query = SearchQuery.forNames(request.getContaining());
-      within(graph.candidates(query));
+      within(community.candidates(query));
       require(
           id ->
-              query.test(graph.name(id))
-                  || query.test(graph.packedAccount(id).profile().displayName()));
+              query.test(community.users().name(id))
+                  || query.test(community.accounts().packed(id).profile().displayName()));
     }
   }
 
@@ -215,16 +217,16 @@ final class UsersQuery {
   }
 
   private IdSet named(Stream<String> names, IntPredicate isVisible) {
-    return IdSet.of(names.mapToInt(graph::idEver).filter(isVisible).sorted().toArray());
+    return IdSet.of(names.mapToInt(community.users()::idEver).filter(isVisible).sorted().toArray());
   }
 
   private Visibility viewedBy(String viewer) {
-    return Visibility.of(graph, request.getCaller(), viewer, request.getNowMs())
+    return Visibility.of(community, request.getCaller(), viewer, request.getNowMs())
         .forToken(request.getScoped());
   }
 
   private Stream<String> groupsOf(int user) {
-    return graph.groups().of(user).stream()
+    return community.groups().of(user).stream()
         .filter(own -> own.role().isMember())
         .map(own -> own.group().name());
   }

@@ -13,8 +13,8 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.Visibility;
 
 /**
  * Reads lists of the posting index as one caller sees them. Page tokens and counts come from lists,
@@ -71,7 +71,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     if (PostingKind.GROUP_MEDIA.has(key) && visibility.role(owner).isMember()) {
       return 0;
     }
-    if (!visibility.knows(owner) || !visibility.mayRead(reads.graph().name(owner))) {
+    if (!visibility.knows(owner) || !visibility.mayRead(reads.community().users().name(owner))) {
       return Long.MAX_VALUE;
     }
     return PostingKind.MEDIA.has(key) ? 0 : visibility.readsThreadsAfter(owner);
@@ -107,7 +107,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
   private long[] counterparts(long key) {
     if (key == PUBLIC_ANNOUNCEMENTS) {
       String user = Deed.isHost(request.getCaller()) ? request.getViewer() : request.getCaller();
-      return visibility.groupsOf(reads.graph().id(user)).stream()
+      return visibility.groupsOf(reads.community().users().id(user)).stream()
           .mapToLong(own -> PostingKind.ANNOUNCEMENTS.key(own.group().id()))
           .toArray();
     }
@@ -169,7 +169,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     long post = PostingKind.TALK.has(key) ? 0 : PostingKind.behind(key);
     return post == 0
         || post > reads.appliedIndex()
-        || reads.graph().groups().created() == 0 && reads.format() < EntryCodec.PROTECTED_FORMAT
+        || reads.community().groups().created() == 0 && reads.format() < EntryCodec.PROTECTED_FORMAT
         || visibility.isIn(groupAt(post).at(post));
   }
 

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import parley.proto.store.Applied;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Keeps the newest runs of the timeline as encoded messages. So each one is read and encoded once

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.HostSettings;
+import parley.common.host.HostSettings;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StoreGrpc;

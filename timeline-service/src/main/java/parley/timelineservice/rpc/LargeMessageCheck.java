@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.common.HostNameResolver;
-import parley.common.RepeatedTask;
+import parley.common.host.RepeatedTask;
 
 /**
  * Finds hosts with which this one can exchange only small messages. Long posts then wait, though

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelOption;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;
-import parley.common.RepeatedTask;
+import parley.common.host.RepeatedTask;
 
 /**
  * A connection to another replica. It gives up a dead peer within about a second, and tries again

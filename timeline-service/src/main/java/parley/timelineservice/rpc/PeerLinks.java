@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PerHost;
+import parley.common.host.PerHost;
 import parley.timelineservice.paxos.Envelope;
 import parley.timelineservice.replica.PeerCheck;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.log.Picture;
 import parley.proto.store.GetPictureRequest;
 import parley.proto.store.PicturePiece;

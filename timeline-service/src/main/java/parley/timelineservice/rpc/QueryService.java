@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import parley.common.BatchParts;
-import parley.common.QueryLane;
+import parley.common.host.BatchParts;
+import parley.common.host.QueryLane;
 import parley.concurrent.Cancellation;
 import parley.proto.store.BatchReply;
 import parley.proto.store.BatchRequest;
@@ -29,7 +29,7 @@ import parley.timelineservice.query.QueryException;
 import parley.timelineservice.query.ReachQuery;
 import parley.timelineservice.query.RetentionQuery;
 import parley.timelineservice.query.TimelineQueries;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Answers the calls of the store that only read the timeline, and so need no role and no timer. */
 class QueryService implements StoreGrpc.AsyncService, BindableService {

@@ -13,7 +13,7 @@ import parley.log.DamagedBatch;
 import parley.log.EntryCodec;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.query.QueryException;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * The errors of calls, each with a gRPC status and a text for people. The status tells the caller

@@ -11,12 +11,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import parley.common.StrictRequests;
+import parley.common.host.StrictRequests;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.state.StateSource;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * The timeline service's gRPC server. Frontends use the store, other replicas use replication, and

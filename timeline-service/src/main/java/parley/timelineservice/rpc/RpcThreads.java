@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import parley.common.RepeatedTask;
+import parley.common.host.RepeatedTask;
 
 /**
  * The threads for the network traffic of a process. {@code rpc-io} moves the bytes of all

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
+import parley.common.host.RepeatedTask;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaStatus;
 

@@ -18,7 +18,7 @@ import parley.timelineservice.primary.FromFrontend;
 import parley.timelineservice.primary.PrimaryService;
 import parley.timelineservice.primary.ToFrontend;
 import parley.timelineservice.replica.ReplicaStatus;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Converts the messages between frontends and replicas to protobuf and back. */
 final class StoreCodec {

@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import parley.common.BackupControl;
-import parley.common.BackupLag;
-import parley.common.BackupState;
-import parley.common.HostSettings;
-import parley.common.PerHost;
-import parley.common.RestoreReceipt;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
+import parley.common.host.BackupControl;
+import parley.common.host.BackupLag;
+import parley.common.host.BackupState;
+import parley.common.host.HostSettings;
+import parley.common.host.PerHost;
+import parley.common.host.RestoreReceipt;
 import parley.proto.store.Applied;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.FollowRequest;
@@ -44,7 +44,7 @@ import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.query.RestoreQuery;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaMetrics;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Answers the calls of frontends and people. Handlers run on the network's threads and never block.
@@ -219,7 +219,7 @@ final class StoreService extends QueryService implements AutoCloseable {
 
   /** Returns how many percent of the memory for users and follows are taken. */
   private int memoryPercent() {
-    return (int) (100 * reads.graph().bytes() / settings.graphBytesMax());
+    return (int) (100 * reads.community().bytes() / settings.graphBytesMax());
   }
 
   @Override
@@ -240,7 +240,7 @@ final class StoreService extends QueryService implements AutoCloseable {
     }
     if (now.serving()) {
       replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
-      reads.graph().community().retention().problem().ifPresent(status::addWarnings);
+      reads.community().retention().problem().ifPresent(status::addWarnings);
     }
     if (replica.peerCheck().holdsFormat()) {
       status.addWarnings(
@@ -269,8 +269,8 @@ final class StoreService extends QueryService implements AutoCloseable {
         .setStatus(publisher.present())
         .setRole(now.role())
         .setPromised(now.promised())
-        .setUsers(reads.graph().presentUsers())
-        .setPosts(reads.graph().posts())
+        .setUsers(reads.community().users().present())
+        .setPosts(reads.community().posts().count())
         .setMemoryPercent(memoryPercent())
         .setSessions(replica.onlineNames())
         .setIncarnation(now.incarnation())
@@ -335,7 +335,7 @@ final class StoreService extends QueryService implements AutoCloseable {
           "cannot read timeline/restored, which names the last restore: " + FileProblem.words(e));
     }
     RestoreQuery.of(
-            reads.graph().community().lastRestore(), receipt, publisher.present().getCluster())
+            reads.community().settings().lastRestore(), receipt, publisher.present().getCluster())
         .ifPresent(status::setRestore);
   }
 

@@ -2,7 +2,7 @@ package parley.timelineservice.rpc;
 
 import java.util.Optional;
 import parley.proto.store.Applied;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Yields the applied timeline from an index on, without gaps and without end. */
 final class TimelineSource implements PacedStream.Source<Applied> {

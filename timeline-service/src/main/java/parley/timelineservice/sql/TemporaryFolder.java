@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 
 /** A folder for the copy. It is deleted when it is closed, or when the process ends before that. */
 final class TemporaryFolder implements AutoCloseable {

@@ -1,6 +1,7 @@
 package parley.timelineservice.state;
 
 import java.util.List;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The result of applying one slot: answers for producers, indexes in the timeline, and changes for

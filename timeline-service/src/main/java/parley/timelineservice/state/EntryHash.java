@@ -1,6 +1,6 @@
 package parley.timelineservice.state;
 
-import static parley.timelineservice.state.StateChecksum.hash;
+import static parley.timelineservice.state.core.StateChecksum.hash;
 
 import parley.log.Command;
 import parley.log.CommunitySettings;
@@ -16,7 +16,7 @@ import parley.log.TokenRights;
  * <p>Texts, times and other parts of a post do not count, since a copied log may lack them. A
  * command's producer and sequence tell logs apart. They never stand for another command (R12).
  */
-final class EntryHash implements Command.Cases<Long> {
+public final class EntryHash implements Command.Cases<Long> {
   /** The hash of everything but the command. */
   private final long sender;
 
@@ -24,7 +24,7 @@ final class EntryHash implements Command.Cases<Long> {
     this.sender = sender;
   }
 
-  static long hashOf(Entry entry) {
+  public static long hashOf(Entry entry) {
     long sender = hash(7, entry.producerId(), entry.sequence(), entry.authenticated() ? 1 : 0);
     sender = withIfSet(sender, entry.group().id() + 1L);
     sender = withIfSet(sender, entry.group().thread());

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.timelineservice.state.core.StateChecksum;
+import parley.timelineservice.state.values.Change;
 
 /**
  * Knows the current producer of each host, and which of its commands have been executed (R11, R12).

@@ -3,9 +3,10 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.List;
 import parley.log.Outcome;
+import parley.timelineservice.state.values.Change;
 
 /** Collects the results and changes of one slot while its entries are applied. */
-final class SlotInProgress {
+public final class SlotInProgress {
 
   private final long slot;
   private final long firstIndex;

@@ -3,12 +3,19 @@ package parley.timelineservice.state;
 import java.util.List;
 import parley.log.Command;
 import parley.log.Entry;
-import parley.log.GroupRef;
 import parley.log.Hash64;
 import parley.log.Outcome;
 import parley.log.PostingKeys;
-import parley.timelineservice.state.sheets.SheetChanges;
-import parley.timelineservice.state.sheets.SheetRules;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.community.FreedPlaces;
+import parley.timelineservice.state.community.Permissions;
+import parley.timelineservice.state.core.Context;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.core.Rule;
+import parley.timelineservice.state.core.StateChecksum;
+import parley.timelineservice.state.core.StateSink;
+import parley.timelineservice.state.groups.GroupAccess;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The replicated state machine. It turns committed slots, in order, into users, follows and indexes
@@ -20,21 +27,18 @@ import parley.timelineservice.state.sheets.SheetRules;
  * <p>Invariants: {@code appliedSlot} and {@code appliedIndex} only grow; indexes have no gaps; an
  * entry has an index if and only if it took effect.
  */
-public final class StateMachine implements StateSink {
+public final class StateMachine {
 
   private final StateChecksum checksum = new StateChecksum();
-  private final Removals removals = new Removals(checksum);
-  private final SocialGraph graph = new SocialGraph(checksum, removals);
   private final Producers producers = new Producers(checksum);
-  private final Writers writers = Writers.ofPosts(checksum);
-  private final Writers reactions = Writers.ofReactions(checksum);
-  private final RecentEdits edits = new RecentEdits();
-  private final Permissions permissions = new Permissions(graph);
-  private final SheetChanges sheets = new SheetChanges(graph);
-  private final ChangeMaker maker = new ChangeMaker();
+  private final Community community;
+  private final Permissions permissions;
+  private final Dispatch dispatch;
+  private final GroupAccess groupAccess;
+  private final FreedPlaces freedPlaces;
+  private final ChangeApplier applier;
   private long appliedSlot;
   private long appliedIndex;
-  private long posts;
 
   /** A running hash of all commands that took effect. */
   private long digest;
@@ -43,10 +47,12 @@ public final class StateMachine implements StateSink {
   private int format;
 
   /** Creates the state before slot 1. */
-  public StateMachine() {}
+  public StateMachine() {
+    this(0, 0, 0, 0, 0);
+  }
 
   /**
-   * Creates a state from storage, which {@link #restore} completes.
+   * Creates a state from storage, which {@link #restorer} completes.
    *
    * @param digest the {@link AppliedSlot#digest} of the applied slot
    * @param format the format of the log after that slot
@@ -54,53 +60,33 @@ public final class StateMachine implements StateSink {
   public StateMachine(long appliedSlot, long appliedIndex, long posts, long digest, int format) {
     this.appliedSlot = appliedSlot;
     this.appliedIndex = appliedIndex;
-    this.posts = posts;
     this.digest = digest;
     this.format = format;
+    community = Community.create(checksum, posts);
+    permissions =
+        new Permissions(
+            community.users(), community.standings(), community.settings(), community.accounts());
+    dispatch = new Dispatch(community);
+    groupAccess = community.groupAccess();
+    freedPlaces =
+        new FreedPlaces(
+            community.users(), community.records(), community.groups(), community.sheets());
+    applier = new ChangeApplier(community, producers);
   }
 
-  @Override
-  public void restore(Change stored) {
-    if (stored instanceof Change.UserCreated user) {
-      graph.restore(user);
-    } else {
-      stored.passTo(maker);
-    }
+  /** Returns the sink that takes the stored state, before any slot is applied. */
+  public StateSink restorer() {
+    return applier;
   }
 
-  @Override
-  public void restoreAccount(int user, PackedAccount.Header account) {
-    graph.unguardedAccounts().restore(user, account);
-  }
-
-  @Override
-  public void restoreAccountCommand(long index, int position, byte[] batch, int from, int to) {
-    graph.unguardedAccounts().restoreCommand(index, position, batch, from, to);
-  }
-
-  @Override
-  public void restoreFollows(int follower, byte[] packed) {
-    graph.unguardedFollows().restore(follower, packed);
-  }
-
-  @Override
-  public void restoreMutes(int user, Mutes mutes) {
-    graph.restore(user, mutes);
-  }
-
-  @Override
-  public void restoreEdit(long post, long editIndex) {
-    edits.add(post, editIndex);
-  }
-
-  /** Must follow the last {@link #restoreFollows}. One further thread may call both. */
+  /** Must follow the last {@link StateSink#restoreFollows}. One further thread may call both. */
   public void finishFollows() {
-    graph.unguardedFollows().indexRestored();
+    community.follows().indexRestored();
   }
 
-  /** Must follow the last {@link #restoreAccountCommand}. */
+  /** Must follow the last {@link StateSink#restoreAccountCommand}. */
   public void finishAccounts() {
-    graph.unguardedAccounts().indexRestored();
+    community.accounts().indexRestored();
   }
 
   /**
@@ -108,7 +94,7 @@ public final class StateMachine implements StateSink {
    * loop applies slots.
    */
   public void restorePosts(int author, int count) {
-    graph.addPosts(author, count);
+    community.posts().add(author, count);
   }
 
   /**
@@ -132,25 +118,31 @@ public final class StateMachine implements StateSink {
       }
     }
     producers.settle(progress);
-    writers.settle(progress);
-    reactions.settle(progress);
+    community.posts().writers().settle(progress::changed);
+    community.posts().reactions().settle(progress::changed);
     appliedSlot = slot;
     appliedIndex = progress.nextIndex() - 1;
-    return progress.finished(posts, digest, format, stateHash());
+    return progress.finished(posts(), digest, format, stateHash());
   }
 
   private void apply(Entry entry, SlotInProgress slot) {
+    switch (entry.command().commandCase()) {
+      case REGISTER -> register(entry.producerId(), (Command.Register) entry.command(), slot);
+      case RAISE_FORMAT -> {
+        format = Math.max(format, ((Command.RaiseFormat) entry.command()).format());
+        slot.ineffective(new Result.FormatRaised());
+      }
+      default -> applyInSequence(entry, slot);
+    }
+  }
+
+  private void register(long producerId, Command.Register register, SlotInProgress slot) {
+    producers.register(producerId, register, slot);
+    slot.ineffective(new Result.Registered(producers.current(register.host())));
+  }
+
+  private void applyInSequence(Entry entry, SlotInProgress slot) {
     long producerId = entry.producerId();
-    if (entry.command() instanceof Command.Register register) {
-      producers.register(producerId, register, slot);
-      slot.ineffective(new Result.Registered(producers.current(register.host())));
-      return;
-    }
-    if (entry.command() instanceof Command.RaiseFormat raise) {
-      format = Math.max(format, raise.format());
-      slot.ineffective(new Result.FormatRaised());
-      return;
-    }
     if (!producers.knows(producerId)) {
       slot.ineffective(new Result.UnknownProducer());
       return;
@@ -177,67 +169,39 @@ public final class StateMachine implements StateSink {
     }
   }
 
+  /** Executes a producer's next command. Every command takes this one path. */
   private void take(Entry entry, SlotInProgress slot) {
-    Command command = entry.command();
-    Outcome outcome =
-        permissions.allow(entry, format)
-            ? new CommandOutcomes(
-                    graph, removals, writers, reactions, edits, appliedIndex, format, entry)
-                .judge()
-            : Outcome.NOT_PROVEN;
+    long index = slot.nextIndex();
+    Rule rule = dispatch.ruleFor(new Context(entry, format, index, appliedIndex));
+    Outcome outcome = judge(entry, rule);
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
       slot.ineffective(new Result.Executed(outcome, 0));
       return;
     }
-    if (command instanceof Command.Post post) {
-      takePost(post.author(), entry.group(), post.key(), slot);
-    } else if (command instanceof Command.RemovedPost post) {
-      takePost(post.author(), entry.group(), post.key(), slot);
-    } else {
-      List<Change> changes =
-          command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry));
-      make(sheets.freedBy(entry, changes), slot);
-      make(changes, slot);
-      if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
-        graph.addPosts(graph.id(remove.author()), -1);
-      } else if (command instanceof Command.Once once && once.takesKey()) {
-        reactions.take(graph.id(once.user()), once.key(), slot.nextIndex());
-      } else if (command instanceof Command.SheetStep step
-          && step.kind() == Command.SheetStep.Kind.CLOSE) {
-        reactions.take(
-            graph.id(step.author()), SheetRules.closingKey(step.index()), slot.nextIndex());
-      } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {
-        writers.take(graph.id(message.author()), message.key(), slot.nextIndex());
-      }
+    // Each change also updates the checksum.
+    for (Change change : freedPlaces.with(entry, rule.changes().get())) {
+      change.passTo(applier);
+      slot.changed(change);
     }
+    rule.tally().run();
     digest = digestAfter(digest, entry);
-    slot.effective(PostingKeys.of(slot.nextIndex(), entry, graph::idEver));
+    slot.effective(PostingKeys.of(index, entry, community.users()::idEver));
+  }
+
+  private Outcome judge(Entry entry, Rule rule) {
+    if (!permissions.allow(entry, rule.senders())) {
+      return Outcome.NOT_PROVEN;
+    }
+    Outcome outcome = rule.outcome().get();
+    return outcome == Outcome.DONE && rule.checksGroup()
+        ? groupAccess.judge(entry, format)
+        : outcome;
   }
 
   /** Returns the running hash after one more entry has taken effect. */
   public static long digestAfter(long digest, Entry entry) {
     return Hash64.mix(digest ^ EntryHash.hashOf(entry));
-  }
-
-  private void takePost(String author, GroupRef group, Command.PostKey key, SlotInProgress slot) {
-    int id = graph.id(author);
-    if (group.isNone()) {
-      posts++;
-      graph.addPosts(id, 1);
-    }
-    if (key.scheduled() != 0) {
-      make(CommandChanges.erased(key.scheduled()), slot);
-    } else if (key.writer() != 0) {
-      writers.take(id, key, slot.nextIndex());
-    }
-  }
-
-  private void make(List<Change> changes, SlotInProgress slot) {
-    for (Change change : changes) {
-      change.passTo(maker);
-      slot.changed(change);
-    }
   }
 
   /** Returns the last applied slot; 0 if none. */
@@ -257,17 +221,17 @@ public final class StateMachine implements StateSink {
 
   /** Returns the removed texts and users. Any thread may read them. */
   public Removals removals() {
-    return removals;
+    return community.removals();
   }
 
   /** Returns how many public posts took effect, including removed ones. */
   public long posts() {
-    return posts;
+    return community.posts().published();
   }
 
-  /** Returns users, accounts and follows. Any thread may read them. */
-  public SocialGraph graph() {
-    return graph;
+  /** Returns the memory of all domains. Any thread may read it. */
+  public Community community() {
+    return community;
   }
 
   /** Returns whether the producer is the current one of its host. Any other is refused (R11). */
@@ -309,7 +273,7 @@ public final class StateMachine implements StateSink {
   public long stateHash() {
     long hash = Hash64.mix(appliedSlot);
     hash = Hash64.mix(hash ^ appliedIndex);
-    hash = Hash64.mix(hash ^ posts);
+    hash = Hash64.mix(hash ^ posts());
     hash = Hash64.mix(hash ^ digest);
     hash = Hash64.mix(hash ^ format);
     return Hash64.mix(hash ^ checksum.value());
@@ -321,135 +285,5 @@ public final class StateMachine implements StateSink {
    */
   public StateSink hashOnly() {
     return checksum;
-  }
-
-  /** Makes each kind of change in the part of the state that it belongs to. */
-  private final class ChangeMaker implements Change.Handler<RuntimeException> {
-    @Override
-    public void on(Change.UserCreated user) {
-      graph.make(user);
-    }
-
-    @Override
-    public void on(Change.AccountStands account) {
-      graph.make(account);
-    }
-
-    @Override
-    public void on(Change.Followed follow) {
-      graph.make(follow);
-    }
-
-    @Override
-    public void on(Change.Unfollowed end) {
-      graph.make(end);
-    }
-
-    @Override
-    public void on(Change.Muted mute) {
-      graph.make(mute);
-    }
-
-    @Override
-    public void on(Change.Unmuted end) {
-      graph.make(end);
-    }
-
-    @Override
-    public void on(Change.CameIntoForce came) {
-      graph.make(came);
-    }
-
-    @Override
-    public void on(Change.ForceEnded ended) {
-      graph.make(ended);
-    }
-
-    @Override
-    public void on(Change.SeatStands seat) {
-      graph.talks().make(seat);
-    }
-
-    @Override
-    public void on(Change.SeatEnded seat) {
-      graph.talks().make(seat);
-    }
-
-    @Override
-    public void on(Change.GroupCreated group) {
-      graph.make(group);
-    }
-
-    @Override
-    public void on(Change.MembershipSet membership) {
-      graph.groups().make(membership);
-    }
-
-    @Override
-    public void on(Change.PostEdited edited) {
-      edits.add(edited.edit().index(), edited.index());
-    }
-
-    @Override
-    public void on(Change.TextRemoved text) {
-      removals.make(text);
-    }
-
-    @Override
-    public void on(Change.SignUpPartReplaced replaced) {
-      // The account has changed already, and only storage has the old texts.
-    }
-
-    @Override
-    public void on(Change.PicturesHidden pictures) {
-      // Only storage keeps pictures.
-    }
-
-    @Override
-    public void on(Change.UserRemoved user) {
-      removals.make(user);
-      graph.make(user);
-    }
-
-    @Override
-    public void on(Change.ProducerAdvanced producer) {
-      producers.make(producer);
-    }
-
-    @Override
-    public void on(Change.ProducerFenced producer) {
-      producers.make(producer);
-    }
-
-    @Override
-    public void on(Change.OutcomeKept outcome) {
-      producers.make(outcome);
-    }
-
-    @Override
-    public void on(Change.OutcomeForgotten outcome) {
-      producers.make(outcome);
-    }
-
-    @Override
-    public void on(Change.WriterAdvanced writer) {
-      writers.make(writer);
-    }
-
-    @Override
-    public void on(Change.WriterForgotten writer) {
-      // Writers forget by themselves, and tell storage.
-    }
-
-    @Override
-    public void on(Change.ReactionBegun reaction) {
-      reactions.make(
-          new Change.WriterAdvanced(reaction.user(), reaction.key(), 1, reaction.index()));
-    }
-
-    @Override
-    public void on(Change.ReactionForgotten reaction) {
-      // As with writers.
-    }
   }
 }

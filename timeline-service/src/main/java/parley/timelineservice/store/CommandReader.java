@@ -3,13 +3,13 @@ package parley.timelineservice.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.LongFunction;
-import parley.common.Doorkeeper;
+import parley.common.host.Doorkeeper;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
-import parley.timelineservice.state.LastingCommands;
-import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.reads.LastingCommands;
 import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
@@ -58,7 +58,7 @@ final class CommandReader {
       PostCache posts,
       LongFunction<EffectiveSlot> slots,
       EditedPosts edited,
-      SocialGraph graph,
+      Community community,
       Removals removals) {
     this.posts = posts;
     this.slots = slots;
@@ -66,7 +66,7 @@ final class CommandReader {
     editCount = edited.count();
     this.edited = edited;
     this.removals = removals;
-    lasting = new LastingCommands(graph, removals);
+    lasting = new LastingCommands(community, removals);
   }
 
   private static int bytes(Command.Post post) {

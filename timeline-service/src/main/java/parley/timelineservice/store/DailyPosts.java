@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Long2LongHashMap;
-import parley.timelineservice.state.TagWeek;
+import parley.timelineservice.state.reads.TagWeek;
 
 /** A set of posts, counted by day since 1970 and by author. For one thread at a time. */
 final class DailyPosts {

@@ -15,10 +15,11 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.postings.ReplacedTexts;
 import parley.timelineservice.store.tables.ReplicaDatabase;
 
@@ -40,7 +41,7 @@ final class EditedPosts {
 
   private final ReplicaDatabase database;
   private final ReplacedTexts replaced;
-  private final SocialGraph graph;
+  private final Community community;
   private final Removals removals;
 
   /** Each older page of a list passes all of the list's newer edits. */
@@ -61,7 +62,7 @@ final class EditedPosts {
   EditedPosts(ReplicaDatabase database) {
     this.database = database;
     replaced = database.postings().replacedTexts();
-    graph = database.timeline().graph();
+    community = database.timeline().community();
     removals = database.timeline().removals();
     knownIndex = database.stored().progress().appliedIndex();
   }
@@ -122,7 +123,7 @@ final class EditedPosts {
         unstored(index).map(Change.PostEdited::edit).or(() -> database.newestEdit(index));
     // If the removal came after the caller's read, the entry may still have its first text.
     boolean isRemoved =
-        removals.hasText(index) || graph.id(entry.command().user()) == SocialGraph.UNKNOWN;
+        removals.hasText(index) || community.users().id(entry.command().user()) == Users.UNKNOWN;
     return isRemoved ? newest.map(Command.EditPost::withoutText) : newest;
   }
 

@@ -11,11 +11,11 @@ import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
-import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.TimelineReads.Found;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Selection;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.reads.TimelineReads.Found;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
 import parley.timelineservice.store.tables.EffectiveSlot;
 import parley.timelineservice.store.tables.LogDamage;
 

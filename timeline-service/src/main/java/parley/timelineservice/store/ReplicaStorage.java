@@ -353,7 +353,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   /**
    * Sets the listener for pictures that nothing shows any more, and whose files may be deleted. The
    * log durably says so. The listener does not hear of earlier pictures. For those, {@link
-   * parley.timelineservice.state.PictureUse} answers.
+   * parley.timelineservice.state.reads.PictureUse} answers.
    *
    * @param listener called by the thread that flushes; it must return quickly, and never throw
    */

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import parley.concurrent.Cancellation;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
 import parley.timelineservice.store.postings.ChangeJournal;
 import parley.timelineservice.store.postings.PostingIndex;
 

@@ -25,12 +25,14 @@ import parley.log.Hash64;
 import parley.log.PostingKind;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TagWeek;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TagWeek;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.Followees;
 import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.PendingChanges;
@@ -57,7 +59,7 @@ public final class StoredTimeline implements TimelineReads {
   private final PostingIndex postings;
   private final RecentSlots recent;
   private final EditedPosts edited;
-  private final SocialGraph graph;
+  private final Community community;
   private final Removals removals;
   private final CommandReader.PostCache posts = new CommandReader.PostCache();
 
@@ -80,7 +82,7 @@ public final class StoredTimeline implements TimelineReads {
   StoredTimeline(ReplicaDatabase database) {
     this.database = database;
     postings = database.postings();
-    graph = database.timeline().graph();
+    community = database.timeline().community();
     removals = database.timeline().removals();
     recent = new RecentSlots(RECENT_BYTES, () -> database.stored().progress().appliedIndex());
     edited = new EditedPosts(database);
@@ -93,7 +95,7 @@ public final class StoredTimeline implements TimelineReads {
     tagCounts =
         new TagCounts(
             postings,
-            graph,
+            community,
             this::readableAt,
             this::isDeletedPost,
             Runtime.getRuntime().maxMemory() / TAGS_HEAP_SHARE);
@@ -245,7 +247,7 @@ public final class StoredTimeline implements TimelineReads {
     List<Integer> users = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
       for (String name : entries.get(i).command().users()) {
-        users.add(graph.idAt(name, firstIndex + i));
+        users.add(community.users().idAt(name, firstIndex + i));
       }
     }
     return new Run(firstIndex, entries.size(), encoded, users);
@@ -262,7 +264,7 @@ public final class StoredTimeline implements TimelineReads {
             slot.entries(),
             (position, author) ->
                 removals.hasText(slot.firstIndex() + position)
-                    || graph.id(author) == SocialGraph.UNKNOWN);
+                    || community.users().id(author) == Users.UNKNOWN);
   }
 
   @Override
@@ -322,7 +324,7 @@ public final class StoredTimeline implements TimelineReads {
   private void offerPosts(Selection wanted, long behindIndex, long upToIndex, TopIndexes into) {
     LongArrayList keys = new LongArrayList();
     LongArrayList behind = new LongArrayList();
-    BiConsumer<PostingKind, SocialGraph.Followees> addLists =
+    BiConsumer<PostingKind, Followees> addLists =
         (kind, owners) -> {
           for (int i = 0; i < owners.ids().length; i++) {
             keys.addLong(kind.key(owners.ids()[i]));
@@ -445,7 +447,7 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private CommandReader newReader() {
-    return new CommandReader(posts, this::around, edited, graph, removals);
+    return new CommandReader(posts, this::around, edited, community, removals);
   }
 
   private EffectiveSlot around(long index) {
@@ -468,12 +470,12 @@ public final class StoredTimeline implements TimelineReads {
   @Override
   public int postCount(int user) {
     postings.awaitCounts();
-    return graph.posts(user);
+    return community.posts().countOf(user);
   }
 
   @Override
-  public SocialGraph graph() {
-    return graph;
+  public Community community() {
+    return community;
   }
 
   @Override

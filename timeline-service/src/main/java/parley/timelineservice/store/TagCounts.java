@@ -11,16 +11,16 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.TextLinks;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TagWeek;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TagWeek;
 import parley.timelineservice.store.postings.ChangeJournal;
 import parley.timelineservice.store.postings.PostingIndex;
 
@@ -38,7 +38,7 @@ final class TagCounts {
   private static final long DISORDER_MS = TimeUnit.MINUTES.toMillis(10);
 
   private final PostingIndex postings;
-  private final SocialGraph graph;
+  private final Community community;
   private final LongFunction<Entry> entries;
   private final LongPredicate isDeleted;
   private final long postsPerTagMax;
@@ -50,12 +50,12 @@ final class TagCounts {
    */
   TagCounts(
       PostingIndex postings,
-      SocialGraph graph,
+      Community community,
       LongFunction<Entry> entries,
       LongPredicate isDeleted,
       long cacheBytes) {
     this.postings = postings;
-    this.graph = graph;
+    this.community = community;
     this.entries = entries;
     this.isDeleted = isDeleted;
     postsPerTagMax = Math.min(cacheBytes, Integer.MAX_VALUE) / 2 / DailyPosts.POST_BYTES;
@@ -199,7 +199,7 @@ final class TagCounts {
         posts.add(
             index,
             (int) TimeUnit.MILLISECONDS.toDays(post.timeMs()),
-            graph.idAt(post.author(), index));
+            community.users().idAt(post.author(), index));
       }
       return command;
     }

@@ -16,7 +16,7 @@ import org.h2.tools.SimpleRowSource;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
-import parley.timelineservice.state.Account;
+import parley.timelineservice.state.values.Account;
 import parley.timelineservice.store.tables.StoredRows;
 
 /**

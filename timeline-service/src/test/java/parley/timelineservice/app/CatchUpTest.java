@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.proto.store.AddPicture;
 import parley.proto.store.Entry;
 import parley.proto.store.Picture;

@@ -37,8 +37,8 @@ import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.query.RetentionQuery;
 import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.values.Followees;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.tables.BatchRepair;
 import parley.timelineservice.store.tables.DatabaseFile;
@@ -147,7 +147,7 @@ class DamagedBatchTest {
   void damagedPostDoesNotLookDeletedToItsAuthor() throws IOException {
     damage("fragile");
     try (TestReplica replica = start()) {
-      SocialGraph.Followees ann = SocialGraph.Followees.only(replica.reads.graph().id("ann"));
+      Followees ann = Followees.only(replica.reads.community().users().id("ann"));
       assertThatThrownBy(() -> replica.reads.posts(TimelineReads.Selection.newest(ann, fragile, 1)))
           .hasCauseInstanceOf(DamagedBatch.class);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 import parley.timelineservice.replica.ReplicaStatus;
 
 /** People see how far a host is with copying the log, and how long that will take. */

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.coordinator.supervision.StartFailure;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
@@ -29,7 +29,7 @@ import parley.timelineservice.rpc.PeerPictures;
 import parley.timelineservice.rpc.RpcServer;
 import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.ReplicaStorage;
 
 /** A whole timeline service but for ZooKeeper and supervision, in this JVM. */

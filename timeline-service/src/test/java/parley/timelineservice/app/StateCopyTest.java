@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.JoinProgress;
+import parley.common.host.JoinProgress;
 import parley.timelineservice.replica.Identity;
 import parley.timelineservice.rpc.Access;
 import parley.timelineservice.rpc.StateDownload;

@@ -22,10 +22,10 @@ import parley.proto.store.Post;
 import parley.proto.store.PrimaryMessage;
 import parley.proto.store.Submitted;
 import parley.timelineservice.replica.PeerCheck;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
+import parley.timelineservice.state.values.Followees;
 import parley.timelineservice.testing.OwnAddress;
 
 /**
@@ -252,7 +252,7 @@ final class ThreeReplicas implements AutoCloseable {
 
   static List<Command.Post> posts(LocalReplica replica) {
     TimelineReads reads = replica.reads();
-    SocialGraph.Followees alice = SocialGraph.Followees.only(reads.graph().id("alice"));
+    Followees alice = Followees.only(reads.community().users().id("alice"));
     List<IndexedPost> posts =
         reads.posts(Selection.newest(alice, reads.appliedIndex(), 1_000_000)).posts();
     return posts.stream().map(IndexedPost::post).toList();

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.HostSettings;
-import parley.common.PictureFolder;
 import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
+import parley.common.host.HostSettings;
+import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -191,8 +191,8 @@ class BackupMainTest {
     MemoryTimeline before = new MemoryTimeline();
     ClosedCommunity.batches().forEach(before::apply);
     try (ReplicaStorage restored = ReplicaStorage.open(timeline(2), () -> 0)) {
-      assertThat(Graphs.community(restored.reads().graph()))
-          .isEqualTo(Graphs.community(before.reads().graph()));
+      assertThat(Graphs.community(restored.reads().community()))
+          .isEqualTo(Graphs.community(before.reads().community()));
     }
   }
 

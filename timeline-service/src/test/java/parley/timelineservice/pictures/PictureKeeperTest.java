@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
@@ -35,7 +35,7 @@ import parley.proto.records.StoredPost;
 import parley.proto.store.Clip;
 import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
-import parley.timelineservice.state.PictureUse;
+import parley.timelineservice.state.reads.PictureUse;
 import parley.timelineservice.store.TestReplica;
 
 /** With a real log, and a time that passes as the test says. */

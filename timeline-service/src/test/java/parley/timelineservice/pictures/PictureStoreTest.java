@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.timelineservice.app.SmallFileSystem;
 
 /**

@@ -79,7 +79,7 @@ class CommunityQueriesTest {
   }
 
   private int id(String user) {
-    return timeline.reads().graph().idEver(user);
+    return timeline.reads().community().users().idEver(user);
   }
 
   private HistoryRequest.Builder history(String caller) {

@@ -2,7 +2,7 @@ package parley.timelineservice.query;
 
 import java.lang.reflect.Proxy;
 import java.util.List;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Counts what a query reads: one for each call to the storage, and one for each result. */
 final class CountedReads {

@@ -63,7 +63,7 @@ final class GroupCosts {
           ClosedCommunity.signUp(author, 0), new Command.Follow("follower", author));
       posts.add(new Entry(0, 0, post));
       if (i < SOURCES) {
-        GroupRef group = new GroupRef(replica.reads.graph().users(), "group" + i);
+        GroupRef group = new GroupRef(replica.reads.community().users().created(), "group" + i);
         replica.commitProven(new Command.CreateGroup(author, group.name(), "", "", true, 0));
         replica.commit(Deed.NONE, group, new Command.SetMembership(author, "member", MEMBER));
         posts.add(new Entry(0, 0, true, Deed.NONE, group, post));

@@ -21,7 +21,7 @@ import parley.log.Standing;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupRequest;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /**
@@ -125,7 +125,7 @@ public final class GroupLog {
     new GroupLog(false).batches.forEach(silent::apply);
     assertThat(replica.timeline.stateHash()).isEqualTo(whole.state().stateHash());
     // A start counts the posts in the background.
-    TestReplica.eventually().until(() -> replica.reads.graph().posts() > 0);
+    TestReplica.eventually().until(() -> replica.reads.community().posts().count() > 0);
     for (String caller : List.of("", "cy", "dee", "root", "bob", Deed.host(1))) {
       boolean withGroups = !caller.equals("bob") && !Deed.isHost(caller);
       assertThat(answers(replica.reads, caller, withGroups))

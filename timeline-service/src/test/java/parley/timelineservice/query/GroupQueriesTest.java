@@ -40,7 +40,7 @@ import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupRequest;
 import parley.testing.Sampled;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;

@@ -106,7 +106,7 @@ class IdentitiesTest {
         new Command.SetCommunity(
             ClosedCommunity.SETTINGS.with(true, joiners), ClosedCommunity.SETTINGS_INDEX));
     assertThat(replica.commit(create("uma", FIRST)).count()).isOne();
-    assertThat(replica.timeline.graph().community().standing("uma")).isEqualTo(Standing.MEMBER);
+    assertThat(replica.timeline.community().standings().of("uma")).isEqualTo(Standing.MEMBER);
   }
 
   @Test
@@ -186,8 +186,7 @@ class IdentitiesTest {
 
     expect(Outcome.DONE, RecordKind.SIGN_ON_HOLD.drop("uma", 0, Command.RecordWrite.ANY));
     assertThat(replica.commit(guest).count()).isOne();
-    assertThat(
-            replica.timeline.graph().community().invitations().isUsedUp(new LinkDigest(link(77))))
+    assertThat(replica.timeline.community().invitations().isUsedUp(new LinkDigest(link(77))))
         .isTrue();
   }
 }

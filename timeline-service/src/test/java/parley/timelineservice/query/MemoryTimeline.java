@@ -26,13 +26,15 @@ import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.log.TimelineSettings;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.LastingCommands;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.TagWeek;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.LastingCommands;
+import parley.timelineservice.state.reads.TagWeek;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.Followees;
 
 /**
  * Runs the real state machine, and keeps its timeline in one list in place of the disk. It finds
@@ -47,7 +49,7 @@ public final class MemoryTimeline {
   private static final int HOST = 99;
 
   private final StateMachine state = new StateMachine();
-  private final LastingCommands lasting = new LastingCommands(state.graph(), state.removals());
+  private final LastingCommands lasting = new LastingCommands(state.community(), state.removals());
   private final List<List<Entry>> batches = new ArrayList<>();
 
   /** At position i: the entry with index i + 1, with all its texts. */
@@ -100,7 +102,8 @@ public final class MemoryTimeline {
             list.remove(post);
           }
         });
-    for (long key : PostingKeys.of(post, entry(post), name -> state.graph().idAt(name, edit))) {
+    for (long key :
+        PostingKeys.of(post, entry(post), name -> state.community().users().idAt(name, edit))) {
       if (PostingKind.followsText(key)) {
         postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(post);
       }
@@ -140,7 +143,7 @@ public final class MemoryTimeline {
     Entry entry = entries.get((int) index - 1);
     boolean isRemoved =
         state.removals().hasText(index)
-            || state.graph().id(entry.command().user()) == SocialGraph.UNKNOWN
+            || state.community().users().id(entry.command().user()) == Users.UNKNOWN
                 && !(entry.command() instanceof Command.Report);
     if (isRemoved || entry.command() instanceof Command.EditPost edit && !counts(index, edit)) {
       return withoutTexts(entry);
@@ -182,7 +185,7 @@ public final class MemoryTimeline {
     Change last = new Change.WriterForgotten(nobody, strangeWriters + 1, 0);
     do {
       for (int i = 0; i < 10_000; i++) {
-        state.restore(new Change.WriterAdvanced(nobody, ++strangeWriters, 1, 0));
+        state.restorer().restore(new Change.WriterAdvanced(nobody, ++strangeWriters, 1, 0));
       }
     } while (!apply(List.of()).changes().contains(last));
   }
@@ -220,7 +223,7 @@ public final class MemoryTimeline {
             .flatMap(
                 i ->
                     run.get(i).command().users().stream()
-                        .map(name -> state.graph().idAt(name, firstIndex + i)))
+                        .map(name -> state.community().users().idAt(name, firstIndex + i)))
             .toList();
     return new TimelineReads.Run(firstIndex, run.size(), bytes.toByteArray(), users);
   }
@@ -254,10 +257,10 @@ public final class MemoryTimeline {
     return new TimelineReads.Found(found, goOnAt);
   }
 
-  private Map<String, Long> byName(SocialGraph.Followees authors) {
+  private Map<String, Long> byName(Followees authors) {
     Map<String, Long> since = new HashMap<>();
     for (int i = 0; i < authors.ids().length; i++) {
-      since.put(state.graph().name(authors.ids()[i]), authors.since()[i]);
+      since.put(state.community().users().name(authors.ids()[i]), authors.since()[i]);
     }
     return since;
   }
@@ -287,7 +290,7 @@ public final class MemoryTimeline {
             && !boost.isEnd()
             && !state.removals().hasText(index)
             && Stream.of(boost.name(), boost.author())
-                .allMatch(name -> state.graph().id(name) != SocialGraph.UNKNOWN)
+                .allMatch(name -> state.community().users().id(name) != Users.UNKNOWN)
             && entry(boost.index()).shownCommand() instanceof Command.Post post
         ? Optional.of(new TimelineReads.IndexedPost(index, post, Optional.of(boost)))
         : Optional.empty();
@@ -329,7 +332,7 @@ public final class MemoryTimeline {
       if (index <= tagsCountedUpTo
           && entry(index).command() instanceof Command.Post post
           && TimeUnit.MILLISECONDS.toDays(post.timeMs()) == day) {
-        authors.add(state.graph().idAt(post.author(), index));
+        authors.add(state.community().users().idAt(post.author(), index));
       }
     }
     authors.removeAll(hiddenAuthors);
@@ -438,8 +441,8 @@ public final class MemoryTimeline {
     }
 
     @Override
-    public SocialGraph graph() {
-      return state.graph();
+    public Community community() {
+      return state.community();
     }
 
     @Override

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
-import parley.log.Command.React;
 import parley.log.More;
+import parley.log.PostCommands.React;
 import parley.log.PostingKind;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
@@ -24,7 +24,7 @@ import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
 import parley.proto.v1.CreatePostRequest;
 import parley.testing.Sampled;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Which posts, replies and reactions frontends find at a replica; ann follows bob and cy. */

@@ -39,7 +39,10 @@ class ReachQueryTest {
     boost("cy", boost("cy", 0));
     replica.commit(new Command.RemovePost("ann", post));
     assertThat(reach(post))
-        .isEqualTo(ReachReply.newBuilder().addBoosters(replica.reads.graph().id("bob")).build());
+        .isEqualTo(
+            ReachReply.newBuilder()
+                .addBoosters(replica.reads.community().users().id("bob"))
+                .build());
   }
 
   @Test

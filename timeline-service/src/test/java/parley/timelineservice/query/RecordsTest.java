@@ -3,8 +3,8 @@ package parley.timelineservice.query;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static parley.log.Command.RecordWrite.ANY;
-import static parley.log.Command.RecordWrite.NEW;
+import static parley.log.RecordCommands.RecordWrite.ANY;
+import static parley.log.RecordCommands.RecordWrite.NEW;
 import static parley.log.RecordKind.NOTE;
 import static parley.log.RecordKind.REFRESH_TOKEN;
 

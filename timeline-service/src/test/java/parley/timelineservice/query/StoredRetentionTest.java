@@ -25,9 +25,9 @@ import parley.proto.store.Clip;
 import parley.proto.store.ExpiredReply;
 import parley.proto.store.ExpiredRequest;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.Retention;
+import parley.timelineservice.state.reads.PictureUse;
+import parley.timelineservice.state.retention.Retention;
 import parley.timelineservice.store.TestReplica;
 
 /** What retention finds on real storage leaves its files, and its state survives a restart. */
@@ -54,7 +54,7 @@ class StoredRetentionTest {
   }
 
   private Retention retention() {
-    return replica.timeline.graph().community().retention();
+    return replica.timeline.community().retention();
   }
 
   private long commit(Command command) {

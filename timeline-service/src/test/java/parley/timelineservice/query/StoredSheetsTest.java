@@ -27,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
-import parley.log.Command.SheetStep.Kind;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -36,6 +34,8 @@ import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Poll;
+import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetStep.Kind;
 import parley.log.Standing;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
@@ -44,7 +44,7 @@ import parley.proto.store.Sheet;
 import parley.proto.store.SheetRequest;
 import parley.testing.Sampled;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.sheets.Sheets;
 import parley.timelineservice.store.TestReplica;
 
@@ -92,7 +92,7 @@ class StoredSheetsTest {
   }
 
   private Sheets sheets() {
-    return replica.reads.graph().community().sheets();
+    return replica.reads.community().sheets();
   }
 
   /** Returns an answer whose frontend has read the present state. */
@@ -321,16 +321,16 @@ class StoredSheetsTest {
 
   @Test
   void aReleaseReturnsAllMemory() {
-    long before = replica.reads.graph().bytes();
+    long before = replica.reads.community().bytes();
     done(answer("bob", 0), answer("cy", 2));
     done(answer("bob", 1), edit());
     done(step(1));
     done(step(LATER_MS));
-    assertThat(replica.reads.graph().bytes()).isGreaterThan(before);
+    assertThat(replica.reads.community().bytes()).isGreaterThan(before);
 
     done(step(LATER_MS));
 
-    assertThat(replica.reads.graph().bytes()).isEqualTo(before);
+    assertThat(replica.reads.community().bytes()).isEqualTo(before);
     assertThat(sheets().posts(0, 9)).isEmpty();
     assertThat(sheets().answerOf("bob", post)).isEmpty();
   }

@@ -15,7 +15,7 @@ import parley.log.Command;
 import parley.log.More;
 import parley.proto.store.LookupRequest;
 import parley.timelineservice.state.ClosedCommunity;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.reads.Visibility;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.tables.TextCosts;
@@ -88,7 +88,7 @@ final class TalksCosts {
             .setLimit(20)
             .setUpToIndex(replica.reads.appliedIndex())
             .build();
-    Visibility visibility = Visibility.of(replica.reads.graph(), user, user, 0);
+    Visibility visibility = Visibility.of(replica.reads.community(), user, user, 0);
     int talks =
         new LookupQuery(request, replica.reads, visibility, Optional.empty())
             .answer()

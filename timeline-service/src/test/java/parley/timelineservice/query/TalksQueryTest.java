@@ -16,8 +16,8 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Talk;
-import parley.timelineservice.state.Change;
 import parley.timelineservice.state.ClosedCommunity;
+import parley.timelineservice.state.values.Change;
 
 /** A replica tells each caller only of the own talks and their messages. */
 class TalksQueryTest {
@@ -132,8 +132,8 @@ class TalksQueryTest {
   @Test
   void talkIsNotFoundWhileItsPeopleGetTheirSeats() {
     long talk = timeline.reads().appliedIndex() + 1;
-    timeline.state().restore(new Change.SeatStands(0, talk, talk));
-    timeline.state().restore(new Change.SeatStands(1, talk, 0));
+    timeline.state().restorer().restore(new Change.SeatStands(0, talk, talk));
+    timeline.state().restorer().restore(new Change.SeatStands(1, talk, 0));
 
     assertThat(talks(as("bob").setTalks(LookupRequest.Talks.newBuilder().addOthers("ann"))))
         .isEmpty();

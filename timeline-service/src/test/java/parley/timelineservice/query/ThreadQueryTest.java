@@ -33,7 +33,7 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ThreadCursor;
 import parley.testing.Sampled;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Threads cross deleted replies, also on a host that copies the log after the texts are erased. */

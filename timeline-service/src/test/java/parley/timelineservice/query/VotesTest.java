@@ -39,7 +39,7 @@ import parley.proto.store.LookupRequest;
 import parley.proto.store.PollResults;
 import parley.testing.Sampled;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** Votes and their results, on real storage. */

@@ -1,7 +1,7 @@
 package parley.timelineservice.rpc;
 
 import io.grpc.BindableService;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Gives the tests of other modules a replica's real queries. */
 public final class DirectQueries {

@@ -13,11 +13,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.query.MemoryTimeline;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.testing.Patience;
 
 /**

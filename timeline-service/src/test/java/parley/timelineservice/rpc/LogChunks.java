@@ -3,7 +3,7 @@ package parley.timelineservice.rpc;
 import java.util.Optional;
 import java.util.function.Supplier;
 import parley.proto.store.LogSlots;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /** Gives tests of other packages the messages of a CopyLog call, without a network. */
 public final class LogChunks {

@@ -15,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.concurrent.Cancellation;
 import parley.proto.store.BatchReply;
 import parley.proto.store.BatchRequest;

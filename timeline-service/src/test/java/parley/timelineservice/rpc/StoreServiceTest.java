@@ -50,7 +50,7 @@ import parley.timelineservice.primary.FrontendStream;
 import parley.timelineservice.primary.ToFrontend;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.testing.Patience;
 
 /** Streams and calls over the network, to two hosts with fakes behind them. */

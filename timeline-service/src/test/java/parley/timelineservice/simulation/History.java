@@ -360,7 +360,7 @@ final class History {
     Graphs.read(effective.subList(0, node.effective().size()))
         .forEach(
             (user, followees) -> {
-              List<String> read = Graphs.followees(node.timeline().graph(), user);
+              List<String> read = Graphs.followees(node.timeline().community(), user);
               boolean same = read.equals(List.copyOf(followees.keySet()));
               Violation.unless(same, NAME, "%s: %s follows %s", node, user, read);
             });

@@ -228,7 +228,7 @@ public final class SimulatedDisk {
   /** The timeline as of the slots whose effects are stored. */
   StateMachine timeline() {
     StateMachine timeline = new StateMachine(appliedSlot, effective.size(), posts, digest, format);
-    tables.state().forEach(timeline::restore);
+    tables.state().forEach(timeline.restorer()::restore);
     return timeline;
   }
 

@@ -15,13 +15,15 @@ import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.follows.AccountLocks;
 
 /** Ann is locked, and Bob asks to follow her. Early followed before, and has no password. */
 class AccountLocksTest extends TimelineTest {
   private static final Command APPROVAL = new Command.AnswerFollow("ann", "bob", true);
   private static final Command UNLOCK = new Command.SetLocked("ann", false);
-  private final SocialGraph graph = timeline.graph();
-  private final AccountLocks locks = graph.community().locks();
+  private final Community community = timeline.community();
+  private final AccountLocks locks = community.locks();
 
   @BeforeEach
   void lock() {
@@ -39,7 +41,10 @@ class AccountLocksTest extends TimelineTest {
   }
 
   private boolean follows(String user) {
-    return graph.followsSince(graph.idEver(user), graph.idEver("ann")) != 0;
+    return community
+            .follows()
+            .since(community.users().idEver(user), community.users().idEver("ann"))
+        != 0;
   }
 
   @Test

@@ -131,9 +131,12 @@ class CommandPropertiesTest {
       for (GroupRef audience : AUDIENCES) {
         for (Deed deed : List.of(Deed.NONE, new Deed(user, 0), new Deed(Deed.host(1), 0))) {
           Entry entry = new Entry(1, 1, true, deed, audience, command);
-          keys.append(Arrays.toString(PostingKeys.of(100, entry, state.graph()::idEver)));
+          keys.append(
+              Arrays.toString(PostingKeys.of(100, entry, state.community().users()::idEver)));
           for (int format = EntryCodec.GROUP_FORMAT; format <= LAST_FORMAT; format++) {
-            outcomes.append(GroupOutcomes.of(state.graph(), entry, format).ordinal()).append(' ');
+            outcomes
+                .append(state.community().groupAccess().judge(entry, format).ordinal())
+                .append(' ');
           }
         }
       }

@@ -15,6 +15,11 @@ import parley.log.Identity;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.core.Writers;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.Mutes;
 
 /** What each command does, and when it is refused. */
 class CommandsTest extends TimelineTest {
@@ -22,7 +27,7 @@ class CommandsTest extends TimelineTest {
   private static final Command.Profile PROFILE = new Command.Profile("Änn", "me");
 
   private Account account(String name) {
-    return timeline.graph().account(timeline.graph().id(name));
+    return timeline.community().accounts().of(timeline.community().users().id(name));
   }
 
   // ---------------------------------------------------------------- users and follows
@@ -30,14 +35,14 @@ class CommandsTest extends TimelineTest {
   @Test
   void followHoldsSinceItsIndexAndFolloweesAreInOrderOfFollowing() {
     registeredWithUsers("cy", "ann", "bob");
-    assertThat(Graphs.users(timeline.graph())).containsExactly("cy", "ann", "bob");
+    assertThat(Graphs.users(timeline.community())).containsExactly("cy", "ann", "bob");
     expect(Outcome.DONE, new Command.Follow("ann", "bob"), new Command.Follow("ann", "cy"));
-    assertThat(Graphs.followees(timeline.graph(), "ann")).containsExactly("bob", "cy");
+    assertThat(Graphs.followees(timeline.community(), "ann")).containsExactly("bob", "cy");
     expect(Outcome.DONE, new Command.Unfollow("ann", "bob"), new Command.Follow("ann", "bob"));
-    assertThat(Graphs.followees(timeline.graph(), "ann")).containsExactly("cy", "bob");
-    assertThat(Graphs.since(timeline.graph(), "ann", "cy")).isEqualTo(5);
-    assertThat(Graphs.since(timeline.graph(), "ann", "bob")).isEqualTo(7);
-    assertThat(Graphs.since(timeline.graph(), "bob", "ann")).isZero();
+    assertThat(Graphs.followees(timeline.community(), "ann")).containsExactly("cy", "bob");
+    assertThat(Graphs.since(timeline.community(), "ann", "cy")).isEqualTo(5);
+    assertThat(Graphs.since(timeline.community(), "ann", "bob")).isEqualTo(7);
+    assertThat(Graphs.since(timeline.community(), "bob", "ann")).isZero();
   }
 
   @Test
@@ -110,7 +115,7 @@ class CommandsTest extends TimelineTest {
     assertThat(account("ann"))
         .isEqualTo(
             new Account(PROFILE, 1, "hash", 1, Identity.NONE, List.of(), Account.ReadMarks.NONE));
-    assertThat(timeline.graph().user(0).createdMs()).isEqualTo(7_000);
+    assertThat(timeline.community().member(0).createdMs()).isEqualTo(7_000);
   }
 
   @Test
@@ -182,7 +187,7 @@ class CommandsTest extends TimelineTest {
             new Change.TextRemoved(3),
             new Change.TextRemoved(4),
             new Change.UserRemoved(0));
-    assertThat(timeline.graph().account(0)).isEqualTo(Account.NONE);
+    assertThat(timeline.community().accounts().of(0)).isEqualTo(Account.NONE);
   }
 
   // ---------------------------------------------------------------- reactions and mutes
@@ -274,8 +279,10 @@ class CommandsTest extends TimelineTest {
   }
 
   private List<String> muted(String name) {
-    SocialGraph graph = timeline.graph();
-    return Arrays.stream(graph.mutes(graph.id(name)).ids()).mapToObj(graph::name).toList();
+    Community community = timeline.community();
+    return Arrays.stream(community.mutes().of(community.users().id(name)).ids())
+        .mapToObj(community.users()::name)
+        .toList();
   }
 
   @Test
@@ -286,8 +293,8 @@ class CommandsTest extends TimelineTest {
     expect(Outcome.INVALID_USER, mute("ann", "ann"), mute("ann", "eve"), mute("eve", "ann"));
     expect(Outcome.NOT_FOLLOWING, unmute("bob", "ann"));
     assertThat(muted("ann")).containsExactly("bob", "cy");
-    assertThat(timeline.graph().mutes(0).include(1, 7)).isTrue();
-    assertThat(timeline.graph().mutes(1).include(0, 7)).isFalse();
+    assertThat(timeline.community().mutes().of(0).include(1, 7)).isTrue();
+    assertThat(timeline.community().mutes().of(1).include(0, 7)).isFalse();
     expect(Outcome.DONE, unmute("ann", "bob"));
     assertThat(muted("ann")).containsExactly("cy");
     assertThat(expect(Outcome.DONE, new Command.RemoveUser("cy")).changes())
@@ -302,16 +309,16 @@ class CommandsTest extends TimelineTest {
     Command mute = new Command.Mute("ann", "bob", false, 500);
     expect(Outcome.DONE, mute("ann", "cy"), mute);
     expect(Outcome.ALREADY_FOLLOWING, mute);
-    Mutes mutes = timeline.graph().mutes(0);
+    Mutes mutes = timeline.community().mutes().of(0);
     assertThat(LongStream.of(0, 499, 500).mapToObj(now -> mutes.include(1, now)))
         .containsExactly(true, true, false);
     assertThat(mutes.include(2, Long.MAX_VALUE)).as("a mute without an end").isTrue();
 
     AppliedSlot longer = expect(Outcome.DONE, new Command.Mute("ann", "bob", false, 900));
     assertThat(longer.changes()).contains(new Change.Unmuted(0, 1), new Change.Muted(0, 1, 900));
-    assertThat(timeline.graph().mutes(0).end(1)).isEqualTo(900);
+    assertThat(timeline.community().mutes().of(0).end(1)).isEqualTo(900);
     expect(Outcome.DONE, mute("ann", "bob"));
-    assertThat(timeline.graph().mutes(0).end(1)).isZero();
+    assertThat(timeline.community().mutes().of(0).end(1)).isZero();
     expect(Outcome.DONE, unmute("ann", "bob"));
     assertThat(muted("ann")).containsExactly("cy");
   }
@@ -385,9 +392,9 @@ class CommandsTest extends TimelineTest {
     registeredWithUsers("ann", "bob", "cy");
     apply(Script.of(F1, 4).follow("ann", "bob").follow("bob", "ann").follow("cy", "bob").entries());
     expect(Outcome.DONE, new Command.RemoveUser("bob"));
-    assertThat(Graphs.users(timeline.graph())).containsExactly("ann", "cy");
-    for (String user : Graphs.users(timeline.graph())) {
-      assertThat(Graphs.followees(timeline.graph(), user)).isEmpty();
+    assertThat(Graphs.users(timeline.community())).containsExactly("ann", "cy");
+    for (String user : Graphs.users(timeline.community())) {
+      assertThat(Graphs.followees(timeline.community(), user)).isEmpty();
     }
     expect(Outcome.USER_REMOVED, new Command.CreateUser("bob"), new Command.RemoveUser("bob"));
     expect(

@@ -32,13 +32,13 @@ class CommunityRandomTest {
           """
           a link is not counted | a link works | Invitations.java \
             | link.used() + 1, usedBy, usedUp, false | link.used(), usedBy, false, false
-          an index is dropped too early | after a restart | CommandChanges.java \
-            | return format < EntryCodec.MODERATION_FORMAT && invitation.hasOnePlaceLeft() \
-            | if (!invitation.hasOnePlaceLeft()) return join(List.of(inForce()), ended(index)); return true
-          old removals free names | USER_REMOVED | CommandChanges.java \
-            | format >= EntryCodec.SAFEGUARD_FORMAT && | ''
+          an index is dropped too early | after a restart | InvitationRules.java \
+            | ? without(List.of(one)) \
+            | ? without(List.of(one)) : true ? join(at.inForce(), ended(at.index()))
+          old removals free names | USER_REMOVED | AccountErasure.java \
+            | at.format() >= EntryCodec.SAFEGUARD_FORMAT && | ''
           blocks hold one way | is hidden | Visibility.java \
-            | return hasBlocks && community.blocksSince(author, user) != 0; | return false;
+            | return hasBlocks && community.blocks().since(author, user) != 0; | return false;
           """)
   @Tag("exhaustive")
   void brokenVariantIsNoticed(String what, String check, String source, String from, String to)

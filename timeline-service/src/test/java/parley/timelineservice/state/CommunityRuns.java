@@ -14,6 +14,11 @@ import parley.log.EntryCodec;
 import parley.log.LinkDigest;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.invitations.Invitations;
+import parley.timelineservice.state.members.Standings;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.values.Account;
 
 /**
  * Applies random commands to the model and to three replicas, and compares them after each slot.
@@ -57,8 +62,7 @@ final class CommunityRuns implements Supplier<String> {
   private final class Run {
     private final CommunityModel model = new CommunityModel();
     private final StateMachine running = new StateMachine();
-    private final SocialGraph graph = running.graph();
-    private final Community community = graph.community();
+    private final Community community = running.community();
     private final StateMachine copy = new StateMachine();
     private final StateModel disk = new StateModel();
     private StateMachine restarted = new StateMachine();
@@ -106,22 +110,22 @@ final class CommunityRuns implements Supplier<String> {
       restarted =
           new StateMachine(
               slot, applied.lastIndex(), restarted.posts(), applied.digest(), restarted.format());
-      disk.state().forEach(restarted::restore);
+      disk.state().forEach(restarted.restorer()::restore);
       compare("after a restart", restarted);
       return results;
     }
 
     private void compare(String replica, StateMachine other) {
-      requireSame(replica, Graphs.community(other.graph()), Graphs.community(graph));
+      requireSame(replica, Graphs.community(other.community()), Graphs.community(community));
       requireSame(replica, other.stateHash(), running.stateHash());
     }
 
     private void compareCommunity() {
-      requireSame("settings", community.settings().settings(), model.settings);
-      requireSame("users", Graphs.users(graph), List.copyOf(model.users.keySet()));
+      requireSame("settings", community.settings().values(), model.settings);
+      requireSame("users", Graphs.users(community), List.copyOf(model.users.keySet()));
       requireSame(
           "reports",
-          community.reportsFor("", Integer.MAX_VALUE),
+          community.reports().openFor("", Integer.MAX_VALUE),
           List.copyOf(model.reports.descendingKeySet()));
       Invitations invitations = community.invitations();
       requireSame(
@@ -137,21 +141,21 @@ final class CommunityRuns implements Supplier<String> {
         }
       }
       requireSame(
-          "strangers read", Visibility.of(graph, "", "", 0).admits(), !model.settings.closed());
+          "strangers read", Visibility.of(community, "", "", 0).admits(), !model.settings.closed());
     }
 
     private void compareUser(String name, CommunityModel.User user) {
-      Community.Status status = community.status(name);
-      Account account = graph.account(graph.id(name));
-      Visibility visibility = Visibility.of(graph, name, "", 0);
+      Standings.Status status = community.standings().status(name);
+      Account account = community.accounts().of(community.users().id(name));
+      Visibility visibility = Visibility.of(community, name, "", 0);
       boolean isOut =
           Stream.of(Standing.WAITING, Standing.SUSPENDED).anyMatch(user.standing::equals);
       requireSame("standing", status.standing(), user.standing);
       requireSame("rule", isOut ? status.rule() : 0, user.rule);
-      for (SocialGraph replica : List.of(graph, restarted.graph())) {
+      for (Community replica : List.of(community, restarted.community())) {
         requireSame(
             "reason to join",
-            Visibility.of(replica, Deed.host(1), "", 0).joinReason(graph.id(name)),
+            Visibility.of(replica, Deed.host(1), "", 0).joinReason(community.users().id(name)),
             model.joinReasons.getOrDefault(name, ""));
       }
       requireSame("signed in", !account.tokens().isEmpty(), user.isSignedIn);
@@ -162,8 +166,9 @@ final class CommunityRuns implements Supplier<String> {
             user.standing == Standing.ADMINISTRATOR
                 ? model.blocks.contains(pair)
                 : model.isBlockBetween(name, other);
-        requireSame("follows", Graphs.since(graph, name, other) != 0, model.follows.contains(pair));
-        requireSame("is hidden", !visibility.shows(graph.id(other)), isHidden);
+        requireSame(
+            "follows", Graphs.since(community, name, other) != 0, model.follows.contains(pair));
+        requireSame("is hidden", !visibility.shows(community.users().id(other)), isHidden);
       }
     }
   }

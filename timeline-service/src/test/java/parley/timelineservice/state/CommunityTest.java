@@ -34,25 +34,30 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import parley.log.AccountCommands.SetPassword;
 import parley.log.Command;
-import parley.log.Command.AddLinks;
-import parley.log.Command.Block;
-import parley.log.Command.CloseReport;
-import parley.log.Command.Follow;
-import parley.log.Command.RemoveUser;
-import parley.log.Command.SetPassword;
-import parley.log.Command.SetStanding;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.FollowCommands.Follow;
+import parley.log.InvitationCommands.AddLinks;
+import parley.log.MemberCommands.RemoveUser;
+import parley.log.MemberCommands.SetStanding;
+import parley.log.ModerationCommands.Block;
+import parley.log.ModerationCommands.CloseReport;
 import parley.log.Outcome;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.invitations.Invitations;
+import parley.timelineservice.state.settings.Settings;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
 
 /** What each sender may do in the {@link ClosedCommunity}, and what comes of it. */
 class CommunityTest extends TimelineTest {
   private static final Deed BOB = new Deed("bob", 0, 5);
 
-  private final Community community = timeline.graph().community();
+  private final Community community = timeline.community();
 
   @BeforeEach
   void close() {
@@ -65,7 +70,8 @@ class CommunityTest extends TimelineTest {
   }
 
   private Command switches(boolean closed, Joiners joiners) {
-    return new Command.SetCommunity(SETTINGS.with(closed, joiners), community.settings().index());
+    return new Command.SetCommunity(
+        SETTINGS.with(closed, joiners), community.settings().current().index());
   }
 
   private static Command linkFor(String user, int link) {
@@ -89,7 +95,7 @@ class CommunityTest extends TimelineTest {
   }
 
   private Account account(String user) {
-    return timeline.graph().account(timeline.graph().id(user));
+    return timeline.community().accounts().of(timeline.community().users().id(user));
   }
 
   // ---------------------------------------------------------------- who may send
@@ -154,7 +160,7 @@ class CommunityTest extends TimelineTest {
         new Command.RemoveToken("wes", link(99)),
         new SetPassword("wes", "other"),
         new RemoveUser("wes"));
-    assertThat(community.users(WAITING)).isEmpty();
+    assertThat(community.standings().users(WAITING)).isEmpty();
   }
 
   @Test
@@ -162,8 +168,9 @@ class CommunityTest extends TimelineTest {
     expectProven(DONE, signIn("bob"));
     expectOf(ANN, DONE, new SetStanding("bob", SUSPENDED));
     assertThat(account("bob").tokens()).isEmpty();
-    assertThat(community.status("bob").rule()).isEqualTo(2);
-    assertThat(timeline.graph().posts(timeline.graph().id("bob"))).isEqualTo(1);
+    assertThat(community.standings().status("bob").rule()).isEqualTo(2);
+    assertThat(timeline.community().posts().countOf(timeline.community().users().id("bob")))
+        .isEqualTo(1);
     expectProven(NOT_PROVEN, post("bob", "hi"), signIn("bob"), new RemoveUser("bob"));
     expectProven(DONE, new SetPassword("bob", "other"));
     expectOf(ANN, ALREADY_FOLLOWING, new SetStanding("bob", SUSPENDED));
@@ -198,7 +205,7 @@ class CommunityTest extends TimelineTest {
   @Test
   void userWithoutAWorkingLinkWaitsUntilApproved() {
     expect(DONE, signUp("eve", 1), signUp("fay", 2));
-    assertThat(community.users(WAITING)).containsExactly("eve", "wes");
+    assertThat(community.standings().users(WAITING)).containsExactly("eve", "wes");
     expectOf(ANN, DONE, new SetStanding("eve", MEMBER));
     expectProven(DONE, post("eve", "hi"), post("fay", "hi"));
   }
@@ -210,7 +217,7 @@ class CommunityTest extends TimelineTest {
     expect(DONE, signUp("fay", 0));
     expectOf(ANN, DONE, switches(true, Joiners.INVITED));
     expectProven(DONE, new Command.CreateUser("gus"));
-    assertThat(community.users(WAITING)).containsExactly("wes");
+    assertThat(community.standings().users(WAITING)).containsExactly("wes");
   }
 
   @Test
@@ -322,7 +329,7 @@ class CommunityTest extends TimelineTest {
     expectOf(ANN, DONE, new SetStanding("bob", ADMINISTRATOR));
     expectOf(BOB, DONE, new SetStanding("ann", MEMBER));
     expectOf(ANN, NOT_PROVEN, new SetStanding("bob", MEMBER));
-    assertThat(community.users(ADMINISTRATOR)).containsExactly("bob");
+    assertThat(community.standings().users(ADMINISTRATOR)).containsExactly("bob");
   }
 
   @Test
@@ -336,7 +343,7 @@ class CommunityTest extends TimelineTest {
   void onlyAHostOpensAClosedCommunity() {
     expectOf(ANN, NOT_PROVEN, switches(false, Joiners.APPROVED));
     expectOf(HOST, DONE, switches(false, Joiners.APPROVED));
-    assertThat(community.isClosed()).isFalse();
+    assertThat(community.settings().isClosed()).isFalse();
   }
 
   @Test
@@ -344,7 +351,8 @@ class CommunityTest extends TimelineTest {
     Command stale = new Command.SetCommunity(SETTINGS.with(false, Joiners.ANYBODY), 0);
     expectOf(HOST, OUT_OF_SEQUENCE, stale);
     expectOf(ANN, OUT_OF_SEQUENCE, stale);
-    assertThat(community.settings()).isEqualTo(new Community.Settings(SETTINGS, SETTINGS_INDEX));
+    assertThat(community.settings().current())
+        .isEqualTo(new Settings.Current(SETTINGS, SETTINGS_INDEX));
   }
 
   @Test
@@ -360,8 +368,8 @@ class CommunityTest extends TimelineTest {
   void blockEndsAndPreventsFollowsInBothDirections() {
     expectProven(DONE, new Follow("bob", "dan"), new Follow("dan", "bob"));
     expectProven(DONE, new Block("dan", "bob", false));
-    assertThat(Graphs.followees(timeline.graph(), "bob")).isEmpty();
-    assertThat(Graphs.followees(timeline.graph(), "dan")).isEmpty();
+    assertThat(Graphs.followees(timeline.community(), "bob")).isEmpty();
+    assertThat(Graphs.followees(timeline.community(), "dan")).isEmpty();
     expectProven(INVALID_USER, new Follow("bob", "dan"), new Follow("dan", "bob"));
     expectProven(ALREADY_FOLLOWING, new Block("dan", "bob", false));
     expectProven(NOT_FOLLOWING, new Block("bob", "dan", true));
@@ -394,11 +402,11 @@ class CommunityTest extends TimelineTest {
     expectOf(ANN, DONE, linkFor("bob", 3));
     expectProven(DONE, new Block("bob", "dan", false), report("bob", "dan"));
     expectOf(ANN, DONE, new SetStanding("bob", SUSPENDED), new RemoveUser("bob"));
-    assertThat(community.users(SUSPENDED)).containsExactly("sue");
+    assertThat(community.standings().users(SUSPENDED)).containsExactly("sue");
     assertThat(community.invitations().working(0)).hasSize(1);
-    assertThat(community.blockedBy("cy")).isEmpty();
-    assertThat(community.blockersOf("dan")).isEmpty();
-    assertThat(community.reportsFor("ann", 9)).isEmpty();
+    assertThat(community.blocks().blockedBy("cy")).isEmpty();
+    assertThat(community.blocks().blockersOf("dan")).isEmpty();
+    assertThat(community.reports().openFor("ann", 9)).isEmpty();
     assertThat(timeline.removals().hasText(REPORT)).isTrue();
   }
 

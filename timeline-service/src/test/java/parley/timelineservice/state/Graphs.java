@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.LinkDigest;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.invitations.Invitations;
+import parley.timelineservice.state.members.UserSets;
 
 /** The social graph by names, as a whole. */
 public final class Graphs {
@@ -16,51 +19,61 @@ public final class Graphs {
   private Graphs() {}
 
   /** All users in order of creation. */
-  public static List<String> users(SocialGraph graph) {
-    return graph.sets().with(UserSets.Kind.PRESENT).from(0).mapToObj(graph::name).toList();
+  public static List<String> users(Community community) {
+    return community
+        .sets()
+        .with(UserSets.Kind.PRESENT)
+        .from(0)
+        .mapToObj(community.users()::name)
+        .toList();
   }
 
   /** All that is known of each user, removed ones included, but for whom it follows. */
-  public static List<List<Record>> accounts(SocialGraph graph) {
-    return IntStream.range(0, graph.users())
-        .mapToObj(id -> List.of(graph.user(id), graph.account(id)))
+  public static List<List<Record>> accounts(Community community) {
+    return IntStream.range(0, community.users().created())
+        .mapToObj(id -> List.of(community.member(id), community.accounts().of(id)))
         .toList();
   }
 
   /** Returns all that readers can learn of the community. */
-  public static List<Object> community(SocialGraph graph) {
-    Community community = graph.community();
+  public static List<Object> community(Community community) {
     List<Object> facts = new ArrayList<>();
-    facts.add(community.settings());
-    facts.add(community.reportsFor("", Integer.MAX_VALUE));
+    facts.add(community.settings().current());
+    facts.add(community.reports().openFor("", Integer.MAX_VALUE));
     for (Invitations.Invitation invitation : community.invitations().working(0)) {
       facts.add(invitation);
       for (LinkDigest link : invitation.command().links()) {
         facts.add(community.invitations().ofLink(link, 0).isPresent());
       }
     }
-    for (int id = 0; id < graph.users(); id++) {
-      String user = graph.name(id);
+    for (int id = 0; id < community.users().created(); id++) {
+      String user = community.users().name(id);
       facts.add(
           List.of(
-              user, community.status(user), community.blockedBy(user), community.blockersOf(user)));
-      facts.add(graph.followers(id).from(0).boxed().toList());
+              user,
+              community.standings().status(user),
+              community.blocks().blockedBy(user),
+              community.blocks().blockersOf(user)));
+      facts.add(community.follows().followers(id).from(0).boxed().toList());
     }
     for (UserSets.Kind kind : UserSets.Kind.values()) {
-      facts.add(graph.sets().with(kind).from(0).boxed().toList());
+      facts.add(community.sets().with(kind).from(0).boxed().toList());
     }
     return facts;
   }
 
   /** Whom the user follows, in the order of following. */
-  public static List<String> followees(SocialGraph graph, String user) {
-    int[] ids = graph.followees(graph.id(user), 0, Integer.MAX_VALUE).ids();
-    return Arrays.stream(ids).mapToObj(graph::name).toList();
+  public static List<String> followees(Community community, String user) {
+    int[] ids =
+        community.follows().followees(community.users().id(user), 0, Integer.MAX_VALUE).ids();
+    return Arrays.stream(ids).mapToObj(community.users()::name).toList();
   }
 
   /** The index since which one user follows another; 0 if it does not. */
-  public static long since(SocialGraph graph, String follower, String followee) {
-    return graph.followsSince(graph.id(follower), graph.id(followee));
+  public static long since(Community community, String follower, String followee) {
+    return community
+        .follows()
+        .since(community.users().id(follower), community.users().id(followee));
   }
 
   /** Who follows whom since which index, by a plain reading of the whole timeline. */
@@ -86,7 +99,7 @@ public final class Graphs {
   }
 
   /** Leaves out accounts and follows, which a start keeps in another form. */
-  public static long bytesInOneForm(SocialGraph graph) {
-    return graph.bytes() - graph.unguardedAccounts().bytes() - graph.unguardedFollows().bytes();
+  public static long bytesInOneForm(Community community) {
+    return community.bytes() - community.accounts().bytes() - community.follows().bytes();
   }
 }

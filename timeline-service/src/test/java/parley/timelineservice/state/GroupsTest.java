@@ -35,12 +35,16 @@ import parley.log.More;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.groups.Groups;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.values.Change;
 
 /** Ann manages a closed group with the member bob. Cy is outside, and root is an administrator. */
 class GroupsTest extends TimelineTest {
   private static final GroupRef CLASS = new GroupRef(5, "Class");
   private static final ByteString LINK = ByteString.copyFrom(new byte[32]);
-  private final SocialGraph graph = timeline.graph();
+  private final Community community = timeline.community();
 
   @BeforeEach
   void create() {
@@ -75,7 +79,7 @@ class GroupsTest extends TimelineTest {
         closed,
         managersOnly,
         deleted,
-        graph.groups().find(CLASS.id()).orElseThrow().settingsIndex());
+        community.groups().find(CLASS.id()).orElseThrow().settingsIndex());
   }
 
   private long deed(String by, Command command) {
@@ -104,7 +108,7 @@ class GroupsTest extends TimelineTest {
   }
 
   private GroupRole role(String user) {
-    return graph.groups().of(graph.idEver(user), CLASS.id()).role();
+    return community.groups().of(community.users().idEver(user), CLASS.id()).role();
   }
 
   @Test
@@ -122,8 +126,8 @@ class GroupsTest extends TimelineTest {
         new Command.Follow("cy", "Class"),
         new Command.SetPassword("Class", "hash"),
         new Command.RemoveUser("Class"));
-    assertThat(graph.presentUsers()).isEqualTo(5);
-    assertThat(Graphs.users(graph)).hasSize(5);
+    assertThat(community.users().present()).isEqualTo(5);
+    assertThat(Graphs.users(community)).hasSize(5);
   }
 
   @Test
@@ -171,8 +175,8 @@ class GroupsTest extends TimelineTest {
       default -> deed("root", new Command.RemoveUser("ann"));
     }
 
-    assertThat(graph.community().invitations().all()).isEmpty();
-    assertThat(graph.community().isStaff("ann")).isEqualTo(staysStaff);
+    assertThat(community.invitations().all()).isEmpty();
+    assertThat(community.standings().isStaff("ann")).isEqualTo(staysStaff);
   }
 
   @Test
@@ -191,7 +195,7 @@ class GroupsTest extends TimelineTest {
         new Command.SetStaff("ann", false));
     in(DONE, set("ann", "bob", MANAGER), set("ann", "ann", NONE));
 
-    assertThat(graph.community().invitations().all()).hasSize(1);
+    assertThat(community.invitations().all()).hasSize(1);
   }
 
   @Test
@@ -271,7 +275,7 @@ class GroupsTest extends TimelineTest {
         new Command.React("ann", "bob", post, Command.React.Kind.BOOST, 0, 1, 1),
         new Command.Follow("ann", "bob"));
     in(DONE, new Command.RemovePost("bob", post));
-    assertThat(List.of(timeline.posts(), graph.posts())).containsOnly(1L);
+    assertThat(List.of(timeline.posts(), community.posts().count())).containsOnly(1L);
   }
 
   @Test
@@ -376,9 +380,11 @@ class GroupsTest extends TimelineTest {
     expectProven(TOO_MANY, group("cy", "more", false));
     in(TOO_MANY, set("ann", "cy", MEMBER));
     for (int i = 2; i < Groups.MEMBERS_MAX + Groups.REQUESTS_MAX; i++) {
-      timeline.restore(
-          new Change.MembershipSet(
-              10_000 + i, CLASS.id(), i < Groups.MEMBERS_MAX ? MEMBER : REQUESTED, 1));
+      timeline
+          .restorer()
+          .restore(
+              new Change.MembershipSet(
+                  10_000 + i, CLASS.id(), i < Groups.MEMBERS_MAX ? MEMBER : REQUESTED, 1));
     }
     in(TOO_MANY, set("ann", "root", MEMBER), set("root", "root", REQUESTED));
     in(DONE, set("ann", "bob", NONE), set("ann", "root", MEMBER));
@@ -393,7 +399,7 @@ class GroupsTest extends TimelineTest {
   }
 
   private List<Long> pins(String owner) {
-    return graph.community().records().allOf(owner).stream().map(it -> it.put().key()).toList();
+    return community.records().allOf(owner).stream().map(it -> it.put().key()).toList();
   }
 
   private void raiseFormat(int format) {
@@ -414,7 +420,7 @@ class GroupsTest extends TimelineTest {
     in(DONE, unpin("bob", 1));
     assertThat(pins("Class")).containsExactly(2L, 3L, 4L, 5L);
     assertThat(List.of("", "bob", "root", Deed.host(1)))
-        .filteredOn(caller -> Visibility.of(graph, caller, "Class", 0).mayRead(RecordKind.PIN))
+        .filteredOn(caller -> Visibility.of(community, caller, "Class", 0).mayRead(RecordKind.PIN))
         .containsExactly(Deed.host(1));
 
     in(DONE, settings("bob", true, true, true));
@@ -474,7 +480,7 @@ class GroupsTest extends TimelineTest {
   @Test
   void notEvenAManagerPostsWhileTheGroupIsBeingDeleted() {
     raiseFormat(EntryCodec.STRICT_FORMAT);
-    long replaces = graph.groups().find(CLASS.id()).orElseThrow().settingsIndex();
+    long replaces = community.groups().find(CLASS.id()).orElseThrow().settingsIndex();
     in(DONE, new Command.SetGroup("ann", "", "", true, true, false, replaces, true));
     in(Outcome.NO_SUCH_GROUP, post("ann", "late"));
     in(DONE, settings("ann", true, true, false), post("ann", "we stay"));
@@ -482,7 +488,7 @@ class GroupsTest extends TimelineTest {
 
   @Test
   void logChecksEachCommandInAFollowersOnlyThread() {
-    GroupRef followers = GroupRef.followers(graph.id("ann"), "ann");
+    GroupRef followers = GroupRef.followers(community.users().id("ann"), "ann");
     Command byAnn = new Command.Post("ann", "x", 0, 0, false);
     Command byBob = new Command.Post("bob", "x", 0, 0, false);
     send(Outcome.NO_SUCH_GROUP, followers, "", byAnn);
@@ -505,6 +511,6 @@ class GroupsTest extends TimelineTest {
     send(DONE, thread, "", byBob);
     expectProven(DONE, new Command.Unfollow("bob", "ann"));
     send(Outcome.NOT_IN_GROUP, thread, "", byBob);
-    assertThat(graph.posts(graph.id("ann"))).isZero();
+    assertThat(community.posts().countOf(community.users().id("ann"))).isZero();
   }
 }

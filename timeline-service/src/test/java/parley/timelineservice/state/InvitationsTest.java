@@ -23,10 +23,12 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.invitations.Invitations;
 
 /** How long the state keeps finished invitations and their labels. */
 class InvitationsTest extends TimelineTest {
-  private final Invitations invitations = timeline.graph().community().invitations();
+  private final Invitations invitations = timeline.community().invitations();
 
   @BeforeEach
   void close() {
@@ -123,12 +125,12 @@ class InvitationsTest extends TimelineTest {
             running.posts(),
             digest,
             running.format());
-    disk.state().forEach(restarted::restore);
+    disk.state().forEach(restarted.restorer()::restore);
 
     for (StateMachine replica : List.of(erased, restarted)) {
-      Community community = replica.graph().community();
+      Community community = replica.community();
       assertThat(replica.stateHash()).isEqualTo(running.stateHash());
-      assertThat(community.standing("eve")).isEqualTo(Standing.WAITING);
+      assertThat(community.standings().of("eve")).isEqualTo(Standing.WAITING);
       assertThat(community.invitations().linksOf(index))
           .containsExactly(
               new Invitations.Link(index, 0, List.of(), false, true),

@@ -15,12 +15,15 @@ import parley.log.Deed;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.TokenDigest;
+import parley.timelineservice.state.accounts.Phones;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
 
 /** A subscription lives as long as its token; the key is set once, and the mark only grows. */
 class PhonesTest extends TimelineTest {
   private static final ByteString PHONE = link(1);
 
-  private final Phones phones = timeline.graph().community().phones();
+  private final Phones phones = timeline.community().phones();
   private long subscribed;
 
   @BeforeEach

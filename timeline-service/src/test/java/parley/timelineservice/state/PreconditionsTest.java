@@ -27,6 +27,7 @@ import parley.log.Precondition;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TokenRights;
+import parley.timelineservice.state.values.Account;
 
 /**
  * The log refuses a write whose token, defaults or profile is outdated, and renews Ann's tokens.
@@ -79,7 +80,9 @@ class PreconditionsTest extends TimelineTest {
   }
 
   private List<Command.Token> tokens() {
-    return timeline.graph().account(0).tokens().stream().map(Account.GivenToken::token).toList();
+    return timeline.community().accounts().of(0).tokens().stream()
+        .map(Account.GivenToken::token)
+        .toList();
   }
 
   private void raiseFormat() {

@@ -61,7 +61,11 @@ public final class RandomCommands {
     }
 
     String first(String... names) {
-      return Arrays.stream(names).map(this::text).filter(it -> !it.isEmpty()).findFirst().orElse("");
+      return Arrays.stream(names)
+          .map(this::text)
+          .filter(it -> !it.isEmpty())
+          .findFirst()
+          .orElse("");
     }
 
     String user() {
@@ -202,7 +206,8 @@ public final class RandomCommands {
     long index = slot.firstIndex();
     for (int position = 0; position < entries.size(); position++) {
       Entry entry = entries.get(position);
-      FieldDescriptor field = Entry.getDescriptor().findFieldByNumber(entry.getCommandCase().getNumber());
+      FieldDescriptor field =
+          Entry.getDescriptor().findFieldByNumber(entry.getCommandCase().getNumber());
       String result = field.getName() + " " + ((List<?>) slot.results()).get(position);
       out.accept(result);
       reached.add(result.replaceAll("(, index|\\[(current|nextSequence))=.*", ""));
@@ -244,7 +249,8 @@ public final class RandomCommands {
     }
     return VARIABLE
         .matcher(text)
-        .replaceAll(it -> Matcher.quoteReplacement(String.valueOf(value(it.group(1), it.group(2)))));
+        .replaceAll(
+            it -> Matcher.quoteReplacement(String.valueOf(value(it.group(1), it.group(2)))));
   }
 
   private Object value(String name, String kinds) {
@@ -292,7 +298,8 @@ public final class RandomCommands {
           base.values("others").stream()
               .map(other -> "'" + other + "'")
               .collect(Collectors.joining(", ", "[", "]"));
-      case ".key", ".kind", ".talk", ".index" -> base == Done.NONE ? 0 : base.text(name.substring(1));
+      case ".key", ".kind", ".talk", ".index" ->
+          base == Done.NONE ? 0 : base.text(name.substring(1));
       default -> base.text(name.substring(1));
     };
   }

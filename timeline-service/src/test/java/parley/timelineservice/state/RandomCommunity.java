@@ -13,6 +13,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.timelineservice.state.community.Community;
 
 /**
  * Draws what happens in a community, by senders who mostly may send it. Only its own users, the
@@ -38,7 +39,7 @@ final class RandomCommunity {
     this.random = random;
     this.timeline = timeline;
     this.postOf = postOf;
-    community = timeline.graph().community();
+    community = timeline.community();
   }
 
   Entry entry(long producerId, long sequence) {
@@ -53,7 +54,7 @@ final class RandomCommunity {
   }
 
   private Command command() {
-    List<String> waiting = community.users(Standing.WAITING);
+    List<String> waiting = community.standings().users(Standing.WAITING);
     if (timeline.format() >= EntryCodec.SAFEGUARD_FORMAT
         && !waiting.isEmpty()
         && random.nextInt(3) == 0) {
@@ -61,7 +62,9 @@ final class RandomCommunity {
     }
     return switch (random.nextInt(24)) {
       case 0, 1, 2, 3 -> signUp();
-      case 4 -> new Command.SetCommunity(settings(), rarely() ? 1 : community.settings().index());
+      case 4 ->
+          new Command.SetCommunity(
+              settings(), rarely() ? 1 : community.settings().current().index());
       case 5, 6, 7, 8 -> new Command.SetStanding(guest(), any(List.of(Standing.values())));
       case 9, 10 -> invitation();
       case 11 -> new Command.RemoveLinks(coin() ? index(invitations()) : 1);
@@ -70,7 +73,7 @@ final class RandomCommunity {
       case 14, 15 -> new Command.Block(user(), user(), random.nextInt(3) == 0);
       case 16, 17 -> new Command.Follow(guest(), guest(), now());
       case 18, 19 -> report(user());
-      case 20 -> new Command.CloseReport(index(community.reportsFor("", 3)));
+      case 20 -> new Command.CloseReport(index(community.reports().openFor("", 3)));
       case 21 -> new Command.AddToken(guest(), new Command.Token(link(), "phone", 0, 1));
       case 22 -> postOf.apply(guest());
       default ->
@@ -92,7 +95,7 @@ final class RandomCommunity {
     String name =
         rarely() || timeline.format() >= EntryCodec.SAFEGUARD_FORMAT && coin()
             ? guest()
-            : "guest" + timeline.graph().users();
+            : "guest" + timeline.community().users().created();
     ByteString link = rarely() ? ByteString.EMPTY : link();
     return new Command.CreateUser(
         name, Command.Profile.EMPTY, password(), link, List.of(user()), now());
@@ -127,7 +130,7 @@ final class RandomCommunity {
   }
 
   private String sender() {
-    List<String> administrators = community.users(Standing.ADMINISTRATOR);
+    List<String> administrators = community.standings().users(Standing.ADMINISTRATOR);
     if (rarely()) {
       return guest();
     }
@@ -135,15 +138,17 @@ final class RandomCommunity {
   }
 
   private String user() {
-    int users = timeline.graph().users();
-    return users == 0 || coin() ? guest() : timeline.graph().name(random.nextInt(users));
+    int users = timeline.community().users().created();
+    return users == 0 || coin()
+        ? guest()
+        : timeline.community().users().name(random.nextInt(users));
   }
 
   private String guest() {
-    int users = timeline.graph().users();
+    int users = timeline.community().users().created();
     List<String> guests =
         IntStream.range(Math.max(0, users - RECENT_USERS), users)
-            .mapToObj(timeline.graph()::name)
+            .mapToObj(timeline.community().users()::name)
             .filter(name -> name.startsWith("guest"))
             .toList();
     return guests.isEmpty() ? "nobody" : any(guests);

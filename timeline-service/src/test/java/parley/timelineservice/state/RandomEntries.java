@@ -13,6 +13,8 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.More;
 import parley.log.Picture;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
 
 /** Batches as they may come: mostly in turn, with duplicates, gaps, failures and registrations. */
 public final class RandomEntries {
@@ -93,7 +95,7 @@ public final class RandomEntries {
     if (random.nextInt(100) == 0) {
       return new Command.RemoveUser("user" + random.nextInt(REMOVABLE_USERS));
     }
-    if (ownUsers(timeline.graph()) < USERS / 2 && random.nextInt(3) == 0) {
+    if (ownUsers(timeline.community()) < USERS / 2 && random.nextInt(3) == 0) {
       return new Command.CreateUser(user());
     }
     return switch (random.nextInt(23)) {
@@ -112,9 +114,9 @@ public final class RandomEntries {
     };
   }
 
-  private static long ownUsers(SocialGraph graph) {
+  private static long ownUsers(Community community) {
     return IntStream.range(0, USERS)
-        .filter(user -> graph.idEver("user" + user) != SocialGraph.UNKNOWN)
+        .filter(user -> community.users().idEver("user" + user) != Users.UNKNOWN)
         .count();
   }
 

@@ -15,7 +15,7 @@ import parley.log.Outcome;
 /** Random commands in each log format have the outcomes, changes and hashes of release 1.4. */
 @Tag("exhaustive")
 class ReleasedRulesTest {
-  private static final int KINDS_IN_RELEASE = 57;
+  private static final int KINDS_IN_RELEASE = 58;
 
   @Test
   void randomCommandsReplayAsInTheRelease() throws IOException {

@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Outcome;
+import parley.timelineservice.state.community.Community;
 
 /** A second, plain reading of the rules for seats, by names and without care for memory. */
 public final class SeatModel {
@@ -94,10 +95,13 @@ public final class SeatModel {
   }
 
   /** Returns the same from a state. */
-  public static Map<Long, Long> seatsOf(String user, SocialGraph graph) {
+  public static Map<Long, Long> seatsOf(String user, Community community) {
     Map<Long, Long> seats = new TreeMap<>();
-    int id = graph.idEver(user);
-    graph.talks().of(id).forEach(talk -> seats.put(talk, graph.talks().readIndex(id, talk)));
+    int id = community.users().idEver(user);
+    community
+        .talks()
+        .of(id)
+        .forEach(talk -> seats.put(talk, community.talks().readIndex(id, talk)));
     return seats;
   }
 

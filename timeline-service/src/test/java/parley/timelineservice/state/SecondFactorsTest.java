@@ -17,6 +17,7 @@ import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.Standing;
+import parley.timelineservice.state.accounts.SecondFactors;
 
 /**
  * The log lets nothing bypass Ann's second factor, whatever a frontend believes. Head administers.
@@ -27,7 +28,7 @@ class SecondFactorsTest extends TimelineTest {
   private static final Command REMOVAL = new Command.RemoveSecondFactors("ann", 0);
   private static final ByteString SECRET = ByteString.copyFromUtf8("12345678901234567890");
 
-  private final SecondFactors factors = timeline.graph().community().secondFactors();
+  private final SecondFactors factors = timeline.community().secondFactors();
   private long first;
 
   @BeforeEach
@@ -106,8 +107,8 @@ class SecondFactorsTest extends TimelineTest {
 
     expectProven(DONE, REMOVAL);
     assertErased();
-    assertThat(timeline.graph().community().isInForce(first + 1)).isFalse();
-    assertThat(timeline.graph().community().isInForce(first + 2)).isFalse();
+    assertThat(timeline.community().inForce().has(first + 1)).isFalse();
+    assertThat(timeline.community().inForce().has(first + 2)).isFalse();
   }
 
   private static Command use(String name, long replaces) {

@@ -13,6 +13,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.timelineservice.state.values.Change;
 
 /** Each sentence of R11 to R13, and that all replicas come to the same state (R17). */
 class StateMachineTest extends TimelineTest {
@@ -69,7 +70,7 @@ class StateMachineTest extends TimelineTest {
     register(F1, 2, 0, 0);
     assertThat(only(Script.of(F1, 1).create("ann").entries()))
         .isEqualTo(new Result.UnknownProducer());
-    assertThat(timeline.graph().users()).isZero();
+    assertThat(timeline.community().users().created()).isZero();
   }
 
   @Test
@@ -184,14 +185,15 @@ class StateMachineTest extends TimelineTest {
             timeline.posts(),
             digest,
             timeline.format());
-    stored.state().forEach(again::restore);
+    stored.state().forEach(again.restorer()::restore);
     assertThat(again.stateHash()).isEqualTo(timeline.stateHash());
-    assertThat(Graphs.users(again.graph())).isEqualTo(Graphs.users(timeline.graph()));
-    assertThat(Graphs.accounts(again.graph())).isEqualTo(Graphs.accounts(timeline.graph()));
-    assertThat(Graphs.community(again.graph())).isEqualTo(Graphs.community(timeline.graph()));
-    for (String user : Graphs.users(timeline.graph())) {
-      assertThat(Graphs.followees(again.graph(), user))
-          .isEqualTo(Graphs.followees(timeline.graph(), user));
+    assertThat(Graphs.users(again.community())).isEqualTo(Graphs.users(timeline.community()));
+    assertThat(Graphs.accounts(again.community())).isEqualTo(Graphs.accounts(timeline.community()));
+    assertThat(Graphs.community(again.community()))
+        .isEqualTo(Graphs.community(timeline.community()));
+    for (String user : Graphs.users(timeline.community())) {
+      assertThat(Graphs.followees(again.community(), user))
+          .isEqualTo(Graphs.followees(timeline.community(), user));
     }
     List<Entry> next = random.batch(timeline);
     assertThat(again.apply(again.appliedSlot() + 1, next))

@@ -3,6 +3,8 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
 
 /** What storage keeps of the changes, done in the plainest way. */
 public final class StateModel {

@@ -13,6 +13,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.store.SetCommunity;
+import parley.timelineservice.state.community.Community;
 
 /** A teacher gets random standings, and the replica restarts after each command. */
 class SuspendedRolesTest {
@@ -27,7 +28,7 @@ class SuspendedRolesTest {
     StateMachine restarted =
         new StateMachine(
             slot, applied.lastIndex(), state.posts(), applied.digest(), state.format());
-    disk.state().forEach(restarted::restore);
+    disk.state().forEach(restarted.restorer()::restore);
     assertThat(restarted.stateHash()).isEqualTo(state.stateHash());
     assertThat(counts(restarted)).isEqualTo(counts(state));
     state = restarted;
@@ -39,7 +40,7 @@ class SuspendedRolesTest {
   }
 
   private static boolean counts(StateMachine replica) {
-    return replica.graph().community().allowsTalk("tina", List.of());
+    return replica.community().allowsTalk("tina", List.of());
   }
 
   @ParameterizedTest
@@ -73,14 +74,14 @@ class SuspendedRolesTest {
       isStaff &= standing.isMember();
       wasAdministrator =
           standing.isMember() ? standing == Standing.ADMINISTRATOR : wasAdministrator;
-      Community community = state.graph().community();
-      assertThat(community.standing("tina")).isEqualTo(standing);
-      assertThat(community.isStaff("tina")).isEqualTo(isStaff);
+      Community community = state.community();
+      assertThat(community.standings().of("tina")).isEqualTo(standing);
+      assertThat(community.standings().isStaff("tina")).isEqualTo(isStaff);
       assertThat(counts(state))
           .as("step %d", step)
           .isEqualTo(
               standing.isMember()
-                  ? community.isOfficial("tina")
+                  ? community.standings().isOfficial("tina")
                   : wasCounted && !hasLeft && format == EntryCodec.POLICY_FORMAT);
     }
 

@@ -20,7 +20,7 @@ import parley.log.Outcome;
  * Replicas have the seats of the {@link SeatModel}, also one that starts again after each slot, and
  * one that gets the log without its texts.
  */
-class TalksRandomTest {
+public class TalksRandomTest {
   private static final long PRODUCER = 1;
   private static final List<String> NAMES = List.of("ann", "bob", "cy", "dee", "eve", "old");
 
@@ -79,9 +79,10 @@ class TalksRandomTest {
             .isEqualTo(judge(command, result));
         for (StateMachine replica : List.of(running, copy, restarted)) {
           assertThat(replica.stateHash()).as("seed %d", seed).isEqualTo(running.stateHash());
-          assertThat(replica.graph().talks().bytes()).isEqualTo(running.graph().talks().bytes());
+          assertThat(replica.community().talks().bytes())
+              .isEqualTo(running.community().talks().bytes());
           for (String name : NAMES) {
-            assertThat(SeatModel.seatsOf(name, replica.graph()))
+            assertThat(SeatModel.seatsOf(name, replica.community()))
                 .as("seed %d: seats of %s", seed, name)
                 .isEqualTo(model.seatsOf(name));
           }
@@ -135,7 +136,7 @@ class TalksRandomTest {
       AppliedSlot applied = restarted.apply(slot, entries);
       disk.write(applied.changes());
       restarted = new StateMachine(slot, applied.lastIndex(), 0, applied.digest(), 0);
-      disk.state().forEach(restarted::restore);
+      disk.state().forEach(restarted.restorer()::restore);
       return running.apply(slot, EntryCodec.decode(log)).results();
     }
 

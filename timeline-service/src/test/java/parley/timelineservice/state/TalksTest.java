@@ -7,10 +7,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
-import parley.log.Command.PostKey;
 import parley.log.Deed;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.PostCommands.PostKey;
+import parley.timelineservice.state.messages.MessageRules;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The rules of messages that {@link TalksRandomTest} does not draw: proof, keys, limits and
@@ -63,7 +65,7 @@ class TalksTest extends TimelineTest {
     assertThat(expect(Outcome.DONE, F1, true, ClosedCommunity.HOST, remove).changes())
         .contains(new Change.TextRemoved(talk), new Change.PicturesHidden(talk));
     expectProven(Outcome.NO_SUCH_POST, remove);
-    assertThat(List.of(timeline.posts(), timeline.graph().posts())).containsOnly(1L);
+    assertThat(List.of(timeline.posts(), timeline.community().posts().count())).containsOnly(1L);
     expectProven(Outcome.DONE, message("bob", talk, PostKey.NONE, "ann", "cy"));
   }
 
@@ -72,7 +74,7 @@ class TalksTest extends TimelineTest {
     expectProven(
         Outcome.DONE,
         Stream.generate(() -> message("ann", 0, PostKey.NONE, "bob"))
-            .limit(CommandOutcomes.SEATS_EACH_MAX - 1)
+            .limit(MessageRules.SEATS_EACH_MAX - 1)
             .toArray(Command[]::new));
 
     expectProven(Outcome.TOO_MANY, message("ann", 0, PostKey.NONE, "cy"));

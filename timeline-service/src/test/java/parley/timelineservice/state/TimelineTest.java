@@ -10,12 +10,12 @@ import parley.log.Entry;
 import parley.log.Outcome;
 
 /** A timeline to which tests apply commands, and say at once what is to come of them. */
-abstract class TimelineTest {
+public abstract class TimelineTest {
 
-  static final long F1 = 0xF1;
+  public static final long F1 = 0xF1;
   static final long F2 = 0xF2;
 
-  final StateMachine timeline = new StateMachine();
+  public final StateMachine timeline = new StateMachine();
 
   final AppliedSlot apply(List<Entry> entries) {
     return timeline.apply(timeline.appliedSlot() + 1, entries);

@@ -7,8 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
-import parley.log.Command.PostKey;
 import parley.log.Outcome;
+import parley.log.PostCommands.PostKey;
+import parley.timelineservice.state.core.Writers;
+import parley.timelineservice.state.values.Change;
 
 /** A post with a key takes effect at most once, and in its writer's order. */
 class WritersTest extends TimelineTest {
@@ -83,7 +85,7 @@ class WritersTest extends TimelineTest {
       state.add(new Change.WriterAdvanced(0, 1 + (i ^ 1), 1, 2L + i));
     }
     StateMachine again = new StateMachine(5, 2L + Writers.KEPT_MAX, 0, 0, 0);
-    state.forEach(again::restore);
+    state.forEach(again.restorer()::restore);
     again.apply(6, Script.register(F1, 1, 0));
     AppliedSlot applied = again.apply(7, Script.of(F1, 1).add(post("ann", PEN, 1)).entries());
     assertThat(applied.changes()).contains(new Change.WriterForgotten(0, 2, 2));

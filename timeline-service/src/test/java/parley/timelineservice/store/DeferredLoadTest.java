@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
 import parley.log.Identity;
 import parley.log.SearchQuery;
-import parley.timelineservice.state.IdSet;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.collections.IdSet;
+import parley.timelineservice.state.community.Community;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.postings.PostingIndexTest;
@@ -40,18 +40,18 @@ class DeferredLoadTest {
     }
     try (TestReplica replica = new TestReplica(folder)) {
       replica.commit(new Command.SetProfile("bob", new Command.Profile("Sancho", "")));
-      SocialGraph graph = replica.reads.graph();
+      Community community = replica.reads.community();
 
-      assertThat(firstCandidate(graph, "quix")).isZero();
-      assertThat(firstCandidate(graph, "ann")).isZero();
-      assertThat(firstCandidate(graph, "sancho")).isOne();
-      assertThat(firstCandidate(graph, "dulcinea")).isEqualTo(IdSet.END);
-      assertThat(graph.linkedTo(identity)).isZero();
+      assertThat(firstCandidate(community, "quix")).isZero();
+      assertThat(firstCandidate(community, "ann")).isZero();
+      assertThat(firstCandidate(community, "sancho")).isOne();
+      assertThat(firstCandidate(community, "dulcinea")).isEqualTo(IdSet.END);
+      assertThat(community.accounts().linkedTo(identity)).isZero();
     }
   }
 
-  private static int firstCandidate(SocialGraph graph, String text) {
-    return graph.candidates(SearchQuery.forNames(text)).ceiling(0);
+  private static int firstCandidate(Community community, String text) {
+    return community.candidates(SearchQuery.forNames(text)).ceiling(0);
   }
 
   @Test

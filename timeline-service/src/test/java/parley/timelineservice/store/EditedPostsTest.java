@@ -33,11 +33,11 @@ import parley.testing.Sampled;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.SocialGraph.Followees;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.TimelineReads.Run;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads.Run;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
+import parley.timelineservice.state.values.Followees;
 
 /** From an edit on, a replica answers as if the post had always had its new text. */
 @Tag("exhaustive")

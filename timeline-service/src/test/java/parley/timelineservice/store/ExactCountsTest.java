@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -28,8 +28,8 @@ import parley.log.More;
 import parley.log.PostingKind;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.TagWeek;
-import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TagWeek;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
 import parley.timelineservice.store.files.LocalFolder;
 import parley.timelineservice.store.postings.ChangeJournal;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -260,7 +260,7 @@ class ExactCountsTest {
   private TagCounts newTagCounts(long cacheBytes) {
     return new TagCounts(
         postings,
-        model.state().graph(),
+        model.state().community(),
         index -> {
           work++;
           return model.entry(index);

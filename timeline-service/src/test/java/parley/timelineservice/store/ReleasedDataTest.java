@@ -29,9 +29,8 @@ import parley.testing.Sampled;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.community.Community;
 
 /**
  * Data of a released version opens whole: the data folders of three hosts, and a backup, as that
@@ -99,10 +98,10 @@ public class ReleasedDataTest {
   void noCommandKeepsAnErasableTextAfterAllUsersAreRemoved() throws Exception {
     ReleasedData.writeLog(folder);
     try (TestReplica replica = new TestReplica(timeline(1), 25)) {
-      SocialGraph graph = replica.timeline.graph();
+      Community community = replica.timeline.community();
       Command[] removals =
-          IntStream.range(0, graph.users())
-              .mapToObj(id -> new Command.RemoveUser(graph.name(id)))
+          IntStream.range(0, community.users().created())
+              .mapToObj(id -> new Command.RemoveUser(community.users().name(id)))
               .toArray(Command[]::new);
       // Only users who remove themselves take their reports along, and suspended users cannot.
       replica.commitProven(removals);
@@ -114,7 +113,7 @@ public class ReleasedDataTest {
               () ->
                   assertThat(unerased(replica))
                       .as(
-                          "commands that need a TextRemoved in CommandChanges, or a list in"
+                          "commands that need a TextRemoved in their rule, or a list in"
                               + " Eraser.written")
                       .isEmpty());
     }
@@ -122,7 +121,7 @@ public class ReleasedDataTest {
 
   /** Leaves out the keys in force, which belong to no user. */
   private static List<Command> unerased(TestReplica replica) {
-    Community community = replica.timeline.graph().community();
+    Community community = replica.timeline.community();
     List<Command> keys =
         List.of(
             community.phones().key().orElseThrow(),

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import parley.log.Command;
 import parley.log.SearchQuery;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;
 

@@ -17,10 +17,10 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedEntry;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
 
 /** Compares all that readers get of a timeline of {@link RandomTexts}. */
 final class ShownTexts {

@@ -21,12 +21,12 @@ import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.RandomEntries;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.faults.LossyDisk;
 import parley.timelineservice.store.h2.H2ChecksumPath;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -100,8 +100,8 @@ final class StorageScript {
           state.appliedSlot(),
           storage.timeline().stateHash(),
           storage.reads().appliedIndex(),
-          Graphs.accounts(storage.reads().graph()),
-          Graphs.community(storage.reads().graph()),
+          Graphs.accounts(storage.reads().community()),
+          Graphs.community(storage.reads().community()),
           posts(storage.reads()),
           log);
     }
@@ -109,7 +109,9 @@ final class StorageScript {
     /** By author. */
     private static List<List<Long>> posts(TimelineReads reads) {
       long[] users =
-          IntStream.range(0, reads.graph().users()).mapToLong(PostingKind.POSTS::key).toArray();
+          IntStream.range(0, reads.community().users().created())
+              .mapToLong(PostingKind.POSTS::key)
+              .toArray();
       return users.length == 0
           ? List.of()
           : reads.lists(new Lists(users, 0, reads.appliedIndex(), Integer.MAX_VALUE, true));
@@ -187,8 +189,8 @@ final class StorageScript {
         restarted.appliedSlot(),
         restarted.stateHash(),
         restarted.appliedIndex(),
-        Graphs.accounts(restarted.graph()),
-        Graphs.community(restarted.graph()),
+        Graphs.accounts(restarted.community()),
+        Graphs.community(restarted.community()),
         posts.stream().map(List::copyOf).toList(),
         copiedLog());
   }
@@ -217,11 +219,11 @@ final class StorageScript {
   }
 
   private void takePost(AcceptedBatch row, int position) {
-    while (posts.size() < restarted.graph().users()) {
+    while (posts.size() < restarted.community().users().created()) {
       posts.add(new ArrayList<>());
     }
     if (EntryCodec.decode(row.batch().bytes()).get(position).command() instanceof Command.Post p) {
-      posts.get(restarted.graph().idEver(p.author())).add((long) places.size());
+      posts.get(restarted.community().users().idEver(p.author())).add((long) places.size());
     }
   }
 
@@ -235,7 +237,7 @@ final class StorageScript {
       takeText(last(indexes));
       indexes.add(edited.index());
     } else if (change instanceof Change.UserRemoved user) {
-      String name = restarted.graph().name(user.id());
+      String name = restarted.community().users().name(user.id());
       log.headMap(restarted.appliedSlot(), true)
           .replaceAll((slot, row) -> without(row, (position, author) -> author.equals(name)));
     }
@@ -345,9 +347,9 @@ final class StorageScript {
     }
     Command command = possibleEdits.get(random.nextInt(possibleEdits.size())).at(steps);
     List<String> withPassword =
-        IntStream.range(0, timeline.graph().users())
-            .filter(user -> timeline.graph().account(user).isProtected())
-            .mapToObj(timeline.graph()::name)
+        IntStream.range(0, timeline.community().users().created())
+            .filter(user -> timeline.community().accounts().of(user).isProtected())
+            .mapToObj(timeline.community().users()::name)
             .limit(3)
             .toList();
     if (withPassword.size() > 1 && random.nextInt(3) == 0) {

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.More;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.SocialGraph.Followees;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Followees;
 import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
@@ -47,7 +47,7 @@ public final class StoreDescription {
   public static List<String> ofTimeline(ReplicaStorage storage) {
     StoreDescription description = new StoreDescription();
     TimelineReads reads = storage.reads();
-    description.addUsers(reads.graph());
+    description.addUsers(reads.community());
     description.addPosts(reads);
     description.addDigests(storage);
     return description.lines;
@@ -73,21 +73,21 @@ public final class StoreDescription {
     lines.add(line.replace("\n", "\\n"));
   }
 
-  private void addUsers(SocialGraph graph) {
-    add("%d users are there, and %d posts", graph.presentUsers(), graph.posts());
-    for (int id = 0; id < graph.users(); id++) {
-      SocialGraph.User user = graph.user(id);
-      if (!graph.isThere(id)) {
+  private void addUsers(Community community) {
+    add("%d users are there, and %d posts", community.users().present(), community.posts().count());
+    for (int id = 0; id < community.users().created(); id++) {
+      Community.Member user = community.member(id);
+      if (!community.users().isThere(id)) {
         add("%s is removed", user.name());
         continue;
       }
       add(
           "%s, created %d, %d followers, follows %s",
-          user.name(), user.createdMs(), user.followers(), follows(graph, id));
-      addAccount(graph.account(id));
+          user.name(), user.createdMs(), user.followers(), follows(community, id));
+      addAccount(community.accounts().of(id));
       String muted =
-          Arrays.stream(graph.mutes(id).ids())
-              .mapToObj(graph::name)
+          Arrays.stream(community.mutes().of(id).ids())
+              .mapToObj(community.users()::name)
               .collect(Collectors.joining(" "));
       if (!muted.isEmpty()) {
         add("  muted: %s", muted);
@@ -95,10 +95,10 @@ public final class StoreDescription {
     }
   }
 
-  private static String follows(SocialGraph graph, int id) {
-    Followees all = graph.followees(id, 0, Integer.MAX_VALUE);
+  private static String follows(Community community, int id) {
+    Followees all = community.follows().followees(id, 0, Integer.MAX_VALUE);
     return IntStream.range(0, all.ids().length)
-        .mapToObj(i -> graph.name(all.ids()[i]) + " since " + all.since()[i])
+        .mapToObj(i -> community.users().name(all.ids()[i]) + " since " + all.since()[i])
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
@@ -158,12 +158,12 @@ public final class StoreDescription {
         add("  with %s", hex(stored));
       }
     }
-    SocialGraph graph = reads.graph();
-    for (int id = 0; id < graph.users(); id++) {
-      if (graph.isThere(id)) {
-        String name = graph.name(id);
+    Community community = reads.community();
+    for (int id = 0; id < community.users().created(); id++) {
+      if (community.users().isThere(id)) {
+        String name = community.users().name(id);
         add("posts of %s: %s", name, indexes(reads, Followees.only(id)));
-        Followees followees = graph.followees(id, 0, Integer.MAX_VALUE);
+        Followees followees = community.follows().followees(id, 0, Integer.MAX_VALUE);
         add("home timeline of %s: %s", name, indexes(reads, fromTheBeginning(followees)));
         add("live since the follow: %s", indexes(reads, followees));
       }

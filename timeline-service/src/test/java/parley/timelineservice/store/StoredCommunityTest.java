@@ -18,19 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
-import parley.log.Command.SetDeletion;
-import parley.log.Command.SetDeletion.Step;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.log.RetentionCommands.SetDeletion;
+import parley.log.RetentionCommands.SetDeletion.Step;
 import parley.log.Standing;
 import parley.testing.Sampled;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
-import parley.timelineservice.state.LastRestore;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.settings.LastRestore;
 import parley.timelineservice.store.postings.PostingIndexTest;
 import parley.timelineservice.store.tables.DatabaseFile;
 
@@ -54,8 +54,8 @@ class StoredCommunityTest {
     Lists lists = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
     return List.of(
         replica.timeline.stateHash(),
-        Graphs.bytesInOneForm(replica.reads.graph()),
-        Graphs.community(replica.reads.graph()),
+        Graphs.bytesInOneForm(replica.reads.community()),
+        Graphs.community(replica.reads.community()),
         PostingIndexTest.whenComplete(() -> replica.reads.lists(lists)));
   }
 
@@ -77,10 +77,10 @@ class StoredCommunityTest {
       TestReplica.deletePostingIndex(folder);
     }
     try (TestReplica replica = open()) {
-      assertThat(replica.reads.graph().community().isClosed()).isTrue();
+      assertThat(replica.reads.community().settings().isClosed()).isTrue();
       assertThat(contents(replica)).isEqualTo(before);
       replica.commit(signUp("eve", 1), signUp("fay", 2), signUp("gus", 2));
-      assertThat(replica.reads.graph().community().users(Standing.WAITING))
+      assertThat(replica.reads.community().standings().users(Standing.WAITING))
           .containsExactly("eve", "gus", "wes");
     }
   }
@@ -101,9 +101,11 @@ class StoredCommunityTest {
       }
     }
     try (TestReplica replica = open()) {
-      var community = replica.reads.graph().community();
+      var community = replica.reads.community();
       assertThat(contents(replica)).isEqualTo(before);
-      assertThat(List.of("ann", "bob", "cy")).filteredOn(community::isStaff).containsExactly("bob");
+      assertThat(List.of("ann", "bob", "cy"))
+          .filteredOn(community.standings()::isStaff)
+          .containsExactly("bob");
       assertThat(community.invitations().linksOf(ClosedCommunity.INVITATION).get(0).usedBy())
           .containsExactly("dan");
     }
@@ -129,7 +131,7 @@ class StoredCommunityTest {
       }
     }
     try (TestReplica replica = open()) {
-      var locks = replica.reads.graph().community().locks();
+      var locks = replica.reads.community().locks();
       assertThat(contents(replica)).isEqualTo(before);
       assertThat(locks.isLocked("ann")).isTrue();
       assertThat(locks.isApproved("yan", "ann")).isTrue();
@@ -145,12 +147,12 @@ class StoredCommunityTest {
       DatabaseFile.shutDown(connection);
     }
     try (TestReplica replica = open()) {
-      assertThat(replica.reads.graph().community().isClosed()).isFalse();
+      assertThat(replica.reads.community().settings().isClosed()).isFalse();
       ClosedCommunity.batches().forEach(replica::commit);
       replica.store();
     }
     try (TestReplica replica = open()) {
-      assertThat(replica.reads.graph().community().reportsFor("ann", 9)).containsExactly(REPORT);
+      assertThat(replica.reads.community().reports().openFor("ann", 9)).containsExactly(REPORT);
     }
   }
 
@@ -178,7 +180,7 @@ class StoredCommunityTest {
     try (TestReplica replica = open()) {
       ClosedCommunity.batches().forEach(replica::commit);
       replica.raiseFormat();
-      declined = replica.reads.graph().id("wes");
+      declined = replica.reads.community().users().id("wes");
       mention =
           replica
               .commitProven(
@@ -194,7 +196,7 @@ class StoredCommunityTest {
       TestReplica.deletePostingIndex(folder);
     }
     try (TestReplica replica = open()) {
-      int successor = replica.reads.graph().id("wes");
+      int successor = replica.reads.community().users().id("wes");
       assertThat(successor).isGreaterThan(declined);
       long[] keys = {PostingKind.NOTICES.key(successor)};
       Lists notices = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
@@ -219,9 +221,11 @@ class StoredCommunityTest {
       replica.store();
     }
     try (TestReplica replica = open()) {
-      SocialGraph graph = replica.reads.graph();
+      Community community = replica.reads.community();
       assertThat(List.of("ann", "bob", ""))
-          .map(caller -> Visibility.of(graph, caller, "", 0).joinReason(graph.id("wes")))
+          .map(
+              caller ->
+                  Visibility.of(community, caller, "", 0).joinReason(community.users().id("wes")))
           .containsExactly("phone 555 0100", "", "");
       switch (decision) {
         case "approved" -> replica.commit(ANN, new Command.SetStanding("wes", Standing.MEMBER));
@@ -230,7 +234,7 @@ class StoredCommunityTest {
         default -> replica.commitProven(new Command.UseLink("wes", ClosedCommunity.link(2), 5));
       }
       replica.awaitNoFileHas("555 0100");
-      assertThat(graph.account(graph.id("wes")).isProtected())
+      assertThat(community.accounts().of(community.users().id("wes")).isProtected())
           .isEqualTo(!decision.equals("declined"));
     }
   }
@@ -245,7 +249,7 @@ class StoredCommunityTest {
       ClosedCommunity.batches().forEach(replica::commit);
       replica.raiseFormat();
       replica.commitProven(new Command.CreateGroup("cy", "club", "", "", true, 1));
-      club = replica.reads.graph().groups().findEver("club").orElseThrow();
+      club = replica.reads.community().groups().findEver("club").orElseThrow();
       replica.commit(ANN, club, new SetDeletion("", Step.WAIT, 0, true));
       users.forEach(
           name -> replica.commit(ClosedCommunity.HOST, new SetDeletion(name, Step.WAIT, 0, true)));
@@ -256,18 +260,18 @@ class StoredCommunityTest {
       }
     }
     try (TestReplica replica = open()) {
-      var graph = replica.reads.graph();
+      var community = replica.reads.community();
       assertThat(contents(replica)).isEqualTo(before);
-      assertThat(graph.community().users(Standing.SUSPENDED)).isEqualTo(users);
-      assertThat(graph.groups().of(graph.id("cy"))).isEmpty();
+      assertThat(community.standings().users(Standing.SUSPENDED)).isEqualTo(users);
+      assertThat(community.groups().of(community.users().id("cy"))).isEmpty();
 
       users.forEach(name -> replica.commit(ClosedCommunity.HOST, new SetDeletion(name, Step.UNDO)));
       replica.commit(ANN, club, new SetDeletion("", Step.UNDO));
 
-      assertThat(users).filteredOn(graph.community()::isDeletionPending).containsExactly("bob");
-      assertThat(graph.community().users(Standing.ADMINISTRATOR)).containsExactly("ann");
-      assertThat(graph.community().status("sue").rule()).isEqualTo(ANN.rule());
-      assertThat(graph.groups().of(graph.id("cy"))).hasSize(1);
+      assertThat(users).filteredOn(community.standings()::isDeletionPending).containsExactly("bob");
+      assertThat(community.standings().users(Standing.ADMINISTRATOR)).containsExactly("ann");
+      assertThat(community.standings().status("sue").rule()).isEqualTo(ANN.rule());
+      assertThat(community.groups().of(community.users().id("cy"))).hasSize(1);
     }
   }
 
@@ -279,14 +283,16 @@ class StoredCommunityTest {
     try (TestReplica replica = open()) {
       ClosedCommunity.batches().forEach(replica::commit);
       replica.raiseFormat();
-      var community = replica.reads.graph().community();
+      var community = replica.reads.community();
       replica.commit(ClosedCommunity.HOST, note);
-      long restore = community.lastRestore().index();
+      long restore = community.settings().lastRestore().index();
       replica.commitProven(new Command.SignOutEverybody(restore, 0, false));
-      assertThat(community.lastRestore().signOutIndex()).as("without an administrator").isZero();
+      assertThat(community.settings().lastRestore().signOutIndex())
+          .as("without an administrator")
+          .isZero();
       replica.commit(ANN, new Command.SignOutEverybody(restore, 0, false));
       replica.commitProven(new Command.SignOutEverybody(restore + 1, 2, false));
-      before = community.lastRestore();
+      before = community.settings().lastRestore();
       assertThat(before.signOut().nextUser()).isEqualTo(2);
       if (isOrderly) {
         replica.store();
@@ -298,7 +304,7 @@ class StoredCommunityTest {
       replica.commit(ANN, new Command.SignOutEverybody(before.index(), 0, false));
       replica.commitProven(before.signOut());
 
-      assertThat(replica.reads.graph().community().lastRestore()).isEqualTo(before);
+      assertThat(replica.reads.community().settings().lastRestore()).isEqualTo(before);
     }
   }
 }

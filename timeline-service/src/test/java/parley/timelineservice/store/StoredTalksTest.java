@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.log.AccountCommands.SetPushKey;
 import parley.log.Command;
-import parley.log.Command.SetPushKey;
 import parley.timelineservice.testing.TalkLog;
 
 /** A start finds seats, subscriptions, the key and the mark as they were. */
@@ -33,7 +33,7 @@ class StoredTalksTest {
       replica.awaitNoFileHas("first secret", "late secret");
     }
     try (TestReplica replica = new TestReplica(folder)) {
-      assertThat(replica.reads.graph().community().phones().key()).contains(second);
+      assertThat(replica.reads.community().phones().key()).contains(second);
     }
   }
 
@@ -43,14 +43,14 @@ class StoredTalksTest {
     long stateHash;
     try (TestReplica replica = new TestReplica(folder)) {
       TalkLog.batches().forEach(replica::commit);
-      TalkLog.assertIsIn(replica.reads.graph(), TalkLog.ACCESS_TOKEN);
+      TalkLog.assertIsIn(replica.reads.community(), TalkLog.ACCESS_TOKEN);
       stateHash = replica.timeline.stateHash();
       if (effectsAreStored) {
         replica.store();
       }
     }
     try (TestReplica replica = new TestReplica(folder)) {
-      TalkLog.assertIsIn(replica.reads.graph(), TalkLog.ACCESS_TOKEN);
+      TalkLog.assertIsIn(replica.reads.community(), TalkLog.ACCESS_TOKEN);
       assertThat(replica.timeline.stateHash()).isEqualTo(stateHash);
     }
   }

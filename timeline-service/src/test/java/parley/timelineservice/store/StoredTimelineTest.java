@@ -26,14 +26,15 @@ import parley.testing.Sampled;
 import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.RandomEntries;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.SocialGraph.Followees;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.TimelineReads.Found;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Run;
-import parley.timelineservice.state.TimelineReads.Selection;
-import parley.timelineservice.state.TimelineReads.Slot;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.TimelineReads.Found;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Run;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads.Slot;
+import parley.timelineservice.state.values.Followees;
 
 /** What readers get, compared with one list searched from end to end. */
 @Tag("exhaustive")
@@ -81,13 +82,13 @@ class StoredTimelineTest {
     int count = random.nextInt(5);
     for (int i = 0; i < count; i++) {
       String author = "user" + random.nextInt(14);
-      if (replica.timeline.graph().id(author) != SocialGraph.UNKNOWN) {
+      if (replica.timeline.community().users().id(author) != Users.UNKNOWN) {
         authors.put(author, (long) random.nextInt((int) applied + 1));
       }
     }
     Followees followees =
         new Followees(
-            authors.keySet().stream().mapToInt(replica.timeline.graph()::id).toArray(),
+            authors.keySet().stream().mapToInt(replica.timeline.community().users()::id).toArray(),
             authors.values().stream().mapToLong(since -> since).toArray());
     long upTo = applied - random.nextInt((int) applied + 1);
     int limit = random.nextInt(25);
@@ -151,7 +152,7 @@ class StoredTimelineTest {
         .extracting(Entry::command)
         .filteredOn(each -> each instanceof Command.Post || each instanceof Command.RemovedPost)
         .hasSize((int) replica.timeline.posts());
-    compareGraph(followed, replica.reads.graph());
+    compareGraph(followed, replica.reads.community());
     compareNewcomer(replica);
   }
 
@@ -165,19 +166,21 @@ class StoredTimelineTest {
       }
     }
     assertThat(newcomer.stateHash()).isEqualTo(replica.timeline.stateHash());
-    assertThat(Graphs.accounts(newcomer.graph()))
-        .isEqualTo(Graphs.accounts(replica.timeline.graph()));
-    assertThat(Graphs.community(newcomer.graph()))
-        .isEqualTo(Graphs.community(replica.timeline.graph()));
+    assertThat(Graphs.accounts(newcomer.community()))
+        .isEqualTo(Graphs.accounts(replica.timeline.community()));
+    assertThat(Graphs.community(newcomer.community()))
+        .isEqualTo(Graphs.community(replica.timeline.community()));
   }
 
-  private static void compareGraph(List<Entry> entries, SocialGraph graph) {
+  private static void compareGraph(List<Entry> entries, Community community) {
     Map<String, Map<String, Long>> lists = Graphs.read(entries);
-    assertThat(Graphs.users(graph)).containsExactlyElementsOf(lists.keySet());
+    assertThat(Graphs.users(community)).containsExactlyElementsOf(lists.keySet());
     lists.forEach(
         (user, followees) -> {
-          Followees found = graph.followees(graph.id(user), 0, Integer.MAX_VALUE);
-          assertThat(Graphs.followees(graph, user)).containsExactlyElementsOf(followees.keySet());
+          Followees found =
+              community.follows().followees(community.users().id(user), 0, Integer.MAX_VALUE);
+          assertThat(Graphs.followees(community, user))
+              .containsExactlyElementsOf(followees.keySet());
           assertThat(found.since()).containsExactly(followees.values().toArray(Long[]::new));
         });
   }

@@ -67,7 +67,7 @@ class TableRebuildTest {
                 .toArray(Command[]::new));
       }
       replica.store();
-      assertThat(replica.timeline.graph().id("user2099")).isEqualTo(2_099);
+      assertThat(replica.timeline.community().users().id("user2099")).isEqualTo(2_099);
       StateCheck check = replica.storage.newCheck();
       while (check.step()) {}
       stateHash = replica.timeline.stateHash();

@@ -10,9 +10,10 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.More;
 import parley.log.TokenDigest;
-import parley.timelineservice.state.Phones;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.accounts.Indexed;
+import parley.timelineservice.state.accounts.Phones;
+import parley.timelineservice.state.community.Community;
 
 /** A log with a talk, an edited post and a phone, and what follows from it. */
 public final class TalkLog {
@@ -70,14 +71,14 @@ public final class TalkLog {
   }
 
   /** Asserts that a graph has the seats, the subscription, the key and the mark of this log. */
-  public static void assertIsIn(SocialGraph graph, String accessToken) {
-    assertThat(graph.talks().others(0, TALK)).containsExactly(1);
-    assertThat(graph.talks().readIndex(0, TALK)).isEqualTo(5);
-    assertThat(graph.talks().readIndex(1, TALK)).isEqualTo(5);
-    assertThat(graph.talks().of(2)).isEmpty();
-    Phones phones = graph.community().phones();
+  public static void assertIsIn(Community community, String accessToken) {
+    assertThat(community.talks().others(0, TALK)).containsExactly(1);
+    assertThat(community.talks().readIndex(0, TALK)).isEqualTo(5);
+    assertThat(community.talks().readIndex(1, TALK)).isEqualTo(5);
+    assertThat(community.talks().of(2)).isEmpty();
+    Phones phones = community.phones();
     assertThat(phones.of("ann", new TokenDigest(TOKEN)))
-        .contains(new Phones.InForce<>(14, push("secret phone", accessToken)));
+        .contains(new Indexed<>(14, push("secret phone", accessToken)));
     assertThat(phones.key()).contains(KEY);
     assertThat(phones.pushedIndex()).isEqualTo(14);
   }

@@ -13,12 +13,12 @@ import parley.client.v1.ClientOptions;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
-import parley.common.BackupControl;
-import parley.common.BackupLag;
-import parley.common.BackupState;
 import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
+import parley.common.host.BackupControl;
+import parley.common.host.BackupLag;
+import parley.common.host.BackupState;
 
 /**
  * Measures the CPU time of an increment of 20 posts, on single hosts of two sizes in turn. It

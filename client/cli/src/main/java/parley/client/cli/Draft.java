@@ -10,7 +10,7 @@ import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
 import parley.client.v1.Pictures;
-import parley.common.PictureFormats;
+import parley.common.host.PictureFormats;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;

@@ -21,7 +21,7 @@ import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.common.InvitationCode;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 
 /**
  * Signs a user in on this machine. It creates the account or its password before, if one is

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import parley.client.v1.ParleyException.Kind;
 import parley.client.v1.RetryRules.Repeat;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.Clip;
 import parley.proto.v1.GetPictureRequest;

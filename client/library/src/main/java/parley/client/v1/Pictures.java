@@ -23,7 +23,7 @@ public interface Pictures {
   record Conversion(boolean hasBegun, int ahead) {}
 
   /**
-   * Uploads a {@value parley.common.PictureFormats#NAMES} of up to 8 MB.
+   * Uploads a {@value parley.common.host.PictureFormats#NAMES} of up to 8 MB.
    *
    * <p>If the connection breaks before the whole file was sent, the upload begins again at another
    * frontend. If it breaks later, the upload fails and is not repeated. The file may have crashed

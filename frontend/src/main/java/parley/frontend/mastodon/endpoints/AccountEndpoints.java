@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 import parley.frontend.error.AppErrors;
 import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Text;

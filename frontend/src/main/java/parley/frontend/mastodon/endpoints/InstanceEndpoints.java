@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import parley.common.PictureFormats;
+import parley.common.host.PictureFormats;
 import parley.frontend.clips.ClipFormat;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.Entities;

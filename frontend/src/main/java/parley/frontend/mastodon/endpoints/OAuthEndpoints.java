@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 import parley.frontend.error.AppErrors;
 import parley.frontend.error.ErrorTexts;
 import parley.frontend.i18n.Text;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 import parley.frontend.call.Audience;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;

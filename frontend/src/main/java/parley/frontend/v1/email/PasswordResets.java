@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.InvitationCode;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.OpenCalls;

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.Command;
-import parley.log.Command.React;
-import parley.log.Command.SheetStep;
 import parley.log.GroupRole;
+import parley.log.PostCommands.React;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
+import parley.log.SheetCommands.SheetStep;
 import parley.proto.v1.Notification.Kind;
 
 /**
@@ -197,7 +197,7 @@ record NotificationKind(
               Urgency.URGENT),
           new NotificationKind(
               Kind.FOLLOWED,
-              command(Command.class).in(PostingKind.FOLLOW_NOTICES),
+              command(Command.Follow.class).in(PostingKind.FOLLOW_NOTICES),
               NotificationSubject.ACTOR,
               Audience.ALL,
               Urgency.ORDINARY));

@@ -5,7 +5,7 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
+import parley.log.SheetCommands.SheetStep;
 import parley.proto.records.HealthNotice;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Poll;

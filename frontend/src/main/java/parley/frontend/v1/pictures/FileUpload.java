@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;

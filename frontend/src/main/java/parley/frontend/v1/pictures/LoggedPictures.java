@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;

@@ -2,8 +2,8 @@ package parley.frontend.v1.posts;
 
 import java.util.List;
 import parley.frontend.replicas.PostPlace;
-import parley.log.Command.React;
 import parley.log.Hash64;
+import parley.log.PostCommands.React;
 
 /**
  * The reactions of one kind that a user has had to one post. They decide how the next one begins.

@@ -9,7 +9,7 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
-import parley.log.Command.SheetStep;
+import parley.log.SheetCommands.SheetStep;
 import parley.proto.store.PollResults;
 import parley.proto.v1.ErrorReason;
 

@@ -2,7 +2,7 @@ package parley.frontend.v1.retention;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import parley.log.Command.SetRetentionClock;
+import parley.log.RetentionCommands.SetRetentionClock;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Clock;
 

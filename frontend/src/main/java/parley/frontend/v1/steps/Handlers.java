@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import parley.common.QueryLane;
+import parley.common.host.QueryLane;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import parley.common.UserHandle;
+import parley.common.host.UserHandle;
 import parley.frontend.cache.LruMap;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;

@@ -42,7 +42,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
-import parley.log.Command.React.Kind;
+import parley.log.PostCommands.React.Kind;
 import parley.proto.v1.GetThreadResponse;
 import parley.proto.v1.ListBlockedResponse;
 import parley.proto.v1.ListNotificationsResponse;

@@ -3,7 +3,7 @@ package parley.frontend.v1.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static parley.frontend.fake.ParleyClient.assertRefused;
-import static parley.log.Command.React.Kind.LIKE;
+import static parley.log.PostCommands.React.Kind.LIKE;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getListAnnouncementsMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;

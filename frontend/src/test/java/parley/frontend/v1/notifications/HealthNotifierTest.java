@@ -79,6 +79,7 @@ class HealthNotifierTest {
     store.setTime(store.timeMs() + Duration.ofSeconds(10).toMillis());
     advance(Duration.ofSeconds(10));
     assertThat(server.mails())
+        .map(mail -> mail.subject() + mail.text())
         .singleElement()
         .asString()
         .contains("The server needs attention", "no room in", "/cluster")

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import parley.frontend.v1.pages.PostingPage.Posting;
-import parley.log.Command.SheetStep;
 import parley.log.GroupRef;
+import parley.log.SheetCommands.SheetStep;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.WatchHomeTimelineRequest;
 

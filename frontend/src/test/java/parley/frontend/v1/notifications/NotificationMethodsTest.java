@@ -12,7 +12,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
-import parley.log.Command.React.Kind;
+import parley.log.PostCommands.React.Kind;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.ParleyGrpc;
 

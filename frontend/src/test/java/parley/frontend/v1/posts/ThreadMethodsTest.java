@@ -16,7 +16,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
-import parley.log.Command.React.Kind;
+import parley.log.PostCommands.React.Kind;
 import parley.proto.v1.GetThreadResponse;
 import parley.proto.v1.GetThreadResponse.Gap;
 import parley.proto.v1.ParleyGrpc;

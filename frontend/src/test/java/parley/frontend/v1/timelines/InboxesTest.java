@@ -2,7 +2,7 @@ package parley.frontend.v1.timelines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.runUntil;
-import static parley.log.Command.React.Kind.LIKE;
+import static parley.log.PostCommands.React.Kind.LIKE;
 
 import com.google.common.collect.Iterables;
 import java.util.concurrent.TimeUnit;

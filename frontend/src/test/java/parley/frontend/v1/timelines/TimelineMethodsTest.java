@@ -17,7 +17,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
-import parley.log.Command.React.Kind;
+import parley.log.PostCommands.React.Kind;
 import parley.proto.v1.Boost;
 import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.ListPostsResponse;

@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
+import parley.common.host.RepeatedTask;
 
 /**
  * Decides by the address whether a caller belongs to the cluster. The caller must connect from an

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import parley.common.BackupCopy;
+import parley.common.host.BackupCopy;
 import parley.proto.store.BackupProgress.Age;
 
 /**

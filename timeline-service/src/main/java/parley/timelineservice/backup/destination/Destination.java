@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import parley.common.BackupCopy;
 import parley.common.config.DestinationAddress;
+import parley.common.host.BackupCopy;
 import parley.coordinator.supervision.HelperProcess;
 
 /**

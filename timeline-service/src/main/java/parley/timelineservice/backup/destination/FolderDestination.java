@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import parley.common.AtomicFiles;
-import parley.common.BackupCopy;
-import parley.common.FileTrees;
-import parley.common.PictureFolder;
 import parley.common.config.DestinationAddress;
+import parley.common.host.AtomicFiles;
+import parley.common.host.BackupCopy;
+import parley.common.host.FileTrees;
+import parley.common.host.PictureFolder;
 import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 
 /** A mounted folder, in which each copy is an ordinary backup folder. It never gets keys. */

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import parley.common.FileTrees;
 import parley.common.config.DestinationAddress;
+import parley.common.host.FileTrees;
 import parley.coordinator.supervision.HelperProcess;
 import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 

@@ -17,11 +17,11 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import parley.common.AtomicFiles;
-import parley.common.BackupCopy;
-import parley.common.ConfigurationArchive;
-import parley.common.FileTrees;
-import parley.common.PictureFolder;
+import parley.common.host.AtomicFiles;
+import parley.common.host.BackupCopy;
+import parley.common.host.ConfigurationArchive;
+import parley.common.host.FileTrees;
+import parley.common.host.PictureFolder;
 import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 
 /**

@@ -3,8 +3,8 @@ package parley.timelineservice.backup.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import parley.common.RestoreReceipt;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
+import parley.common.host.RestoreReceipt;
 import parley.proto.store.BackupHeader;
 
 /**

@@ -2,7 +2,7 @@ package parley.timelineservice.backup.file;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import parley.common.DiskReserve;
+import parley.common.host.DiskReserve;
 
 /** The disk of a backup folder, which must not fill up. */
 public interface BackupDisk {

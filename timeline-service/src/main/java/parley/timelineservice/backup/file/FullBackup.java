@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import parley.common.AtomicFiles;
-import parley.common.BackupCopy;
-import parley.common.FileTrees;
 import parley.common.config.BackupSettings;
+import parley.common.host.AtomicFiles;
+import parley.common.host.BackupCopy;
+import parley.common.host.FileTrees;
 import parley.proto.store.BackupBase;
 import parley.proto.store.BackupHeader;
 

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Picture;
@@ -16,8 +16,8 @@ import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.ApplyFailure;
-import parley.timelineservice.state.Community;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.community.Community;
 
 /**
  * What a log holds. It does not keep the state, because a restore needs the heap for its own.
@@ -40,7 +40,7 @@ public record LogSummary(
 
     public Builder(StateMachine timeline) {
       this.timeline = timeline;
-      lost = new LostValues.Finder(timeline.graph());
+      lost = new LostValues.Finder(timeline.community());
     }
 
     @Override
@@ -81,8 +81,8 @@ public record LogSummary(
       return String.format(
           Locale.ROOT,
           "%s and %s, up to index %d%s%s",
-          count(timeline.graph().presentUsers(), "user"),
-          count(timeline.graph().posts(), "post"),
+          count(timeline.community().users().present(), "user"),
+          count(timeline.community().posts().count(), "post"),
           timeline.appliedIndex(),
           newestMs == 0 ? "" : ", the newest post of " + time(newestMs),
           community());
@@ -90,13 +90,15 @@ public record LogSummary(
 
     /** Says who could read after a restore. The community may have been closed since the backup. */
     private String community() {
-      Community community = timeline.graph().community();
-      if (!community.isClosed()) {
+      Community community = timeline.community();
+      if (!community.settings().isClosed()) {
         return "; open to everybody";
       }
-      int suspended = community.users(Standing.SUSPENDED).size();
+      int suspended = community.standings().users(Standing.SUSPENDED).size();
       int members =
-          timeline.graph().presentUsers() - suspended - community.users(Standing.WAITING).size();
+          timeline.community().users().present()
+              - suspended
+              - community.standings().users(Standing.WAITING).size();
       return "; closed, %s, %d suspended".formatted(count(members, "member"), suspended);
     }
   }

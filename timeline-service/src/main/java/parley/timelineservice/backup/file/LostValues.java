@@ -20,9 +20,10 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Result;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The values that are in force at the end of a log, but erased in it. Such a log ends before the
@@ -62,7 +63,7 @@ public record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn)
      */
     private record Value(String owner, int author, String kind, boolean isTorn) {}
 
-    private final SocialGraph graph;
+    private final Community community;
     private final Long2ObjectHashMap<Value> unexplained = new Long2ObjectHashMap<>();
 
     /** Lets the deleted posts of an author share one object. */
@@ -72,8 +73,8 @@ public record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn)
     private final Map<String, Value> firstProfiles = new HashMap<>();
     private final Map<String, Value> firstPasswords = new HashMap<>();
 
-    Finder(SocialGraph graph) {
-      this.graph = graph;
+    Finder(Community community) {
+      this.community = community;
     }
 
     void applied(AppliedSlot slot, List<Entry> entries, byte[] batch, boolean restored) {
@@ -108,10 +109,10 @@ public record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn)
     private void noteSignUp(Command.CreateUser create, boolean restored) {
       String name = create.name();
       if (isErased(create.profile().displayName() + create.profile().about())) {
-        firstProfiles.put(name, new Value(name, SocialGraph.UNKNOWN, "profile", false));
+        firstProfiles.put(name, new Value(name, Users.UNKNOWN, "profile", false));
       }
       if (isErased(create.password())) {
-        firstPasswords.put(name, new Value(name, SocialGraph.UNKNOWN, "password", !restored));
+        firstPasswords.put(name, new Value(name, Users.UNKNOWN, "password", !restored));
       }
     }
 
@@ -132,11 +133,12 @@ public record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn)
       String owner = command.user();
       boolean isTorn = !restored && !FREE_TEXTS.containsAll(fields);
       if (fields.contains("removed_text")) {
-        Value value = new Value(owner, graph.idAt(owner, index), kindOf(command), isTorn);
+        Value value =
+            new Value(owner, community.users().idAt(owner, index), kindOf(command), isTorn);
         return ofAuthors.computeIfAbsent(value, first -> first);
       }
       return new Value(
-          owner.isEmpty() ? "the community" : owner, SocialGraph.UNKNOWN, kindOf(command), isTorn);
+          owner.isEmpty() ? "the community" : owner, Users.UNKNOWN, kindOf(command), isTorn);
     }
 
     private static String kindOf(Command command) {
@@ -157,7 +159,7 @@ public record LostValues(SortedMap<String, Set<String>> byOwner, boolean isTorn)
       boolean isTorn = false;
       for (Value value :
           Iterables.concat(unexplained.values(), firstProfiles.values(), firstPasswords.values())) {
-        if (value.author() == SocialGraph.UNKNOWN || graph.isThere(value.author())) {
+        if (value.author() == Users.UNKNOWN || community.users().isThere(value.author())) {
           byOwner.computeIfAbsent(value.owner(), first -> new TreeSet<>()).add(value.kind());
           isTorn |= value.isTorn();
         }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import parley.common.PictureFolder;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
+import parley.common.host.PictureFolder;
 
 /**
  * Copies files of pictures between a host and a backup. It never changes the source, and skips

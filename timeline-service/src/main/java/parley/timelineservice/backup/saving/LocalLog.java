@@ -11,7 +11,7 @@ import parley.proto.store.BackupHeader;
 import parley.timelineservice.backup.file.SlotReceiver;
 import parley.timelineservice.replica.ReplicaStatus;
 import parley.timelineservice.rpc.LogSource;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * The log of this process's replica.

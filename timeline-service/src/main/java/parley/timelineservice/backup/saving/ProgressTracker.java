@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.BackupLag;
-import parley.common.BackupState;
+import parley.common.FileProblem;
 import parley.common.config.BackupSettings;
 import parley.common.config.HostFolder;
-import parley.common.terminal.FileProblem;
+import parley.common.host.BackupLag;
+import parley.common.host.BackupState;
 import parley.proto.store.BackupProgress;
 
 /**

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
-import parley.common.AtomicFiles;
+import parley.common.host.AtomicFiles;
 import parley.proto.store.BackupCheckpoint;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlots;

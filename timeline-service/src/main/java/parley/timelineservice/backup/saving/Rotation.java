@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import parley.common.BackupCopy;
+import parley.common.host.BackupCopy;
 import parley.proto.store.BackupHeader;
 import parley.timelineservice.backup.file.FullBackup;
 

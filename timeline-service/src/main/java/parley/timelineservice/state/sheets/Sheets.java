@@ -1,5 +1,9 @@
 package parley.timelineservice.state.sheets;
 
+import static parley.timelineservice.state.core.Changes.ended;
+import static parley.timelineservice.state.core.Changes.erased;
+import static parley.timelineservice.state.core.Changes.join;
+
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,13 +17,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.log.Command;
-import parley.log.Command.SheetStep;
-import parley.log.Command.SheetStep.Kind;
-import parley.log.CommandTable;
 import parley.log.GroupRef;
 import parley.log.Poll;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.Effect;
+import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetStep.Kind;
+import parley.timelineservice.state.core.Effect;
+import parley.timelineservice.state.core.InForce;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The answers and steps in force of all sign-up sheets. A sheet is here from its first answer or
@@ -70,6 +74,19 @@ public final class Sheets {
       return Optional.ofNullable(steps.get(kind)).map(Taken::step);
     }
 
+    /**
+     * Returns the changes that erase the own answer. If somebody else than the author frees a
+     * limited place, the step FREED ends too, which makes a host notify her.
+     */
+    public List<Change> withoutOwnAnswer(List<Integer> keptOptions, String sender) {
+      Held held = own.orElseThrow();
+      boolean isNews =
+          !sender.equals(author)
+              && held.answer().choices().stream()
+                  .anyMatch(option -> isLimited(option) && !keptOptions.contains(option));
+      return join(erased(held.index()), ended(isNews ? indexOf(Kind.FREED) : 0));
+    }
+
     /** Returns whether an option has limited places, as far as a host has listed them. */
     boolean isLimited(int option) {
       return last(Kind.LIST)
@@ -108,6 +125,16 @@ public final class Sheets {
 
   /** The listed sheets whose step of the kind FREED has ended. */
   private final NavigableMap<Long, Sheet> vacancies = new TreeMap<>();
+
+  public Sheets(InForce inForce) {
+    inForce
+        .on(
+            Command.Answer.class,
+            (answer, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), answer)))
+        .on(
+            SheetStep.class,
+            (step, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), step)));
+  }
 
   /** Reads the sheet of a post, with the answer of a user, whose name may be empty. */
   public synchronized Snapshot at(long post, String user) {
@@ -179,7 +206,7 @@ public final class Sheets {
     return Stream.iterate(map.ceilingKey(from), Objects::nonNull, map::higherKey);
   }
 
-  synchronized boolean isEmpty() {
+  public synchronized boolean isEmpty() {
     return byPost.isEmpty();
   }
 
@@ -188,7 +215,7 @@ public final class Sheets {
   }
 
   /** Returns the sheets that a user has answered. */
-  synchronized List<Snapshot> answeredBy(String user) {
+  public synchronized List<Snapshot> answeredBy(String user) {
     return byUser.getOrDefault(user, Map.of()).keySet().stream()
         .map(post -> at(post, user))
         .toList();
@@ -272,16 +299,5 @@ public final class Sheets {
   private static <K> void remove(Map<K, NavigableSet<Long>> index, K key, long post) {
     index.get(key).remove(post);
     index.remove(key, Set.of());
-  }
-
-  /** Adds the effects of answers and steps. */
-  public void register(CommandTable<Change.CameIntoForce, Effect> effects) {
-    effects
-        .on(
-            Command.Answer.class,
-            (answer, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), answer)))
-        .on(
-            SheetStep.class,
-            (step, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), step)));
   }
 }

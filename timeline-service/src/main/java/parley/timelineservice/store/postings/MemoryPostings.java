@@ -3,7 +3,7 @@ package parley.timelineservice.store.postings;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
 
 /**
  * Holds the postings of a part of the timeline that no file has yet. Each posting knows the one

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.PostingKeys;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.files.Folder;
 
 /**

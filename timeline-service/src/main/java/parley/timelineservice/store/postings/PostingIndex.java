@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 import parley.log.Entry;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
-import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.files.Folder;
 
 /**
@@ -522,7 +522,9 @@ public final class PostingIndex implements AutoCloseable {
           commands.from(first).limit(lastIndex - postings.lastIndex()).toList()) {
         long index = first + keys.size();
         if (entry.isPresent()) {
-          keys.add(PostingKeys.of(index, entry.get(), name -> timeline.graph().idAt(name, index)));
+          keys.add(
+              PostingKeys.of(
+                  index, entry.get(), name -> timeline.community().users().idAt(name, index)));
         } else {
           keys.add(new long[0]);
           withGaps.add(postings);

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import parley.log.PostingKind;
-import parley.timelineservice.state.Removals;
+import parley.timelineservice.state.core.Removals;
 
 /**
  * Reads neighbouring parts as one, for a new file. Leaves removed commands out of lists that could

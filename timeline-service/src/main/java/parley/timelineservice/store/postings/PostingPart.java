@@ -2,7 +2,7 @@ package parley.timelineservice.store.postings;
 
 import java.io.Closeable;
 import java.io.IOException;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
 
 /**
  * The postings of a part of the timeline. Its number of indexes fits into an int. Any thread may

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntFunction;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Searches the parts of the {@link PostingIndex}. Together they cover the whole timeline, in order

@@ -6,8 +6,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Knows the posts and edits of removed users. Otherwise a count of replies would have to read each

@@ -20,7 +20,7 @@ import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
 import org.apache.lucene.util.Bits;
 import parley.concurrent.Cancellation;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
 
 /**
  * The posts that one commit of the index proposes for one search. The caller reads and checks each

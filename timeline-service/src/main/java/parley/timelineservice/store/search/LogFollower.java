@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Brings one open index up to date in short steps: new posts, removals, edits, purges and
@@ -134,7 +134,10 @@ final class LogFollower {
     for (TimelineReads.IndexedPost one : found.posts()) {
       index.add(
           PostSchema.document(
-              one.index(), reads.graph().idEver(one.post().author()), one.post(), one.group()));
+              one.index(),
+              reads.community().users().idEver(one.post().author()),
+              one.post(),
+              one.group()));
     }
     return found;
   }

@@ -7,9 +7,9 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The removals and edits that the search index has not committed yet. The replica's loop reports
@@ -57,18 +57,18 @@ public final class PendingChanges {
   void recover(long committedIndex, TimelineReads reads) {
     for (long index = committedIndex + 1; index <= startIndex; ) {
       for (Entry entry : EntryCodec.decode(reads.run(index, 1 << 20).entries())) {
-        recover(index++, entry.command(), reads.graph());
+        recover(index++, entry.command(), reads.community());
       }
     }
   }
 
-  private synchronized void recover(long index, Command command, SocialGraph graph) {
+  private synchronized void recover(long index, Command command, Community community) {
     if (command instanceof Command.RemovePost remove) {
       open.removed.addLong(remove.index());
     } else if (command instanceof Command.EditPost edit) {
       open.edited.addLong(edit.index());
     } else if (command instanceof Command.RemoveUser remove) {
-      open.removedUsers.addLong(graph.idAt(remove.name(), index));
+      open.removedUsers.addLong(community.users().idAt(remove.name(), index));
     }
   }
 

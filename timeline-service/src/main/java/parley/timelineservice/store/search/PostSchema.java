@@ -28,7 +28,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.SearchQuery;
 import parley.log.TextFolding;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Translates posts into Lucene documents, and searches into queries that find a superset of their

@@ -17,9 +17,9 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.util.IOUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.RepeatedTask;
+import parley.common.host.RepeatedTask;
 import parley.log.EntryCodec;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 
 /**
  * Keeps a host's search index in the background, and has one remedy for whatever goes wrong with

@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.collections.LongArrayList;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.PackedAccount;
-import parley.timelineservice.state.RestoredAccounts;
+import parley.timelineservice.state.accounts.RestoredAccounts;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.PackedAccount;
 
 /**
  * Table {@code accounts}: the indexes at which the log has the parts of each account. The texts

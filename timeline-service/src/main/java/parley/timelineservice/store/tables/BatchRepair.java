@@ -15,8 +15,8 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.LastingCommands;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.reads.LastingCommands;
 import parley.timelineservice.store.files.StorageFailure;
 
 /**
@@ -200,7 +200,7 @@ public final class BatchRepair {
   }
 
   private SortedSet<String> lostSecrets() {
-    LastingCommands lasting = new LastingCommands(state.graph(), state.removals());
+    LastingCommands lasting = new LastingCommands(state.community(), state.removals());
     SortedSet<String> users = new TreeSet<>();
     secretsByIndex.forEach(
         (index, command) -> {

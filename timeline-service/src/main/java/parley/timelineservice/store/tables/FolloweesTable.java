@@ -11,9 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateSink;
-import parley.timelineservice.state.Varints;
+import parley.timelineservice.state.collections.Varints;
+import parley.timelineservice.state.core.StateSink;
+import parley.timelineservice.state.values.Change;
 
 /**
  * Table {@code followees}: the users whom each user follows, and since which index. A row holds

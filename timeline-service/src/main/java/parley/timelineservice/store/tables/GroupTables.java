@@ -6,7 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
-import parley.timelineservice.state.Change;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The tables {@code user_groups} and {@code memberships}. For the thread that writes the tables.

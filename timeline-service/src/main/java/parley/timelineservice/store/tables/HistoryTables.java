@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.timelineservice.state.RecentEdits;
-import parley.timelineservice.state.Removals;
+import parley.timelineservice.state.core.Removals;
+import parley.timelineservice.state.posts.RecentEdits;
 import parley.timelineservice.store.postings.ReplacedTexts;
 
 /**

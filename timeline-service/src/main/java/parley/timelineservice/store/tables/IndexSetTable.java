@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
-import parley.timelineservice.state.Varints;
+import parley.timelineservice.state.collections.Varints;
 
 /**
  * A growing set of indexes, in a table with one row for each block of them. A row has about one

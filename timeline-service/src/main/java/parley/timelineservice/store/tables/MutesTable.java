@@ -6,9 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.Mutes;
-import parley.timelineservice.state.StateSink;
+import parley.timelineservice.state.core.StateSink;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.Mutes;
 
 /**
  * Table {@code mutes}: the users whom each user has muted. One integer holds both ids, so the table

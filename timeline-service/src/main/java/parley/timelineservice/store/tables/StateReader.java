@@ -17,10 +17,10 @@ import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.PackedAccount;
 import parley.timelineservice.state.StateMachine;
-import parley.timelineservice.state.StateSink;
+import parley.timelineservice.state.core.StateSink;
+import parley.timelineservice.state.values.Change;
+import parley.timelineservice.state.values.PackedAccount;
 import parley.timelineservice.store.h2.H2ScanCache;
 
 /**
@@ -80,7 +80,7 @@ final class StateReader implements AutoCloseable {
       StateMachine state,
       Consumer<String> onPhase)
       throws SQLException {
-    try (StateReader reader = new StateReader(connection, Optional.of(log), state)) {
+    try (StateReader reader = new StateReader(connection, Optional.of(log), state.restorer())) {
       H2ScanCache.during(
           connection,
           () -> {
@@ -101,7 +101,9 @@ final class StateReader implements AutoCloseable {
         new FutureTask<>(
             () -> {
               Sql.forEach(
-                  connection, FolloweesTable.ALL, row -> FolloweesTable.restore(row, state));
+                  connection,
+                  FolloweesTable.ALL,
+                  row -> FolloweesTable.restore(row, state.restorer()));
               state.finishFollows();
               return null;
             });

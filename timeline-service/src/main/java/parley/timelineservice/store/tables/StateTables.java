@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
+import parley.timelineservice.state.values.Change;
 
 /**
  * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, groups,

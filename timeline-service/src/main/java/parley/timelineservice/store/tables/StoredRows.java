@@ -11,8 +11,8 @@ import java.util.Deque;
 import java.util.stream.Stream;
 import org.h2.tools.SimpleRowSource;
 import parley.log.Entry;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.Change;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Change;
 
 /**
  * Reads the log and the packed tables row by row, for the SQL functions with which people read the

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.state.collections.TopIndexes;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.postings.PostingParts;
 
 /**

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import parley.log.EntryCodec;
-import parley.timelineservice.state.Change;
+import parley.timelineservice.state.values.Change;
 
 /**
  * Stores the last post of each writer. Every request id is a writer with a random key, so in table

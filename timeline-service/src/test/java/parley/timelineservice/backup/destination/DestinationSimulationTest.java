@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import parley.common.BackupCopy;
+import parley.common.host.BackupCopy;
 import parley.proto.store.BackupProgress;
 import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 import parley.timelineservice.backup.saving.ProgressTracker;

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import parley.common.BackupCopy;
-import parley.common.FileTrees;
 import parley.common.config.DestinationAddress;
+import parley.common.host.BackupCopy;
+import parley.common.host.FileTrees;
 
 @Tag("exhaustive")
 class FolderDestinationTest extends DestinationContract {

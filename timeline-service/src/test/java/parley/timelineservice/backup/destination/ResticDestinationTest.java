@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import parley.common.FileTrees;
 import parley.common.config.DestinationAddress;
+import parley.common.host.FileTrees;
 import parley.coordinator.supervision.HelperProcess;
 
 @Tag("system")

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.common.PictureFolder;
+import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -32,10 +32,10 @@ import parley.testing.Sampled;
 import parley.timelineservice.backup.restoring.Replay;
 import parley.timelineservice.query.GroupLog;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.testing.TalkLog;
 
@@ -189,7 +189,7 @@ class BackupFileTest {
         .doesNotContain(TalkLog.ACCESS_TOKEN, "old phone", "mistyped")
         .contains("secret phone", "corrected");
     try (TestReplica replica = restore(backup)) {
-      TalkLog.assertIsIn(replica.reads.graph(), "\0".repeat(TalkLog.ACCESS_TOKEN.length()));
+      TalkLog.assertIsIn(replica.reads.community(), "\0".repeat(TalkLog.ACCESS_TOKEN.length()));
     }
   }
 
@@ -221,9 +221,9 @@ class BackupFileTest {
     }
     assertThat(unpacked()).doesNotContain("refresh secret");
     try (TestReplica replica = restore(backup)) {
-      SocialGraph graph = replica.reads.graph();
-      assertThat(graph.name(graph.linkedTo(identity))).isEqualTo("ann");
-      assertThat(graph.community().records().find("ann", RecordKind.REFRESH_TOKEN, 0))
+      Community community = replica.reads.community();
+      assertThat(community.users().name(community.accounts().linkedTo(identity))).isEqualTo("ann");
+      assertThat(community.records().find("ann", RecordKind.REFRESH_TOKEN, 0))
           .map(stored -> stored.put().content())
           .contains(ByteString.EMPTY);
     }

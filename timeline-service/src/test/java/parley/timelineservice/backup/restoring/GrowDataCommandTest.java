@@ -45,7 +45,7 @@ class GrowDataCommandTest {
       Path target = data.resolve("grown" + host);
       assertThat(errors("import", data, host, log, target)).isEmpty();
       try (ReplicaStorage storage = ReplicaStorage.open(target, () -> 0)) {
-        TalkLog.assertIsIn(storage.reads().graph(), TalkLog.ACCESS_TOKEN);
+        TalkLog.assertIsIn(storage.reads().community(), TalkLog.ACCESS_TOKEN);
         assertThat(storage.durableState().committedSlot()).isEqualTo(TalkLog.batches().size());
         founders.put(host, storage.durableState().incarnation());
       }

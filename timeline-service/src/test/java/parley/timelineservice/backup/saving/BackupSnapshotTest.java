@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import parley.common.FileTrees;
+import parley.common.host.FileTrees;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
@@ -64,7 +64,7 @@ import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.rpc.LogChunks;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Graphs;
-import parley.timelineservice.state.Visibility;
+import parley.timelineservice.state.reads.Visibility;
 import parley.timelineservice.store.TestReplica;
 
 /** A backup is the state of one index, whichever values of erasable.txt change meanwhile. */
@@ -143,8 +143,8 @@ class BackupSnapshotTest {
     List<Long> all = LongStream.rangeClosed(1, replica.reads.appliedIndex()).boxed().toList();
     return List.of(
         replica.timeline.stateHash(),
-        Graphs.accounts(replica.reads.graph()),
-        Graphs.community(replica.reads.graph()),
+        Graphs.accounts(replica.reads.community()),
+        Graphs.community(replica.reads.community()),
         replica.reads.commands(new TreeSet<>(all)).stream()
             .filter(it -> !replica.timeline.removals().hasText(it.index()))
             .toList());
@@ -410,7 +410,7 @@ class BackupSnapshotTest {
     backup.write(NEW, logOf(source));
 
     try (TestReplica restored = restore()) {
-      Visibility ann = Visibility.of(restored.reads.graph(), "ann", "ann", 0, true);
+      Visibility ann = Visibility.of(restored.reads.community(), "ann", "ann", 0, true);
       assertThat(homeSizeOfAnn(restored)).isOne();
       assertThat(ann.isMuted(2)).isTrue();
       assertThat(ann.forNotifications().isMuted(2)).isFalse();
@@ -435,7 +435,7 @@ class BackupSnapshotTest {
 
     try (TestReplica restored = restore()) {
       assertThat(view(restored)).isEqualTo(view(source));
-      assertThat(restored.reads.graph().community().sheets().answers(sheet, 0, 9))
+      assertThat(restored.reads.community().sheets().answers(sheet, 0, 9))
           .map(held -> held.answer().name())
           .containsExactly("ann");
     }

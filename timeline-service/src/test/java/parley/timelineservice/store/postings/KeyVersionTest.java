@@ -15,7 +15,7 @@ import parley.log.Command;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 /** After an upgrade or a rollback, a replica finds posting files with other keys. */

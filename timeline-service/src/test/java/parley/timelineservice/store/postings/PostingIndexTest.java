@@ -28,10 +28,10 @@ import parley.log.More;
 import parley.log.PostingKind;
 import parley.testing.Sampled;
 import parley.timelineservice.state.AppliedSlot;
-import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.TestReplica;
 
 /** The lists of the posting index, compared with those that a map has of the same commands. */
@@ -166,7 +166,7 @@ public class PostingIndexTest {
       List<Long> posts = new ArrayList<>(all(PostingKind.POSTS.key(id)));
       posts.removeAll(removed);
       posts.removeAll(removedWithAuthor);
-      eventually().until(() -> replica.reads.graph().posts(id) == posts.size());
+      eventually().until(() -> replica.reads.community().posts().countOf(id) == posts.size());
     }
   }
 

@@ -40,7 +40,7 @@ import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.SearchQuery;
 import parley.testing.Sampled;
-import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
 @Tag("exhaustive")

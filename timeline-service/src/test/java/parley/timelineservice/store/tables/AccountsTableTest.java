@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.timelineservice.state.Account;
-import parley.timelineservice.state.PackedAccount;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.PackedAccount;
 
 /** Accounts get their texts from a log with passwords at odd indexes, and tokens at even ones. */
 class AccountsTableTest {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.timelineservice.state.Change;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.ReplicaStorage;
 
 /** The table holds exactly the present follows, after any order of follows and unfollows. */

@@ -24,8 +24,8 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.testing.Sampled;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.reads.TimelineReads.IndexedEntry;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.files.StorageFailure;
 

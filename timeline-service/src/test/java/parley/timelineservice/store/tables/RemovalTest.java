@@ -34,15 +34,15 @@ import parley.log.More;
 import parley.log.Picture;
 import parley.log.ProfileDetails;
 import parley.testing.Sampled;
-import parley.timelineservice.state.Account;
 import parley.timelineservice.state.ClosedCommunity;
-import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.SocialGraph.Followees;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.timelineservice.state.TimelineReads.Selection;
-import parley.timelineservice.state.TimelineReads.Slot;
+import parley.timelineservice.state.members.Users;
+import parley.timelineservice.state.reads.PictureUse;
+import parley.timelineservice.state.reads.TimelineReads.IndexedPost;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads.Slot;
+import parley.timelineservice.state.values.Account;
+import parley.timelineservice.state.values.Followees;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -81,8 +81,8 @@ class RemovalTest {
   }
 
   private List<String> shown(String author) {
-    int id = replica.reads.graph().id(author);
-    if (id == SocialGraph.UNKNOWN) {
+    int id = replica.reads.community().users().id(author);
+    if (id == Users.UNKNOWN) {
       return List.of();
     }
     Followees wanted = Followees.only(id);
@@ -124,13 +124,13 @@ class RemovalTest {
   void newcomerThatStartsAgainInTheMiddleOfCopyingCountsAsAllOthersDo() {
     // The others' logs have lost this post's text; its removal comes in a later slot.
     replica.commit(new Command.RemovedPost("ann", Command.PostKey.NONE), post("ann", "there"));
-    assertThat(replica.reads.graph().posts(0)).isEqualTo(2);
+    assertThat(replica.reads.community().posts().countOf(0)).isEqualTo(2);
     replica.store();
     restart();
-    assertThat(replica.reads.graph().posts(0)).isEqualTo(2);
+    assertThat(replica.reads.community().posts().countOf(0)).isEqualTo(2);
     assertThat(shown("ann")).containsExactly("there");
     replica.commit(new Command.RemovePost("ann", 3));
-    assertThat(replica.reads.graph().posts(0)).isEqualTo(1);
+    assertThat(replica.reads.community().posts().countOf(0)).isEqualTo(1);
   }
 
   @Test
@@ -167,7 +167,7 @@ class RemovalTest {
     replica.store();
     eventually().until(() -> !isAnywhereOnDisk("old ") && !isAnywhereOnDisk("unproven"));
     restart();
-    Account account = replica.reads.graph().account(2);
+    Account account = replica.reads.community().accounts().of(2);
     assertThat(account.profile()).isEqualTo(PROFILE);
     assertThat(account.password()).isEqualTo("new hash");
     assertThat(account.tokens()).extracting(given -> given.token()).containsExactly(token);
@@ -216,7 +216,7 @@ class RemovalTest {
         new Command.AddPicture("ann", header, 0), new Command.SetProfile("ann", profile));
     replica.store();
     restart();
-    assertThat(replica.reads.graph().account(0).profile()).isEqualTo(profile);
+    assertThat(replica.reads.community().accounts().of(0).profile()).isEqualTo(profile);
     assertThat(use(header).isShown()).isTrue();
     assertThat(isAnywhereOnDisk("the attic")).isTrue();
 
@@ -507,7 +507,7 @@ class RemovalTest {
     eventually().untilAsserted(() -> assertThat(gone).containsOnly(unused, cat.name()));
     assertThat(isAnywhereOnDisk("answer")).isTrue();
     restart();
-    assertThat(replica.reads.graph().talks().of(1)).containsExactly(6L);
+    assertThat(replica.reads.community().talks().of(1)).containsExactly(6L);
   }
 
   @ParameterizedTest

@@ -142,7 +142,7 @@ class SignUpErasureTest {
   }
 
   private static List<Object> stateOf(TestReplica replica) {
-    return List.of(replica.timeline.stateHash(), Graphs.accounts(replica.reads.graph()));
+    return List.of(replica.timeline.stateHash(), Graphs.accounts(replica.reads.community()));
   }
 
   private String log() throws IOException {

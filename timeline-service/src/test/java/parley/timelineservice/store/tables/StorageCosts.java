@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import parley.log.Command;
-import parley.timelineservice.state.Change;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.values.Change;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
@@ -39,7 +39,8 @@ final class StorageCosts {
     switch (arguments[0]) {
       case "open" -> open(folder);
       case "repair" -> repair(folder);
-      case "graph" -> graph(folder, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
+      case "graph" ->
+          community(folder, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
       default -> write(folder, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
     }
   }
@@ -50,15 +51,15 @@ final class StorageCosts {
       double seconds = (System.nanoTime() - start) / 1e9;
       System.gc();
       Runtime jvm = Runtime.getRuntime();
-      SocialGraph graph = storage.reads().graph();
+      Community community = storage.reads().community();
       System.out.printf(
           "%,d posts, %,d users in %,d bytes: open after %.2f s; %,d bytes of heap, %,d counted%n",
-          graph.posts(),
-          graph.users(),
+          community.posts().count(),
+          community.users().created(),
           size(folder),
           seconds,
           jvm.totalMemory() - jvm.freeMemory(),
-          graph.bytes());
+          community.bytes());
     }
   }
 
@@ -109,7 +110,7 @@ final class StorageCosts {
     System.out.printf("%,.1f bytes per post%n", (double) size(folder) / posts);
   }
 
-  private static void graph(Path folder, int users, int follows) throws SQLException {
+  private static void community(Path folder, int users, int follows) throws SQLException {
     ReplicaStorage.open(folder, () -> 1).close();
     Random random = new Random(1);
     try (Connection connection = new DatabaseFile(folder).open();

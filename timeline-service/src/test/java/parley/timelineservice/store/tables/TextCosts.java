@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.PostingKind;
-import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.TimelineReads.Lists;
-import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.state.reads.TimelineReads.Lists;
+import parley.timelineservice.state.reads.TimelineReads.Selection;
 import parley.timelineservice.store.TestReplica;
 
 /**
@@ -100,14 +100,14 @@ public final class TextCosts {
     long memory;
     try (TestReplica replica = new TestReplica(own)) {
       nanos = -writingNanos();
-      memory = -replica.reads.graph().bytes();
+      memory = -replica.reads.community().bytes();
       for (int i = 0; i < TEXTS; i += BATCH) {
         replica.commitProven(
             IntStream.range(i, i + BATCH).mapToObj(commands).toArray(Command[]::new));
       }
       replica.store();
       nanos += writingNanos();
-      memory += replica.reads.graph().bytes();
+      memory += replica.reads.community().bytes();
     }
     System.out.printf(
         "%s, each %s: %d µs, %d bytes of the state; files grow by %d bytes%n",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.config.HostFolder;
 import parley.log.EntryCodec;
-import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.community.Community;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.search.Machine;
 import parley.timelineservice.store.search.SearchIndexer;
@@ -40,14 +40,16 @@ class GeneratorTest {
       indexer.step();
       assertThat(indexer.status().lag()).isZero();
 
-      SocialGraph graph = storage.timeline().graph();
-      assertThat(graph.presentUsers()).isEqualTo(1_000);
-      assertThat(IntStream.range(0, 1_000).map(id -> graph.user(id).followees()).sum())
+      Community community = storage.timeline().community();
+      assertThat(community.users().present()).isEqualTo(1_000);
+      assertThat(IntStream.range(0, 1_000).map(id -> community.member(id).followees()).sum())
           .isEqualTo(20_000);
-      assertThat(graph.user(Population.STAR).followers()).isEqualTo(500);
-      assertThat(graph.user(Population.BYSTANDER).followers()).isZero();
-      assertThat(graph.posts()).as("3,000 posts, less those in the group").isEqualTo(2_996);
-      assertThat(graph.groups().find(Population.GROUP).orElseThrow().members()).isEqualTo(50);
+      assertThat(community.member(Population.STAR).followers()).isEqualTo(500);
+      assertThat(community.member(Population.BYSTANDER).followers()).isZero();
+      assertThat(community.posts().count())
+          .as("3,000 posts, less those in the group")
+          .isEqualTo(2_996);
+      assertThat(community.groups().find(Population.GROUP).orElseThrow().members()).isEqualTo(50);
     }
   }
 
@@ -61,11 +63,14 @@ class GeneratorTest {
         ReplicaStorage.open(HostFolder.of(folder, 1).timeline(), () -> 1)) {
       assertThat(storage.timeline().format()).isEqualTo(EntryCodec.FORMAT);
       assertThat(storage.timeline().appliedSlot()).isBetween(slots - 1_000L, (long) slots);
-      SocialGraph graph = storage.timeline().graph();
-      assertThat(IntStream.range(0, 1_000).map(id -> graph.user(id).followees()).sum())
+      Community community = storage.timeline().community();
+      assertThat(IntStream.range(0, 1_000).map(id -> community.member(id).followees()).sum())
           .isEqualTo(20_000);
-      assertThat(IntStream.range(0, 1_000)).allMatch(id -> graph.account(id).tokens().size() == 1);
-      assertThat(graph.posts()).as("3,018 early posts, and one of each visitor").isEqualTo(4_015);
+      assertThat(IntStream.range(0, 1_000))
+          .allMatch(id -> community.accounts().of(id).tokens().size() == 1);
+      assertThat(community.posts().count())
+          .as("3,018 early posts, and one of each visitor")
+          .isEqualTo(4_015);
     }
   }
 }

@@ -15,12 +15,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import parley.client.cli.grow.Link.Step;
 import parley.client.cli.shared.UserError;
-import parley.common.HostSettings;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
+import parley.common.host.HostSettings;
 
 /**
  * Leads a {@link HostChange} from a host that stays, in step with the other {@link RemainingHost}s

@@ -21,7 +21,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import parley.client.cli.shared.UserError;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 
 /**
  * An authenticated TLS connection between the first machine and another one, for one thread. Its

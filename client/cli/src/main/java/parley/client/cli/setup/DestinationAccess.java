@@ -16,11 +16,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.cli.shared.UserError;
-import parley.common.AtomicFiles;
-import parley.common.FileTrees;
+import parley.common.FileProblem;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
-import parley.common.terminal.FileProblem;
+import parley.common.host.AtomicFiles;
+import parley.common.host.FileTrees;
 import parley.common.terminal.Terminals;
 
 /** Gives the host's user access to a destination, and runs the steps that use it. */

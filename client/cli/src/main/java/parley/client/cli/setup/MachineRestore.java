@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import parley.client.cli.shared.UserError;
-import parley.common.BackupCopy;
-import parley.common.ConfigurationArchive;
-import parley.common.FileTrees;
-import parley.common.RestoreReceipt;
 import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
+import parley.common.host.BackupCopy;
+import parley.common.host.ConfigurationArchive;
+import parley.common.host.FileTrees;
+import parley.common.host.RestoreReceipt;
 
 /**
  * Brings a community's data, backups and configuration from a destination to an empty machine. The

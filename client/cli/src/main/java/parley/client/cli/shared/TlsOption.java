@@ -3,7 +3,7 @@ package parley.client.cli.shared;
 import java.io.IOException;
 import java.nio.file.Path;
 import parley.client.Trust;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;

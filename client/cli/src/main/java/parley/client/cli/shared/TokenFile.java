@@ -17,7 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 import parley.common.terminal.Utf8Input;
 
 /**

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.UserError;
-import parley.common.terminal.FileProblem;
+import parley.common.FileProblem;
 import parley.common.terminal.Utf8Input;
 
 /** Provides the lines of a script file, and shows a progress bar. Holds one line at a time. */

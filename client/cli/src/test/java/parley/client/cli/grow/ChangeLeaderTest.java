@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.client.cli.shared.UserError;
-import parley.common.HostSettings;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.host.HostSettings;
 import parley.common.tls.ClusterKey;
 
 /** Replaces host 2 with real files, ports and TLS, but without the hosts' processes. */

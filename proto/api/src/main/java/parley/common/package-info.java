@@ -1,0 +1,2 @@
+/** Small rules that hosts and clients share. Begin with {@link parley.common.Backoff}. */
+package parley.common;

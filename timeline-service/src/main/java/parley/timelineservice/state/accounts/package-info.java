@@ -1,0 +1,2 @@
+/** Profiles, passwords, tokens, second factors and push subscriptions. */
+package parley.timelineservice.state.accounts;

@@ -1,0 +1,2 @@
+/** Links that admit people or reset a password. */
+package parley.timelineservice.state.invitations;

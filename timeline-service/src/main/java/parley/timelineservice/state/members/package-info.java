@@ -1,0 +1,2 @@
+/** Who exists, under which id and name, and with which standing. */
+package parley.timelineservice.state.members;

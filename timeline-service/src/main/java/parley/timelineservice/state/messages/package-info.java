@@ -1,0 +1,2 @@
+/** Direct messages, and who has a seat in each conversation. */
+package parley.timelineservice.state.messages;

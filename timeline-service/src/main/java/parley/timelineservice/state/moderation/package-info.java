@@ -1,0 +1,2 @@
+/** Blocks, mutes, reports and closed threads. */
+package parley.timelineservice.state.moderation;

@@ -1,0 +1,2 @@
+/** Retention rules, the clock that ages posts, and the list of pending deletions. */
+package parley.timelineservice.state.retention;
