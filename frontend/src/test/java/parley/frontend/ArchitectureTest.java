@@ -222,7 +222,7 @@ class ArchitectureTest {
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients|RefusedVotes"
-                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
@@ -254,7 +254,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods|RefusedVotes"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|Erasure|PollEndTask.*|PublishTask|PinMethods|PolicyMethods)")
+                  + "|PictureDeletion|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|PinMethods|PolicyMethods)")
           .should()
           .accessTargetWhere(
               describe(

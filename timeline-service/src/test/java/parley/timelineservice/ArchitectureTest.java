@@ -1,7 +1,5 @@
 package parley.timelineservice;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
-import parley.proto.store.Entry.CommandCase;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
@@ -14,6 +12,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -37,6 +37,8 @@ import java.util.Set;
 import java.util.Timer;
 import java.util.UUID;
 import java.util.WeakHashMap;
+import parley.proto.store.Entry.CommandCase;
+import parley.proto.store.SheetAction;
 import parley.testing.Determinism;
 
 /** The house rules of this module; each says what to do instead. */
@@ -51,6 +53,11 @@ class ArchitectureTest {
     "parley.timelineservice.primary.."
   };
   private static final String STATE = "parley.timelineservice.state..";
+
+  /** Generated types that are frozen with the log's formats. */
+  private static final DescribedPredicate<JavaClass> LOG_SCHEMA =
+      belongToAnyOf(CommandCase.class, SheetAction.class);
+
   private static final String STORAGE = "parley.timelineservice.store..";
   private static final String FILES = "parley.timelineservice.store.files";
   private static final String WAL = "parley.timelineservice.store.wal";
@@ -72,7 +79,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(PURE)
-                  .or(type(CommandCase.class))
+                  .or(LOG_SCHEMA)
                   .or(
                       resideInAnyPackage(
                           "java.lang",
@@ -241,8 +248,7 @@ class ArchitectureTest {
           .resideOutsideOfPackages(RPC, QUERY, BACKUP)
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("parley.proto..", "com.google.protobuf..")
-                  .and(not(type(CommandCase.class))))
+              resideInAnyPackage("parley.proto..", "com.google.protobuf..").and(not(LOG_SCHEMA)))
           .because("wire formats change: use the records of .state, .paxos and .primary");
 
   @ArchTest

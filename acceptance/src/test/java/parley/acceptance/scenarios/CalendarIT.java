@@ -1,6 +1,7 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -8,8 +9,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,11 +98,60 @@ class CalendarIT extends SingleHost {
         .isEmpty();
   }
 
+  @Test
+  void aCalendarFollowsAChangedSeries() throws Exception {
+    Apps.assumeInstalled("vdirsyncer", "command -v vdirsyncer", folder);
+    String account = "{'name': 'coach', 'password': '%s'}".formatted(PASSWORD);
+    send(request(1, "/v1/users").POST(BodyPublishers.ofString(account.replace('\'', '"'))));
+    session = call("POST", "/v1/tokens", account).get("token").getAsString();
+    call("POST", "/v1/groups", "{'user': 'coach', 'group': 'team'}");
+    LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(10);
+    String training =
+        """
+        {'group': 'team', 'everyWeeks': 1, 'lastDay': '%s', 'post': {'author': 'coach', 'requestId': '1', 'text': 'Training',
+        'poll': {'options': ['Yes'], 'sheet': {'names': 'AUTHOR',
+        'event': {'startTime': '%sT10:00:00Z', 'timeZone': 'UTC', 'location': 'Park'}}}}}
+        """
+            .formatted(day.plusWeeks(2), day);
+    String series =
+        "/v1/users/coach/series/" + call("POST", "/v1/series", training).get("id").getAsString();
+    String token =
+        call("POST", "/v1/users/coach/script-tokens", "{'label': 'phone', 'access': 'CALENDAR'}")
+            .get("token")
+            .getAsString();
+    Files.writeString(
+        folder.resolve("config"),
+        CONFIG.formatted(folder, request(1, "/hooks/" + token + "/calendar.ics").build().uri()));
+    Apps.run("vdirsyncer -c '%s/config' discover".formatted(folder), folder);
+    List<String> identities = sync().lines().filter(line -> line.startsWith("UID:")).toList();
+    assertThat(identities).hasSize(3);
+
+    call("PATCH", series, "{'number': 1, 'following': true, 'location': 'Gym'}");
+    call("PATCH", series, "{'number': 2, 'skipped': true}");
+    // The first date is now near enough to be posted.
+    call("PATCH", series, "{'startTime': '%sT11:00:00Z'}".formatted(day.minusWeeks(1)));
+    await().atMost(Duration.ofSeconds(60)).until(() -> sync().contains("/posts/"));
+
+    String events = sync();
+    assertThat(events.lines().filter(line -> line.startsWith("UID:")))
+        .containsExactlyElementsOf(identities);
+    assertThat(events)
+        .containsOnlyOnce("LOCATION:Park")
+        .containsOnlyOnce("T110000Z")
+        .containsOnlyOnce("STATUS:CANCELLED");
+
+    call("DELETE", series, "");
+    assertThat(syncOneEvent()).contains("T110000Z");
+  }
+
+  private String sync() throws Exception {
+    return Apps.run(
+        "cd '%s' && no_proxy='*' vdirsyncer -c config sync && cat ./*.ics".formatted(folder),
+        folder);
+  }
+
   private String syncOneEvent() throws Exception {
-    String events =
-        Apps.run(
-            "cd '%s' && no_proxy='*' vdirsyncer -c config sync && cat ./*.ics".formatted(folder),
-            folder);
+    String events = sync();
     assertThat(events).containsOnlyOnce("BEGIN:VEVENT");
     return events;
   }
@@ -109,6 +161,7 @@ class CalendarIT extends SingleHost {
         send(
             request(1, path)
                 .header("authorization", "Bearer " + session)
+                .header("parley-features", "groups")
                 .method(method, BodyPublishers.ofString(json.replace('\'', '"'))));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     return JsonParser.parseString(answer.body()).getAsJsonObject();

@@ -15,6 +15,7 @@ import parley.proto.v1.Email;
 import parley.proto.v1.GetEmailRequest;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.ListAnswerNamesRequest;
 import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListBlockedResponse;
 import parley.proto.v1.ListFiltersRequest;
@@ -106,6 +107,13 @@ public final class MemberArchive extends Archive {
             ParleyGrpc.getListFollowedTagsMethod(),
             ListFollowedTagsRequest.newBuilder().setUser(member).build());
     zip.jsonArray("followed_tags.json", tags.getTagsList());
+    var names =
+        source.call(
+            ParleyGrpc.getListAnswerNamesMethod(),
+            ListAnswerNamesRequest.newBuilder().setUser(member).build());
+    if (names.getNamesCount() > 0) {
+      zip.jsonArray("answer_names.json", names.getNamesList());
+    }
   }
 
   private void writeFollows(ArchiveWriter zip) throws IOException {

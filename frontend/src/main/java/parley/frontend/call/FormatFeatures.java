@@ -40,6 +40,7 @@ public final class FormatFeatures {
       case EntryCodec.ORGANIZER_FORMAT ->
           "a sign-up needs two options, only its author can move or end it, and there are no"
               + " calendars";
+      case EntryCodec.SEASON_FORMAT -> "there are no series, and no answers for several people";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

@@ -58,7 +58,12 @@ public record FrontendServices(
    * FormatFeatures#notYet}.
    */
   public boolean knows(int format) {
-    return logFormat.getAsInt() >= format;
+    return format() >= format;
+  }
+
+  /** Returns the newest format of the log that all hosts know. */
+  public int format() {
+    return logFormat.getAsInt();
   }
 
   /** Returns whether all hosts know replies, mentions, reactions and mutes. */

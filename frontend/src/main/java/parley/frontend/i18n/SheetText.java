@@ -104,6 +104,14 @@ public final class SheetText {
     return lines;
   }
 
+  public static Text placeGiven() {
+    return Text.of("You got a place from the waiting list");
+  }
+
+  public static Text seriesStopped(String author) {
+    return Text.of("A series has stopped, because {name} can no longer post", author);
+  }
+
   /** Words a SHEET_PLACE_FREED. An option without a limit has no place that could become free. */
   public static Text vacancy(Notification notification) {
     List<Poll.Option> freed = freedOptions(notification);

@@ -153,6 +153,7 @@ public final class EventDecoder {
           END_POLL,
           ANSWER,
           SHEET_STEP,
+          SHEET_WORK,
           SET_JOIN_REASON,
           VOTE,
           CLOSE_THREAD,

@@ -196,24 +196,14 @@ public final class Lookup extends Query<Lookup.Found> {
 
   /** Asks for a part of the sign-up sheet at an index. See {@link SheetRequest}. */
   public static Query<SheetReply> sheet(long index, SheetRequest.Part part, long from, int limit) {
-    Lookup lookup = new Lookup();
-    lookup.request.getSheetBuilder().setIndex(index).setPart(part).setFrom(from).setLimit(limit);
-    return lookup.map(found -> found.reply.getSheet());
+    return sheets(
+        SheetRequest.newBuilder().setIndex(index).setPart(part).setFrom(from).setLimit(limit));
   }
 
-  /**
-   * Asks for the sheets that concern the caller.
-   *
-   * @param closedSinceMs also for those that were closed from this cluster time on; 0 for none
-   */
-  public static Query<SheetReply> upcoming(long closedSinceMs, int limit) {
+  /** Asks for the sheets or the series that concern the caller. */
+  public static Query<SheetReply> sheets(SheetRequest.Builder which) {
     Lookup lookup = new Lookup();
-    lookup
-        .request
-        .getSheetBuilder()
-        .setPart(SheetRequest.Part.UPCOMING)
-        .setClosedSinceMs(closedSinceMs)
-        .setLimit(limit);
+    lookup.request.setSheet(which);
     return lookup.map(found -> found.reply.getSheet());
   }
 

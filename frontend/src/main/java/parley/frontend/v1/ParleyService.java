@@ -63,6 +63,7 @@ import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
+import parley.frontend.v1.posts.SeriesMethods;
 import parley.frontend.v1.posts.SheetMethods;
 import parley.frontend.v1.posts.ThreadMethods;
 import parley.frontend.v1.posts.UpcomingMethod;
@@ -131,7 +132,8 @@ public final class ParleyService implements AutoCloseable {
               PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
-          new Feature<>(SheetMethods.CALLS, s -> new SheetMethods()),
+          new Feature<>(SheetMethods.CALLS, s -> new SheetMethods(s.loop.random())),
+          new Feature<>(SeriesMethods.CALLS, s -> new SeriesMethods(s.personal)),
           new Feature<>(UpcomingMethod.CALLS, s -> new UpcomingMethod()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),

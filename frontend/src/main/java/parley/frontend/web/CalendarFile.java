@@ -7,12 +7,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.ListUpcomingResponse.Entry;
+import parley.proto.v1.SeriesDate;
 
 /**
  * Writes the events of sign-up sheets as iCalendar (RFC 5545). It reads no clock, so the same
@@ -50,15 +53,27 @@ final class CalendarFile {
     return this;
   }
 
-  /** Returns the address of an event's post. */
+  /** Returns the address of an event's post, or of the list that has it until it is posted. */
   String link(Entry entry) {
-    return origin + "/posts/" + entry.getIndex();
+    return origin + (isPlanned(entry) ? "/upcoming" : "/posts/" + entry.getIndex());
+  }
+
+  private static boolean isPlanned(Entry entry) {
+    return entry.hasSeries() && entry.getIndex() == 0;
   }
 
   /** Adds an event that has a start time. */
   CalendarFile add(Entry entry, String description) {
     // Each host may have another address, so the time tells communities apart.
-    beginEvent(entry.getIndex() + "-" + instant(entry.getCreateTime()).toEpochMilli());
+    SeriesDate date = entry.getSeries();
+    beginEvent(
+        entry.hasSeries()
+            ? date.getId()
+                + "."
+                + date.getNumber()
+                + "-"
+                + instant(date.getCreateTime()).toEpochMilli()
+            : entry.getIndex() + "-" + instant(entry.getCreateTime()).toEpochMilli());
     version(entry);
     Timestamp start = entry.getEvent().getStartTime();
     Timestamp end = entry.getEvent().getEndTime();
@@ -101,7 +116,13 @@ final class CalendarFile {
     long revisions = entry.getRevision() + 1L;
     long answers = entry.getOwnAnswerVersion();
     Instant changed = instant(entry.getUpdateTime()).plusSeconds(revisions + answers);
-    line("SEQUENCE:" + Ints.saturatedCast(revisions * SEQUENCES_PER_REVISION + answers));
+    long sequence = revisions * SEQUENCES_PER_REVISION + answers;
+    if (isPlanned(entry)) {
+      // A date of a series stays below the first version of its post.
+      sequence = Math.min(entry.getRevision(), SEQUENCES_PER_REVISION - 1);
+      changed = instant(entry.getUpdateTime()).minusSeconds(SEQUENCES_PER_REVISION - sequence);
+    }
+    line("SEQUENCE:" + Ints.saturatedCast(sequence));
     time("DTSTAMP", changed);
     time("LAST-MODIFIED", changed);
   }
@@ -161,9 +182,11 @@ final class CalendarFile {
     if (entry.getCancelled()) {
       return Text.of("Cancelled: {title}", title).in(language);
     }
-    return entry.getOwnChoicesCount() == 0
-        ? title
-        : title + " (" + String.join(" · ", entry.getOwnChoicesList()) + ")";
+    List<String> notes = new ArrayList<>(entry.getOwnChoicesList());
+    if (entry.getWaits()) {
+      notes.add(Text.of("Waiting list").in(language));
+    }
+    return notes.isEmpty() ? title : title + " (" + String.join(" · ", notes) + ")";
   }
 
   private static Instant instant(Timestamp time) {

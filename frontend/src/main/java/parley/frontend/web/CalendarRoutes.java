@@ -67,7 +67,11 @@ record CalendarRoutes(LongSupplier clusterMs) {
     Language language = request.value("lang").map(Language::accepted).orElseGet(request::language);
     CalendarFile file = new CalendarFile(request.origin(), language);
     Request own = Webhook.authorized(request, token).withScope(TokenScope.CALENDAR);
-    var question = ListUpcomingRequest.newBuilder().setUser(token.user()).setForCalendar(true);
+    var question =
+        ListUpcomingRequest.newBuilder()
+            .setUser(token.user())
+            .setForCalendar(true)
+            .setWithSeries(true);
     return own.call(ParleyGrpc.getListUpcomingMethod(), question.build())
         .handle(
             (calendar, failure) -> {

@@ -171,8 +171,13 @@ final class Population {
             List.of(),
             List.of(fans.size()),
             fans.size(),
+            "",
             0));
-    store.commitIn(club, Deed.NONE, new SheetStep("star", closed, SheetStep.Kind.RELEASE, 0, 0));
+    store.commitIn(
+        club,
+        Deed.NONE,
+        new SheetStep(
+            "star", closed, SheetStep.Kind.RELEASE, 0, 0, 0, List.of(), List.of(), 0, "", 0));
     GroupRef queue = store.createGroup("queue", "locked");
     for (String fan : someFans) {
       store.commitIn(queue, Deed.NONE, new Command.SetMembership(fan, fan, GroupRole.REQUESTED));

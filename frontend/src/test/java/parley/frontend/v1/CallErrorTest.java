@@ -433,6 +433,34 @@ class CallErrorTest {
       RemoveSheetAnswer  | index                | user: 'ann' answer: 1
       RemoveSheetAnswer  | answer               | user: 'ann' index: 1
       ListUpcoming       | user                 | any: true
+      ListUpcoming       | group                | user: 'ann' group: 'x{65}'
+      AnswerSheet        | people               | user: 'ann' index: 1 (people {} ){11}
+      AnswerSheet        | people.choices       | user: 'ann' index: 1 people { (choices: 0 ){31} }
+      AnswerSheet        | people.name          | user: 'ann' index: 1 people { name: 'x{51}' }
+      AnswerSheet        | people.id            | user: 'ann' index: 1 people { id: -1 }
+      ListAnswerNames    | user                 | user: ''
+      RemoveAnswerName   | user                 | id: 1
+      RemoveAnswerName   | id                   | user: 'ann'
+      CreateSeries       | post                 | post { announce: true }
+      CreateSeries       | group                | group: 'x{65}' post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+      CreateSeries       | days_ahead           | group: 'club' days_ahead: 29 post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+      CreateSeries       | every_weeks          | group: 'club' post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+      CreateSeries       | last_day             | group: 'club' every_weeks: 1 post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+      GetSeries          | user                 | id: 1
+      GetSeries          | id                   | user: 'eve'
+      EndSeries          | user                 | id: 1
+      EndSeries          | id                   | user: 'eve'
+      UpdateSeries       | user                 | id: 1
+      UpdateSeries       | id                   | user: 'eve'
+      UpdateSeries       | number               | user: 'eve' id: $series number: 1
+      UpdateSeries       | text                 | user: 'eve' id: $series text: ' '
+      UpdateSeries       | start_time           | user: 'eve' id: $series start_time { seconds: 1 }
+      UpdateSeries       | duration_minutes     | user: 'eve' id: $series duration_minutes: -1
+      UpdateSeries       | location             | user: 'eve' id: $series location: 'x{201}'
+      UpdateSeries       | options              | user: 'eve' id: $series (options {} ){31}
+      UpdateSeries       | options.position     | user: 'eve' id: $series options { position: 5 }
+      UpdateSeries       | options.text         | user: 'eve' id: $series options { text: ' ' }
+      UpdateSeries       | options.places       | user: 'eve' id: $series options { places: -1 }
       StreamPosts        | post.poll.sheet      | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { sheet {} } }
       UpdateSheet        | user                 | index: 1
       UpdateSheet        | index                | user: 'ann'
@@ -742,11 +770,11 @@ class CallErrorTest {
   /**
    * The fields without a refusal of their own. A stream refuses a whole sheet, an event may be
    * empty, an unknown zone means UTC, a wrong revision is a conflict, a new sheet's end is clamped,
-   * and unknown kinds are ignored.
+   * and unknown kinds are ignored. A series checks its post with the code of CreatePost.
    */
   private static final String NEVER_INVALID =
-      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|UpdateSheet replaces"
-          + "|.* poll\\.sheet\\.end_time|.* known_kinds";
+      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|Update(Sheet|Series) replaces"
+          + "|.* poll\\.sheet\\.end_time|.* known_kinds|CreateSeries post\\..*";
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
@@ -754,7 +782,7 @@ class CallErrorTest {
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE =
-      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)|UpdateSheet";
+      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)|UpdateSheet|.*Series";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =
@@ -786,6 +814,7 @@ class CallErrorTest {
   private static final ParleyClient OPERATOR = CLUSTER.operator(1);
   private static ParleyClient eve;
   private static long sheet;
+  private static long series;
 
   private record Refusal(Code code, String method, String field, String requests, String text) {
     Refusal forFollowers() {
@@ -826,19 +855,33 @@ class CallErrorTest {
                 Filter.newBuilder().setId(1).build().toByteString(),
                 Command.RecordWrite.NEW));
     // Only users with a password upload pictures, and write messages.
-    eve = CLUSTER.parleyClient(1, "Bearer " + CLUSTER.store().signUp("eve"));
+    eve = CLUSTER.groupClient(1, "Bearer " + CLUSTER.store().signUp("eve"));
     sheet =
         eve.call(
                 ParleyGrpc.getCreatePostMethod(),
                 "author: 'eve' text: 'Who?' request_id: 'sheet' poll { options: 'I'"
                     + " duration_seconds: 86400 sheet { names: AUTHOR } }")
             .getIndex();
+    CLUSTER.store().createGroup("club", "eve");
+    series =
+        eve.call(
+                ParleyGrpc.getCreateSeriesMethod(),
+                """
+                group: 'club' every_weeks: 1 last_day: '2030-03-17' post { author: 'eve' request_id: 'series' poll {
+                options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+                """)
+            .getId();
   }
 
   static List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     Code code = Code.OK;
-    for (String line : REFUSALS.replace("$sheet", Long.toString(sheet)).lines().toList()) {
+    for (String line :
+        REFUSALS
+            .replace("$sheet", Long.toString(sheet))
+            .replace("$series", Long.toString(series))
+            .lines()
+            .toList()) {
       String[] columns = (line + "| |").split("\\|");
       if (line.contains("|")) {
         refusals.add(

@@ -199,6 +199,12 @@ class GateTest {
       401 401 403 404 404 PUT /v1/posts/{index}/sheet/answers/{user} {"choices":[0]}
       401 401 403 404 404 GET /v1/posts/{index}/sheet/answers ?user=NAME
       401 401 403 404 404 PATCH /v1/posts/{index}/sheet {"user":"NAME","end":true}
+      401 401 403 200 200 GET /v1/users/{user}/answer-names
+      401 401 403 200 200 DELETE /v1/users/{user}/answer-names/{id}
+      400 401 403 400 400 POST /v1/series {"post":{"author":"NAME","requestId":"a"}}
+      401 401 403 404 404 GET /v1/users/{user}/series/{id}
+      401 401 403 404 404 PATCH /v1/users/{user}/series/{id} {"skipped":true}
+      401 401 403 404 404 DELETE /v1/users/{user}/series/{id}
       401 401 403 404 404 POST /v1/posts/{index}/sheet/reminders {"user":"NAME"}
       401 401 403 404 404 POST /v1/posts/{index}/sheet/removals {"user":"NAME","answer":1}
       404 401 403 404 404 GET /api/v1/polls/{id}
@@ -532,6 +538,7 @@ class GateTest {
           SearchPosts BatchGetPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
           EditScheduledPost AnswerSheet ListSheetAnswers UpdateSheet RemindSheet RemoveSheetAnswer ListUpcoming
+          ListAnswerNames RemoveAnswerName CreateSeries GetSeries UpdateSeries EndSeries
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -142,6 +142,16 @@ record Probes(
       return Stream.of(
           new Probe.Call(method, List.of((Message) ParleyClient.request(method, opening)), true));
     }
+    if (method.equals(ParleyGrpc.getCreateSeriesMethod())) {
+      String series =
+          """
+          group: '%s' every_weeks: 1 last_day: '2096-10-02' post { author: '%s' request_id: 'series' poll { options: 'a'
+          sheet { names: AUTHOR event { start_time { seconds: 4000000000 } time_zone: 'UTC' } } } }
+          """
+              .formatted(group.isNone() ? "none" : group.name(), name);
+      return Stream.of(
+          new Probe.Call(method, List.of((Message) ParleyClient.request(method, series)), false));
+    }
     List<Predicate<FieldDescriptor>> choices = new ArrayList<>();
     choices.add(field -> true);
     choices.add(field -> !isIndex(field));
@@ -150,6 +160,9 @@ record Probes(
     choices.add(field -> !isIndex(field) && !matches(field.getName(), "groups?|query"));
     if (method.equals(ParleyGrpc.getSearchPostsMethod())) {
       choices.add(field -> matches(field.getName(), "query|viewer"));
+    }
+    if (method.equals(ParleyGrpc.getListUpcomingMethod())) {
+      choices.add(field -> matches(field.getName(), "user|with_series|with_polls"));
     }
     if (method.equals(ParleyGrpc.getListUsersMethod())) {
       // An order takes no filter.

@@ -46,9 +46,12 @@ import parley.log.More;
 import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.RecordKind;
+import parley.log.SeriesRecords;
 import parley.log.SheetCommands.SheetStep;
 import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.records.StoredName;
+import parley.proto.records.StoredSeries;
 import parley.proto.store.Policy;
 import parley.proto.store.PolicyChange;
 import parley.proto.store.Sheet;
@@ -398,6 +401,7 @@ class SecrecyTest {
               List.of(),
               sheet.getPlacesList(),
               0,
+              "",
               0));
       return index;
     }
@@ -405,13 +409,34 @@ class SecrecyTest {
     /** Commits an event in a group that Fred manages. The clusters differ in who has answered. */
     long commitSheetForAuthorOnly() {
       setRole("alice", "fred", GroupRole.MANAGER);
-      Sheet.Builder sheet = Sheet.newBuilder().addPlaces(1).addPlaces(1);
+      Sheet.Builder sheet =
+          Sheet.newBuilder().addPlaces(1).addPlaces(1).setWaitingList(true).setSeveralPeople(true);
       sheet.getEventBuilder().setStartMs(POLL.endsMs());
       Poll poll = new Poll(POLL.options(), false, false, POLL.endsMs(), Optional.of(sheet.build()));
       Command question =
           new Command.Post("alice", WORD, 0, 0, false).with(More.NONE.withPoll(poll));
       long index = store.commitIn(group, Deed.NONE, question);
-      store.commitIn(group, Deed.NONE, answer(hasSecrets ? "bob" : "ida", index, 0, 0));
+      String parent = hasSecrets ? "bob" : "ida";
+      ByteString child =
+          StoredName.newBuilder().setName("Child of " + parent).build().toByteString();
+      store.commit(RecordKind.ANSWER_NAME.put(parent, 7, child, Command.RecordWrite.NEW));
+      store.commitIn(
+          group,
+          Deed.NONE,
+          new Command.Answer(
+              parent,
+              "alice",
+              index,
+              List.of(0),
+              List.of(1),
+              POLL.endsMs(),
+              0,
+              0,
+              index,
+              List.of(7L),
+              List.of(0L),
+              List.of(false),
+              0));
       return index;
     }
 
@@ -420,6 +445,30 @@ class SecrecyTest {
       if (secret.isPosts()) {
         commitSheet();
       }
+      if (secret == Secret.GROUP_POSTS) {
+        commitSecret(GroupRef.NONE, Deed.NONE, series());
+      }
+    }
+
+    /** Its only date is so late that the hosts have no work. */
+    private Command series() {
+      Sheet.Builder sheet = Sheet.newBuilder().addPlaces(0);
+      sheet.getEventBuilder().setStartMs(4_000_000_000_000L).setTimeZone("UTC");
+      Poll poll = new Poll(List.of(WORD), false, false, 0, Optional.of(sheet.build()));
+      StoredSeries.Builder value =
+          SeriesRecords.to(group).setMore(More.NONE.withPoll(poll).encode()).setCount(1);
+      value
+          .addChangesBuilder()
+          .getFieldsBuilder()
+          .setText(TEXT)
+          .getOptionsBuilder()
+          .addTexts(WORD)
+          .addPlaces(0);
+      return RecordKind.SERIES.put(
+          "alice",
+          SeriesRecords.key(group.id(), 1),
+          value.build().toByteString(),
+          Command.RecordWrite.NEW);
     }
 
     private long beginThread(Command first) {
@@ -435,7 +484,8 @@ class SecrecyTest {
     }
 
     private static Command notice(long sheet, SheetStep.Kind kind, List<String> told) {
-      return new SheetStep("alice", sheet, kind, 0, 0).telling(told, Integer.MAX_VALUE);
+      return new SheetStep(
+          "alice", sheet, kind, 0, 0, Integer.MAX_VALUE, told, List.of(), 0, "", 0);
     }
 
     private static Command quote(String user, long quoted, String author) {
@@ -914,7 +964,7 @@ class SecrecyTest {
         .contains("ListSheetAnswers");
     assertThat(differingReads(Who.READER, sheet))
         .map(it -> it.probe().door())
-        .contains("ListUpcoming");
+        .contains("ListUpcoming", "ListAnswerNames");
   }
 
   @ParameterizedTest

@@ -185,6 +185,8 @@ public sealed interface Command
 
     R of(SheetStep step);
 
+    R of(SheetWork work);
+
     R of(SetStaff set);
 
     R of(SetRetention set);
@@ -295,7 +297,7 @@ public sealed interface Command
           PostCommands.Vote,
           PostCommands.EndPoll,
           SheetCommands.Answer,
-          SheetCommands.SheetStep,
+          SheetCommands.Step,
           PostCommands.EditPost {
     String author();
 
@@ -314,7 +316,7 @@ public sealed interface Command
 
   /** A command that lists the users whom it notifies. */
   sealed interface Notifying extends Command
-      permits Joining, PostCommands.EndPoll, SheetCommands.SheetStep, ModerationCommands.Report {
+      permits Joining, PostCommands.EndPoll, SheetCommands.Step, ModerationCommands.Report {
     List<String> told();
   }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import parley.proto.store.Mark;
 
 /**
@@ -13,6 +14,7 @@ import parley.proto.store.Mark;
  */
 final class EntryLimits {
 
+  private static final int SHEET_ACTION_BYTES_MAX = 512;
   private static final int SHA256_BYTES = 32;
 
   private EntryLimits() {}
@@ -63,6 +65,10 @@ final class EntryLimits {
       check(add.picture());
     } else if (command instanceof Command.Put) {
       ScheduledPosts.in(command).ifPresent(post -> check(post.getMore()));
+      SeriesRecords.in(command).ifPresent(series -> check(series.getMore()));
+    } else if (command instanceof Command.SheetWork work) {
+      checkSize(
+          "a sheet's step", work.action().getSerializedSize(), "bytes", SHEET_ACTION_BYTES_MAX);
     } else if (command instanceof Command.AddLinks add) {
       check(add);
     } else if (command instanceof Command.Report report) {
@@ -143,8 +149,16 @@ final class EntryLimits {
 
   private static void check(Command.Answer answer) {
     List<Integer> choices = answer.choices();
+    int withTickets = answer.tickets().isEmpty() ? 0 : choices.size();
     if (answer.places().size() != choices.size()
-        || !(choices.isEmpty() || Poll.areChoices(choices, Poll.SHEET_OPTIONS_MAX))) {
+        || Stream.of(answer.people(), answer.tickets(), answer.waited())
+            .anyMatch(list -> list.size() != withTickets)
+        || choices.stream().anyMatch(choice -> choice < 0 || choice >= Poll.SHEET_OPTIONS_MAX)
+        || answer.claimsAt(0).stream()
+                .map(it -> List.of(it.option(), it.person()))
+                .distinct()
+                .count()
+            < choices.size()) {
       throw new MalformedEntries("an answer needs distinct choices, each with its places");
     }
   }

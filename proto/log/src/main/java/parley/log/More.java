@@ -224,6 +224,9 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (message.getPoll().getSheet().getWaitingList()) {
+      return EntryCodec.SEASON_FORMAT;
+    }
     if (message.getPoll().hasSheet()) {
       boolean isNewer =
           message.getPoll().getSheet().getManagersSeeNames()

@@ -56,6 +56,7 @@ public final class NoticeChanges {
           END_POLL,
           ANSWER,
           SHEET_STEP,
+          SHEET_WORK,
           SET_JOIN_REASON,
           USE_LINK,
           CREATE_GROUP,

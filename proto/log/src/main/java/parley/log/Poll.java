@@ -125,7 +125,8 @@ public record Poll(
     return sheet.filter(Sheet::getCancelled).isPresent();
   }
 
-  private Poll with(UnaryOperator<Sheet.Builder> change) {
+  /** Returns the same poll with a changed sheet, if it has one. */
+  public Poll with(UnaryOperator<Sheet.Builder> change) {
     return new Poll(
         options,
         multiple,

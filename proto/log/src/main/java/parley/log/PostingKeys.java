@@ -56,8 +56,8 @@ public final class PostingKeys {
       case REACT -> ofReaction((React) command, group, ids);
       case VOTE -> ofVote((Command.Vote) command, ids);
       case ANSWER -> ofAnswer((Command.Answer) command, group, ids);
-      case SHEET_STEP ->
-          command instanceof Command.SheetStep step && step.kind() == Command.SheetStep.Kind.CLOSE
+      case SHEET_STEP, SHEET_WORK ->
+          command instanceof Command.Step step && step.action().hasClose()
               ? ofClosing(step, group, ids)
               : noticesOf(command, group, ids).distinct().toArray();
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
@@ -175,12 +175,12 @@ public final class PostingKeys {
       case REPORT ->
           ((Command.Report) command)
               .told().stream().filter(name -> !command.users().contains(name)).toList();
-      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, END_POLL, SHEET_STEP ->
+      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, END_POLL, SHEET_STEP, SHEET_WORK ->
           ((Command.Notifying) command).told();
       case PUT ->
           ScheduledPosts.isFailure(command) || RecordKind.SERVER_HEALTH.isStoredBy(command)
               ? command.users()
-              : List.of();
+              : SeriesRecords.told(command);
       case REQUEST_FOLLOW -> List.of(((Command.RequestFollow) command).followee());
       // Follows from before format 2 have no time. They notify nobody, because users would find
       // years of them at once.
@@ -394,8 +394,7 @@ public final class PostingKeys {
     return keys.build().toArray();
   }
 
-  private static long[] ofClosing(
-      Command.SheetStep step, GroupRef group, ToIntFunction<String> ids) {
+  private static long[] ofClosing(Command.Step step, GroupRef group, ToIntFunction<String> ids) {
     LongStream.Builder keys = LongStream.builder();
     keys.add(PostingKind.SHEET_TOTALS.key(step.index()))
         .add(PostingKind.CLOSED_SHEETS.key(ids.applyAsInt(step.author())));

@@ -72,7 +72,12 @@ public enum RecordKind {
   PROVISIONAL_REMOVAL(28, 2_000, 0, Readers.HOSTS, EntryCodec.PROVISIONAL_FORMAT),
 
   /** An administrator's last HealthNotice, under key 0. Each write is a notification. */
-  SERVER_HEALTH(29, 1, 16_384, Readers.OWNER, EntryCodec.HEALTH_FORMAT);
+  SERVER_HEALTH(29, 1, 16_384, Readers.OWNER, EntryCodec.HEALTH_FORMAT),
+
+  /** The name of a person for whom the owner answers on sheets, by a random number. */
+  ANSWER_NAME(30, 30, 256, Readers.OWNER, EntryCodec.SEASON_FORMAT),
+  /** A sheet that the owner repeats in a group. See {@link SeriesRecords}. */
+  SERIES(31, 20, 16_384, Readers.OWNER, EntryCodec.SEASON_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

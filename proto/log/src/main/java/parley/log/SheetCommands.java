@@ -1,9 +1,12 @@
 package parley.log;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import parley.log.Command.Cases;
 import parley.log.Command.Notifying;
 import parley.log.Command.OfPost;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetAction.KindCase;
 
 /** The commands about sign-up sheets. See {@link Command}. */
 public interface SheetCommands {
@@ -18,6 +21,9 @@ public interface SheetCommands {
       int revision,
       long replaces,
       long readIndex,
+      List<Long> people,
+      List<Long> tickets,
+      List<Boolean> waited,
       long timeMs)
       implements OfPost {
     /** The most answers on one sheet. Outcomes depend on it. */
@@ -26,9 +32,54 @@ public interface SheetCommands {
     /** The most answers of one user on sheets that are not released. Outcomes depend on it. */
     public static final int PER_USER_MAX = 1_000;
 
+    private static final int TICKETS_PER_INDEX = 32;
+
+    /** One choice of one person. Its ticket is 0 on a sheet without a waiting list. */
+    public record Claim(int option, long person, long ticket, boolean waited) {}
+
     public Answer {
       choices = List.copyOf(choices);
       places = List.copyOf(places);
+      people = List.copyOf(people);
+      tickets = List.copyOf(tickets);
+      waited = List.copyOf(waited);
+    }
+
+    /** Creates an answer without tickets. */
+    public Answer(
+        String name,
+        String author,
+        long index,
+        List<Integer> choices,
+        List<Integer> places,
+        long endsMs,
+        int revision,
+        long replaces,
+        long readIndex,
+        long timeMs) {
+      this(
+          name, author, index, choices, places, endsMs, revision, replaces, readIndex, List.of(),
+          List.of(), List.of(), timeMs);
+    }
+
+    /** Returns the choices, once the answer has taken effect at this index. */
+    public List<Claim> claimsAt(long ownIndex) {
+      return IntStream.range(0, choices.size())
+          .mapToObj(
+              i ->
+                  tickets.isEmpty()
+                      ? new Claim(choices.get(i), 0, 0, false)
+                      : new Claim(
+                          choices.get(i),
+                          people.get(i),
+                          tickets.get(i) == 0 ? ownIndex * TICKETS_PER_INDEX + i : tickets.get(i),
+                          waited.get(i)))
+          .toList();
+    }
+
+    @Override
+    public int sinceFormat() {
+      return tickets.isEmpty() ? OfPost.super.sinceFormat() : EntryCodec.SEASON_FORMAT;
     }
 
     @Override
@@ -37,7 +88,70 @@ public interface SheetCommands {
     }
   }
 
-  /** One step of the hosts' work on a sign-up sheet. {@code log.proto} describes the fields. */
+  /** One step of the hosts' work on a sign-up sheet, in any log format. */
+  sealed interface Step extends OfPost, Notifying {
+    /** The most users that one command notifies. */
+    int TOLD_MAX = MarkedField.named("SheetWork", "told").maxCount();
+
+    SheetAction action();
+
+    /** Returns the index of the sheet's last step of this kind; 0 for none. */
+    long replaces();
+
+    /** Returns the manager whose action the step reports; empty for the author. */
+    String by();
+
+    default boolean is(KindCase kind) {
+      return action().getKindCase() == kind;
+    }
+
+    /** Returns whose action the step reports. */
+    default String organizer() {
+      return by().isEmpty() ? author() : by();
+    }
+  }
+
+  /** A step as code creates it. {@code log.proto} describes the fields. */
+  record SheetWork(
+      String author,
+      long index,
+      SheetAction action,
+      long replaces,
+      List<String> told,
+      String by,
+      long timeMs)
+      implements Step {
+    public SheetWork {
+      told = List.copyOf(told);
+    }
+
+    /** Creates a step that notifies nobody. */
+    public SheetWork(String author, long index, SheetAction.Builder action, long replaces) {
+      this(author, index, action.build(), replaces, List.of(), "", 0);
+    }
+
+    public SheetWork telling(List<String> users) {
+      return new SheetWork(author, index, action, replaces, users, by, timeMs);
+    }
+
+    /** Returns the same step for the action of an organizer. */
+    public SheetWork causedBy(String organizer) {
+      return new SheetWork(
+          author, index, action, replaces, told, organizer.equals(author) ? "" : organizer, timeMs);
+    }
+
+    /** Returns the command to send while the log has this format. */
+    public Step in(int format) {
+      return format >= EntryCodec.SEASON_FORMAT ? this : OldSheetSteps.of(this);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** A step in the log formats 30 to 35. Only {@link #action} gives its fields a meaning. */
   record SheetStep(
       String author,
       long index,
@@ -50,10 +164,7 @@ public interface SheetCommands {
       int voters,
       String by,
       long timeMs)
-      implements OfPost, Notifying {
-    /** The most users that one command notifies. */
-    public static final int TOLD_MAX = MarkedField.named("SheetStep", "told").maxCount();
-
+      implements Step {
     /** The names and the order are those of {@code log.proto}. */
     public enum Kind {
       REMIND,
@@ -72,58 +183,16 @@ public interface SheetCommands {
       totals = List.copyOf(totals);
     }
 
-    /** Creates a step that names no manager. */
-    public SheetStep(
-        String author,
-        long index,
-        SheetStep.Kind kind,
-        long replaces,
-        long round,
-        long next,
-        List<String> told,
-        List<Integer> totals,
-        int voters,
-        long timeMs) {
-      this(author, index, kind, replaces, round, next, told, totals, voters, "", timeMs);
-    }
-
-    /** Creates a step that notifies nobody. */
-    public SheetStep(String author, long index, SheetStep.Kind kind, long replaces, long round) {
-      this(author, index, kind, replaces, round, 0, List.of(), List.of(), 0, 0);
-    }
-
-    /** Returns the same step with a batch of users, after which its round continues. */
-    public SheetStep telling(List<String> users, long continueAt) {
-      return new SheetStep(
-          author, index, kind, replaces, round, continueAt, users, totals, voters, by, timeMs);
-    }
-
-    /** Returns the same step for the action of an organizer. */
-    public SheetStep causedBy(String organizer) {
-      return new SheetStep(
-          author,
-          index,
-          kind,
-          replaces,
-          round,
-          next,
-          told,
-          totals,
-          voters,
-          organizer.equals(author) ? "" : organizer,
-          timeMs);
-    }
-
-    /** Returns whose action the step reports. */
-    public String organizer() {
-      return by.isEmpty() ? author : by;
+    @Override
+    public SheetAction action() {
+      return OldSheetSteps.action(this);
     }
 
     @Override
     public int sinceFormat() {
       return kind.compareTo(SheetStep.Kind.RELEASE) > 0 || !by.isEmpty()
           ? EntryCodec.ORGANIZER_FORMAT
-          : OfPost.super.sinceFormat();
+          : Step.super.sinceFormat();
     }
 
     @Override

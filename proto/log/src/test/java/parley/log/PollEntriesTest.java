@@ -44,8 +44,18 @@ class PollEntriesTest {
   }
 
   private static Command reminder(int told) {
-    return new Command.SheetStep("bob", 7, Command.SheetStep.Kind.REMIND, 8, 9)
-        .telling(Collections.nCopies(told, "ann"), 3);
+    return new Command.SheetStep(
+        "bob",
+        7,
+        Command.SheetStep.Kind.REMIND,
+        8,
+        9,
+        3,
+        Collections.nCopies(told, "ann"),
+        List.of(),
+        0,
+        "",
+        0);
   }
 
   private static byte[] encode(Command command) {

@@ -231,6 +231,7 @@ final class LookupQuery {
               ? new SheetStepQuery(request, reads, visibility).answer().build()
               : forbidden;
       case UPCOMING -> new UpcomingQuery(request, reads, visibility).answer();
+      case SERIES -> new UpcomingQuery(request, reads, visibility).series();
       case UNRECOGNIZED -> forbidden;
     };
   }

@@ -12,9 +12,11 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.log.PostingKind;
-import parley.log.SheetCommands.SheetStep;
-import parley.log.SheetCommands.SheetStep.Kind;
 import parley.proto.store.PollResults;
+import parley.proto.store.Sheet;
+import parley.proto.store.SheetAction.Closing;
+import parley.proto.store.SheetAction.KindCase;
+import parley.proto.store.SheetClaim;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
@@ -47,14 +49,15 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
                           found.index(),
                           poll.sheet().isPresent()
                               ? countAnswers(found, poll)
-                              : count(found.index(), poll)));
+                              : count(found, poll)));
         }
       }
     }
     return results;
   }
 
-  private PollResults count(long post, Poll poll) {
+  private PollResults count(TimelineReads.IndexedEntry found, Poll poll) {
+    long post = found.index();
     int options = poll.options().size();
     long[] keys = new long[options + 1];
     Arrays.setAll(
@@ -63,7 +66,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     PollResults.Builder results = PollResults.newBuilder().setVoters(lengths[options]);
     Arrays.stream(lengths, 0, options).forEach(results::addTotals);
     if (results.getVoters() > 0 && visibility.callerId() != Users.UNKNOWN) {
-      results.mergeFrom(own(post));
+      results.mergeFrom(own(found));
     }
     return results.build();
   }
@@ -78,55 +81,60 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     int caller = visibility.callerId();
     String user = caller == Users.UNKNOWN ? "" : reads.community().users().name(caller);
     Sheets.Snapshot sheet = reads.community().sheets().at(post, user);
-    Optional<SheetStep> closing = closing(post);
-    List<Integer> totals = closing.map(SheetStep::totals).orElse(sheet.totals());
+    Optional<Closing> closing = closing(post);
+    SheetClaims claims =
+        new SheetClaims(reads.community(), post, poll.sheet().orElseThrow(), closing);
+    List<Integer> totals = closing.map(Closing::getTotalsList).orElse(sheet.totals());
     PollResults.Builder results =
         PollResults.newBuilder()
             .setCorrectable(reads.format() >= EntryCodec.ORGANIZER_FORMAT)
             .setOrganizes(rights.organizes())
             .setManagesAnswers(rights.managesAnswers())
             .setClosed(closing.isPresent())
-            .setVoters(closing.map(SheetStep::voters).orElse(sheet.voters()));
+            .setVoters(closing.map(Closing::getVoters).orElse(sheet.voters()));
     for (int i = 0; i < poll.options().size(); i++) {
-      results.addTotals(i < totals.size() ? totals.get(i) : 0);
+      int total = i < totals.size() ? totals.get(i) : 0;
+      results.addTotals(total - claims.waiting(i, total)).addWaiting(claims.waiting(i, total));
+    }
+    if (closing.isEmpty() && (rights.organizes() || visibility.isOwn(sheet.author()))) {
+      results
+          .setReminder(sheet.indexOf(KindCase.REMIND))
+          .setRemindedMs(sheet.action(KindCase.REMIND).getRemind().getAskedMs());
+    }
+    if (user.isEmpty()) {
+      return results.build();
     }
     if (closing.isPresent()) {
-      return user.isEmpty() ? results.build() : withOwnVersion(post, results.mergeFrom(own(post)));
+      results.mergeFrom(own(found));
+    } else {
+      sheet.own().ifPresent(held -> addOwn(held, claims, results));
     }
-    sheet
-        .own()
-        .ifPresent(
-            own ->
-                results
-                    .setOwnAnswer(own.index())
-                    .setOwnRevision(own.answer().revision())
-                    .addAllOwnChoices(own.answer().choices()));
-    if (rights.organizes() || visibility.isOwn(sheet.author())) {
-      results
-          .setReminder(sheet.indexOf(Kind.REMIND))
-          .setRemindedMs(sheet.last(Kind.REMIND).map(SheetStep::round).orElse(0L));
-    }
-    return user.isEmpty() ? results.build() : withOwnVersion(post, results);
+    return results.setOwnAnswerVersion(ownVersion(post, claims.sheet(), results)).build();
   }
 
   /**
-   * Counts the beginning and the end of each of the caller's answers. An end has no posting, but a
-   * list's length includes erased answers, and all except the one in force have ended. That one may
-   * be too new for the index, so only those before it are read.
+   * Counts the beginning and the end of each of the caller's answers, and with a waiting list also
+   * the end of her wait. An end has no posting, but a list's length includes erased answers, and
+   * all except the one in force have ended. That one may be too new for the index, so only those
+   * before it are read.
    */
-  private PollResults withOwnVersion(long post, PollResults.Builder results) {
+  private int ownVersion(long post, Sheet sheet, PollResults.Builder results) {
     long inForce = results.getOwnAnswer();
     long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
     int ended = reads.lengths(key, inForce == 0 ? upToIndex : inForce - 1)[0];
-    return results.setOwnAnswerVersion(2 * ended + (inForce == 0 ? 0 : 1)).build();
+    int perAnswer = sheet.getWaitingList() ? 3 : 2;
+    boolean waits = results.getOwnClaimsList().stream().anyMatch(SheetClaim::getWaits);
+    return perAnswer * ended + (inForce == 0 ? 0 : perAnswer - (waits ? 2 : 1));
   }
 
   /** Finds the step that has made a sheet final. */
-  Optional<SheetStep> closing(long post) {
+  Optional<Closing> closing(long post) {
     List<Long> steps =
         new IndexRange(post, reads.appliedIndex(), true)
             .list(reads, PostingKind.SHEET_TOTALS.key(post), 1);
-    return steps.stream().map(index -> (SheetStep) reads.withoutTexts(index).command()).findFirst();
+    return steps.stream()
+        .map(index -> ((Command.Step) reads.withoutTexts(index).command()).action().getClose())
+        .findFirst();
   }
 
   /** Returns the next voters by the indexes of their votes. A deleted user has an empty name. */
@@ -141,23 +149,41 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     return voters;
   }
 
-  /** Returns only the fields about the caller's vote or answer. */
-  PollResults own(long post) {
-    long key = PostingKind.MY_VOTES.mine(visibility.callerId(), post);
-    List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
-    for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(candidates))) {
-      Command command = found.entry().command();
-      boolean isOwn = reads.community().users().id(command.user()) == visibility.callerId();
-      if (isOwn && command instanceof Command.Vote vote && vote.index() == post) {
-        return PollResults.newBuilder().addAllOwnChoices(vote.choices()).build();
-      } else if (isOwn && command instanceof Command.Answer answer && answer.index() == post) {
-        return PollResults.newBuilder()
-            .addAllOwnChoices(answer.choices())
-            .setOwnAnswer(found.index())
-            .setOwnRevision(answer.revision())
-            .build();
+  /** Returns only the fields about the caller's vote or answer on a post with a poll. */
+  PollResults own(TimelineReads.IndexedEntry post) {
+    Optional<Sheet> sheet = Poll.in(post.entry().command()).flatMap(Poll::sheet);
+    PollResults.Builder results = PollResults.newBuilder();
+    for (TimelineReads.IndexedEntry found : findOwn(post.index()).stream().toList()) {
+      if (found.entry().command() instanceof Command.Answer answer) {
+        var claims =
+            new SheetClaims(
+                reads.community(), post.index(), sheet.orElseThrow(), closing(post.index()));
+        addOwn(new Sheets.Held(found.index(), answer), claims, results);
+      } else {
+        results.addAllOwnChoices(((Command.Vote) found.entry().command()).choices());
       }
     }
-    return PollResults.getDefaultInstance();
+    return results.build();
+  }
+
+  private static void addOwn(Sheets.Held held, SheetClaims claims, PollResults.Builder results) {
+    results
+        .setOwnAnswer(held.index())
+        .setOwnRevision(held.answer().revision())
+        .addAllOwnClaims(claims.of(held))
+        .addAllOwnChoices(SheetClaims.heldOptions(results.getOwnClaimsList()));
+  }
+
+  /** Finds the caller's vote or answer in the log. */
+  private Optional<TimelineReads.IndexedEntry> findOwn(long post) {
+    long key = PostingKind.MY_VOTES.mine(visibility.callerId(), post);
+    List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
+    return reads.commands(new TreeSet<>(candidates)).stream()
+        .filter(
+            found ->
+                found.entry().command() instanceof Command.OfPost vote
+                    && vote.index() == post
+                    && reads.community().users().id(vote.user()) == visibility.callerId())
+        .findFirst();
   }
 }

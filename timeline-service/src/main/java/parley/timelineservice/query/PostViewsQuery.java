@@ -41,8 +41,10 @@ record PostViewsQuery(LookupRequest request, TimelineReads reads) {
             .setFollowsAuthor(community.follows().since(visibility.callerId(), author) != 0)
             .setReactions(reactions.getOrDefault(reader, 0));
         if (hasPoll) {
-          var own = new PollQuery(reads, visibility, request.getAppliedIndex()).own(index);
-          view.addAllOwnChoices(own.getOwnChoicesList()).setOwnAnswer(own.getOwnAnswer());
+          var own = new PollQuery(reads, visibility, request.getAppliedIndex()).own(found.get(0));
+          view.addAllOwnChoices(own.getOwnChoicesList())
+              .setOwnAnswer(own.getOwnAnswer())
+              .addAllOwnClaims(own.getOwnClaimsList());
         }
       }
       views.add(view.build());

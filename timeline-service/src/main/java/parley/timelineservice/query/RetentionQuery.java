@@ -17,6 +17,7 @@ import parley.log.PendingDeletion;
 import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.RetentionPolicy.Rule;
 import parley.proto.store.ExpiredReply;
@@ -159,7 +160,7 @@ public final class RetentionQuery {
           page.setFiles(page.getFiles() + Picture.shownBy(command).size());
           if (command instanceof Command.Post) {
             page.setPosts(page.getPosts() + 1);
-          } else {
+          } else if (command instanceof Command.TalkMessage) {
             page.setMessages(page.getMessages() + 1);
           }
           return true;
@@ -261,7 +262,9 @@ public final class RetentionQuery {
         index++;
         boolean hasText =
             entry.command() instanceof Command.Post
-                || entry.command() instanceof Command.TalkMessage message && !message.removed();
+                || entry.command() instanceof Command.TalkMessage message && !message.removed()
+                || RecordKind.ANSWER_NAME.isStoredBy(entry.command())
+                    && reads.community().inForce().has(index);
         if (hasText && !visitor.test(new IndexedEntry(index, entry)) || index == upToIndex) {
           return index;
         }
@@ -296,6 +299,9 @@ public final class RetentionQuery {
               GroupRef.NONE,
               new Command.RemoveMessage(
                   message.author(), index, message.talkAt(index), message.others(), rule.index())));
+    } else if (command instanceof Command.Put name) {
+      page.addDeletions(
+          message(GroupRef.NONE, RecordKind.ANSWER_NAME.drop(name.owner(), name.key(), index)));
     } else if (command instanceof Command.Post post && !isPinned(found) && !isOpenPoll(found)) {
       long parent = Command.RemovePost.of(post, index, false, reads.format()).parent();
       page.addDeletions(

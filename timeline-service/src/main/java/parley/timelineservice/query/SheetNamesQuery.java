@@ -9,7 +9,11 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
+import parley.log.Poll;
 import parley.log.PostingKind;
+import parley.proto.store.Sheet;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
 import parley.timelineservice.state.members.Users;
@@ -24,7 +28,9 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
         reads.commands(new TreeSet<>(List.of(request.getIndex())))) {
       if (mayReadNames(post)) {
         GroupRef group = post.entry().group().at(post.index());
-        return request.getPart() == SheetRequest.Part.ANSWERS ? answered(group) : unanswered(group);
+        return request.getPart() == SheetRequest.Part.ANSWERS
+            ? answered(group, Poll.in(post.entry().command()).flatMap(Poll::sheet).orElseThrow())
+            : unanswered(group);
       }
     }
     return SheetReply.newBuilder().setForbidden(true).build();
@@ -38,11 +44,12 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
             : rights.managesAnswers());
   }
 
-  private SheetReply answered(GroupRef group) {
+  private SheetReply answered(GroupRef group, Sheet sheet) {
     long post = request.getIndex();
     List<Sheets.Held> answers = sheets().answers(post, request.getFrom(), request.getLimit());
     List<Long> indexes = answers.stream().map(Sheets.Held::index).toList();
-    if (isClosed()) {
+    SheetClaims claims = new SheetClaims(reads.community(), post, sheet, closing());
+    if (claims.closing().isPresent()) {
       IndexRange range =
           new IndexRange(post, reads.appliedIndex(), true).after(request.getFrom() - 1);
       indexes =
@@ -57,11 +64,13 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     SheetReply.Builder page = pageOver(indexes);
     for (Sheets.Held held : answers) {
       Command.Answer answer = held.answer();
+      List<SheetClaim> own = claims.of(held);
       row(group, answer.name())
           .ifPresent(
               row ->
                   page.addRows(
-                      row.addAllChoices(answer.choices())
+                      row.addAllChoices(SheetClaims.heldOptions(own))
+                          .addAllClaims(own)
                           .setTimeMs(answer.timeMs())
                           .setIndex(held.index())
                           .setRevision(answer.revision())));
@@ -91,7 +100,7 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
                         && sheets().answerOf(name(member), post).isEmpty())
             .toList();
     SheetReply.Builder page = pageOver(members);
-    for (long member : isClosed() ? withoutStoredAnswer(silent) : silent) {
+    for (long member : closing().isPresent() ? withoutStoredAnswer(silent) : silent) {
       row(group, name(member)).ifPresent(page::addRows);
     }
     return page.build();
@@ -114,10 +123,8 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
   }
 
   /** Call this after reading the memory, which a release may have begun to empty. */
-  private boolean isClosed() {
-    return new PollQuery(reads, visibility, reads.appliedIndex())
-        .closing(request.getIndex())
-        .isPresent();
+  private Optional<SheetAction.Closing> closing() {
+    return new PollQuery(reads, visibility, reads.appliedIndex()).closing(request.getIndex());
   }
 
   private SheetReply.Builder pageOver(List<Long> positions) {

@@ -1,29 +1,24 @@
 package parley.timelineservice.query;
 
+import com.google.common.primitives.Longs;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
-import parley.log.GroupRole;
 import parley.log.Poll;
-import parley.log.SheetCommands.SheetStep;
-import parley.log.SheetCommands.SheetStep.Kind;
+import parley.log.SheetCommands.SheetWork;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Sheet;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.timelineservice.state.collections.IdSet;
-import parley.timelineservice.state.community.Community;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
@@ -40,9 +35,6 @@ final class SheetStepQuery {
   /** Nor does one report that all hosts are upgraded. */
   private static final long UPGRADE_RECHECK_MS = Duration.ofMinutes(1).toMillis();
 
-  /** Added to a user's id in the progress of a round, which then lies after all answers. */
-  private static final long AFTER_ANSWERS = 1L << 62;
-
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Sheets sheets;
@@ -50,6 +42,7 @@ final class SheetStepQuery {
   private final long post;
   private final int limit;
   private final Sheets.Snapshot sheet;
+  private final SheetNotices notices;
 
   SheetStepQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
     polls = new PollQuery(reads, visibility, reads.appliedIndex());
@@ -59,6 +52,7 @@ final class SheetStepQuery {
     post = request.getSheet().getIndex();
     limit = request.getSheet().getLimit();
     sheet = sheets.at(post, "");
+    notices = new SheetNotices(reads.community(), post, sheet, limit);
   }
 
   SheetReply.Builder answer() {
@@ -75,20 +69,25 @@ final class SheetStepQuery {
     } else if (!sheet.exists()) {
       return firstStep();
     } else if (sheet.isClosed() || reads.community().users().id(sheet.author()) == Users.UNKNOWN) {
-      return due(step(Kind.RELEASE, 0));
+      return due(release());
     } else if (reads.community().posts().isRemoved(post, sheet.author())) {
-      return due(tellAnswered(step(Kind.DELETED, 0), any -> true).orElse(step(Kind.RELEASE, 0)));
+      return due(notices.deletion().orElse(release()));
     }
-    Optional<Poll> poll = readPost().flatMap(entry -> Poll.in(entry.command()));
+    Optional<Entry> found = readPost();
+    Optional<Poll> poll = found.flatMap(entry -> Poll.in(entry.command()));
+    long reminderMs =
+        poll.flatMap(
+                it -> notices.reminderMs(it, found.get().command().timeMs(), request.getNowMs()))
+            .orElse(Long.MAX_VALUE);
     long closesMs = poll.map(it -> it.closesMs() + Poll.GRACE_MS).orElse(Long.MAX_VALUE);
     long nextMs =
         poll.filter(it -> !it.hasEnded(request.getNowMs()) && endsBeforeEvent(it))
             .map(Poll::endsMs)
             .orElse(closesMs);
-    return poll.flatMap(this::notice)
-        .or(() -> request.getNowMs() < closesMs ? Optional.empty() : Optional.of(closing()))
+    return poll.flatMap(it -> notice(it, reminderMs))
+        .or(() -> request.getNowMs() < closesMs ? Optional.empty() : poll.map(this::closing))
         .map(this::due)
-        .orElse(reply.setDueMs(Math.min(nextMs, recheckMs())))
+        .orElse(reply.setDueMs(Longs.min(nextMs, reminderMs, recheckMs())))
         .setFinalByHand(
             poll.filter(it -> it.endedEarly() && it.closesMs() == it.endsMs()).isPresent());
   }
@@ -123,8 +122,7 @@ final class SheetStepQuery {
     if (open.isEmpty() || polls.closing(post).isPresent()) {
       return SheetReply.newBuilder();
     }
-    SheetStep first =
-        new SheetStep(open.get().command().user(), post, Kind.FREED, 0, request.getAppliedIndex());
+    SheetWork first = new SheetWork(open.get().command().user(), post, freed(List.of()), 0);
     return listsSheets()
         ? due(first, open.get().group().at(post))
         : SheetReply.newBuilder().setDueMs(recheckMs());
@@ -135,193 +133,107 @@ final class SheetStepQuery {
         && poll.endsMs() < poll.sheet().orElseThrow().getEvent().getStartMs();
   }
 
+  private Optional<SheetWork> notice(Poll poll, long reminderMs) {
+    long nowMs = request.getNowMs();
+    boolean isOpen = listsSheets() && nowMs < poll.closesMs();
+    return notices
+        .changes(poll.sheet().orElseThrow())
+        .or(
+            () ->
+                isOpen && !poll.isCancelled()
+                    ? notices.promotion(poll.sheet().orElseThrow())
+                    : Optional.empty())
+        .or(
+            () ->
+                poll.hasEnded(nowMs)
+                    ? Optional.empty()
+                    : notices.reminder(nowMs, reminderMs <= nowMs))
+        .or(() -> isOpen ? watchPlaces(poll) : Optional.empty());
+  }
+
   /**
    * Reports a place that has become free, or tells the state machine which places are limited. The
    * author relies on all answers once they have ended, so every option then counts as limited.
    */
-  private Optional<SheetStep> watchPlaces(Poll poll) {
+  private Optional<SheetWork> watchPlaces(Poll poll) {
     int least = poll.hasEnded(request.getNowMs()) && endsBeforeEvent(poll) ? 1 : 0;
     List<Integer> places =
         poll.sheet().orElseThrow().getPlacesList().stream().map(it -> Math.max(it, least)).toList();
-    Optional<List<Integer>> listed = sheet.last(Kind.LIST).map(SheetStep::totals);
-    if (sheet.indexOf(Kind.FREED) == 0) {
-      return listed
-          .filter(any -> !poll.isCancelled())
-          .map(this::vacancy)
-          .or(() -> Optional.of(step(Kind.FREED, request.getAppliedIndex())));
+    List<Integer> listed = sheet.action(KindCase.LIMITS).getLimits().getPlacesList();
+    if (sheet.indexOf(KindCase.FREED) == 0) {
+      return Optional.of(
+          listed.isEmpty() || poll.isCancelled()
+              ? notices.step(freed(List.of()))
+              : vacancy(poll.sheet().orElseThrow(), listed));
     }
-    return listed.equals(Optional.of(places))
+    var limits =
+        SheetAction.Limits.newBuilder()
+            .setReadIndex(request.getAppliedIndex())
+            .addAllPlaces(places);
+    return listed.equals(places)
         ? Optional.empty()
-        : Optional.of(counted(Kind.LIST, places, 0));
+        : Optional.of(notices.step(SheetAction.newBuilder().setLimits(limits)));
   }
 
-  private SheetStep vacancy(List<Integer> listed) {
+  /** A place that has passed to the waiting list is no news for the author. */
+  private SheetWork vacancy(Sheet present, List<Integer> listed) {
     List<Integer> freed = sheets.freed(post);
-    List<Integer> limited =
+    IntPredicate mayBeFree =
+        option ->
+            listed.get(option) != 0
+                && (!sheet.hasWaiters()
+                    || present.getPlaces(option) == 0
+                    || sheet.total(option) < present.getPlaces(option));
+    List<Integer> lost =
         IntStream.range(0, listed.size())
-            .mapToObj(i -> listed.get(i) == 0 ? 0 : freed.get(i))
+            .mapToObj(i -> mayBeFree.test(i) ? freed.get(i) : 0)
             .toList();
-    return counted(Kind.FREED, limited, 0).telling(List.of(sheet.author()), 0);
+    // A replica that has just started does not know which option has lost an answer.
+    boolean isKnown = freed.stream().anyMatch(it -> it > 0);
+    boolean isNews =
+        !sheet.hasWaiters()
+            || IntStream.range(0, listed.size())
+                .filter(mayBeFree)
+                .anyMatch(i -> !isKnown || freed.get(i) > 0);
+    return notices.step(freed(lost)).telling(isNews ? List.of(sheet.author()) : List.of());
   }
 
-  /** A cancellation comes first, because a later edit of the post must not take its place. */
-  private Optional<SheetStep> tellChanges(Sheet present) {
-    int revision = present.getRevision();
-    Optional<Sheet.Change> cancellation =
-        present.getChangesList().stream()
-            .filter(it -> it.getKind() == Sheet.Change.Kind.CANCELLED)
-            .findFirst();
-    Optional<SheetStep> cancelled = cancellation.flatMap(it -> tellAll(Kind.CANCELLED, it));
-    if (cancelled.isPresent()
-        || revision == cancellation.map(Sheet.Change::getRevision).orElse(0)) {
-      return cancelled;
+  private SheetAction.Builder freed(List<Integer> lost) {
+    return SheetAction.newBuilder()
+        .setFreed(
+            SheetAction.Vacancy.newBuilder()
+                .setReadIndex(request.getAppliedIndex())
+                .addAllLost(lost));
+  }
+
+  private SheetWork closing(Poll poll) {
+    var closing =
+        SheetAction.Closing.newBuilder()
+            .setReadIndex(request.getAppliedIndex())
+            .addAllTotals(sheet.totals())
+            .setVoters(sheet.voters());
+    List<Integer> places = poll.sheet().orElseThrow().getPlacesList();
+    for (int option = 0; option < places.size() && sheet.hasWaiters(); option++) {
+      int first = places.get(option);
+      List<Sheets.Queued> waiting =
+          first == 0 ? List.of() : sheets.queued(post, option, first, first + 1);
+      closing.addFirstWaiting(waiting.isEmpty() ? 0 : waiting.get(0).ticket());
     }
-    // An early end has no revision of its own.
-    String organizer =
-        present.getChangesList().stream()
-            .filter(
-                it ->
-                    it.getRevision() == revision
-                        && !(present.getEndedEarly() && it.getKind() == Sheet.Change.Kind.END))
-            .map(Sheet.Change::getBy)
-            .findFirst()
-            .orElse(sheet.author());
-    return tellMove(present).or(() -> tellChange(step(Kind.CHANGED, revision).causedBy(organizer)));
+    return notices.step(SheetAction.newBuilder().setClose(closing));
   }
 
-  /** After a reminder, a move finishes its own round, because a later edit notifies fewer users. */
-  private Optional<SheetStep> tellMove(Sheet present) {
-    long lastRound = sheet.last(Kind.CHANGED).map(SheetStep::round).orElse(0L);
-    return present.getChangesList().stream()
-        .filter(
-            it ->
-                it.getKind() == Sheet.Change.Kind.TIME
-                    || it.getKind() == Sheet.Change.Kind.LOCATION)
-        .max(Comparator.comparingInt(Sheet.Change::getRevision))
-        .filter(
-            move ->
-                !present.getCancelled() && move.getRevision() >= lastRound && followsReminder(move))
-        .flatMap(move -> tellAll(Kind.CHANGED, move));
+  private SheetWork release() {
+    return notices.step(
+        SheetAction.newBuilder().setRelease(SheetAction.Release.getDefaultInstance()));
   }
 
-  /** Notifies those who have answered. After a reminder, it then notifies the other members. */
-  private Optional<SheetStep> tellAll(Kind kind, Sheet.Change change) {
-    SheetStep step = step(kind, change.getRevision()).causedBy(change.getBy());
-    long member = Math.max(0, progress(step) - AFTER_ANSWERS);
-    return tellChange(step)
-        .or(
-            () ->
-                followsReminder(change) && member < IdSet.END
-                    ? Optional.of(tellUnanswered(step, member, AFTER_ANSWERS))
-                    : Optional.empty());
-  }
-
-  /** A step of round 0 reminds only a user whose vote was refused. */
-  private boolean followsReminder(Sheet.Change change) {
-    return sheet
-        .last(Kind.REMIND)
-        .filter(last -> last.round() != 0 && last.round() <= change.getTimeMs())
-        .isPresent();
-  }
-
-  /** Returns where the round of this step continues; 0 if it has not begun. */
-  private long progress(SheetStep step) {
-    return sheet
-        .last(step.kind())
-        .filter(last -> last.round() == step.round())
-        .map(SheetStep::next)
-        .orElse(0L);
-  }
-
-  /** A manager's change first reaches the author, whether or not she has answered. */
-  private Optional<SheetStep> tellChange(SheetStep step) {
-    boolean hasBegun =
-        sheet.last(step.kind()).filter(last -> last.round() == step.round()).isPresent();
-    return hasBegun || step.by().isEmpty()
-        ? tellAnswered(step, answer -> answer.revision() < step.round())
-        : Optional.of(step.telling(List.of(sheet.author()), 0));
-  }
-
-  private Optional<SheetStep> notice(Poll poll) {
-    return tellChanges(poll.sheet().orElseThrow())
-        .or(
-            () ->
-                sheet
-                    .last(Kind.REMIND)
-                    .filter(last -> last.next() < IdSet.END && !poll.hasEnded(request.getNowMs()))
-                    .map(this::remind))
-        .or(
-            () ->
-                listsSheets() && request.getNowMs() < poll.closesMs()
-                    ? watchPlaces(poll)
-                    : Optional.empty());
-  }
-
-  /** Revisions grow with the index, so the outdated answers come first. */
-  private Optional<SheetStep> tellAnswered(SheetStep step, Predicate<Command.Answer> isOutdated) {
-    List<Sheets.Held> batch =
-        sheets.answers(post, progress(step), limit).stream()
-            .takeWhile(held -> isOutdated.test(held.answer()))
-            .toList();
-    if (batch.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> told = others(step, batch.stream().map(held -> held.answer().name()));
-    return Optional.of(step.telling(told, batch.get(batch.size() - 1).index() + 1));
-  }
-
-  private SheetStep remind(SheetStep last) {
-    return tellUnanswered(
-        step(Kind.REMIND, last.round()).causedBy(last.organizer()), last.next(), 0);
-  }
-
-  /** Notifies the next members from an id on. The step's progress is an id plus the offset. */
-  private SheetStep tellUnanswered(SheetStep step, long fromId, long offset) {
-    Community community = reads.community();
-    int[] batch =
-        community
-            .groups()
-            .users(sheet.group().id(), GroupRole.MEMBER, (int) fromId)
-            .filter(member -> sheets.answerOf(community.users().name(member), post).isEmpty())
-            .limit(limit)
-            .toArray();
-    return step.telling(
-        others(step, Arrays.stream(batch).mapToObj(community.users()::name)),
-        offset + (batch.length < limit ? IdSet.END : batch[limit - 1] + 1L));
-  }
-
-  private static List<String> others(SheetStep step, Stream<String> users) {
-    return users.filter(user -> !user.equals(step.author()) && !user.equals(step.by())).toList();
-  }
-
-  private SheetStep closing() {
-    return counted(Kind.CLOSE, sheet.totals(), sheet.voters());
-  }
-
-  private SheetStep counted(Kind kind, List<Integer> totals, int voters) {
-    return new SheetStep(
-        sheet.author(),
-        post,
-        kind,
-        sheet.indexOf(kind),
-        request.getAppliedIndex(),
-        0,
-        List.of(),
-        totals,
-        voters,
-        0);
-  }
-
-  private SheetStep step(Kind kind, long round) {
-    return new SheetStep(sheet.author(), post, kind, sheet.indexOf(kind), round);
-  }
-
-  private SheetReply.Builder due(SheetStep step) {
+  private SheetReply.Builder due(SheetWork step) {
     return due(step, sheet.group());
   }
 
-  private static SheetReply.Builder due(SheetStep step, GroupRef group) {
+  private SheetReply.Builder due(SheetWork step, GroupRef group) {
     return SheetReply.newBuilder()
-        .setStep(EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, step)));
+        .setStep(
+            EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, step.in(reads.format()))));
   }
 }

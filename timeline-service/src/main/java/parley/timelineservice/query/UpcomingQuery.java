@@ -4,15 +4,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.GroupRole;
 import parley.log.PostingKind;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.RecordKind;
+import parley.log.SeriesRecords;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.SheetReply;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
+import parley.timelineservice.state.records.Records;
+import parley.timelineservice.state.sheets.Sheets;
 
 /**
  * Finds the sign-up sheets of the caller's groups, and those that she has written or answered. For
@@ -21,34 +24,79 @@ import parley.timelineservice.state.reads.Visibility;
 record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
   /** Reads the memory first, because a sheet leaves it only after the index has its closing. */
   SheetReply answer() {
-    List<Integer> groups =
-        visibility.groupsOf(visibility.callerId()).stream().map(own -> own.group().id()).toList();
-    SheetReply.Builder reply =
-        SheetReply.newBuilder()
-            .addAllIndexes(
-                reads.community().sheets().concerning(request.getCaller(), groups, limit()));
+    List<Integer> groups = groups();
+    Sheets sheets = reads.community().sheets();
+    SheetReply.Builder reply = SheetReply.newBuilder();
+    if (request.getSheet().hasGroup()) {
+      groups.forEach(group -> reply.addAllIndexes(sheets.inGroup(group, limit())));
+    } else {
+      reply.addAllIndexes(sheets.concerning(request.getCaller(), groups, limit()));
+    }
     if (request.getSheet().getClosedSinceMs() != 0 && visibility.callerId() != Users.UNKNOWN) {
       reply.addAllClosed(closed(groups));
     }
     return reply.build();
   }
 
+  /** Lists the series of the caller's groups whose authors she may read. */
+  SheetReply series() {
+    long wanted = request.getSheet().getIndex();
+    SheetReply.Builder reply = SheetReply.newBuilder();
+    for (int group : groups()) {
+      long from = SeriesRecords.key(group, 0);
+      long to = SeriesRecords.key(group + 1, 0);
+      if (wanted != 0) {
+        from = Math.max(from, wanted);
+        to = Math.min(to, wanted + 1);
+      }
+      for (Records.Stored stored :
+          reads
+              .community()
+              .records()
+              .withKeys(RecordKind.SERIES, from, to, limit() - reply.getSeriesCount())) {
+        String author = stored.put().owner();
+        boolean organizes =
+            author.equals(request.getCaller()) || visibility.role(group) == GroupRole.MANAGER;
+        if (organizes || visibility.mayRead(author)) {
+          reply
+              .addSeriesBuilder()
+              .setAuthor(author)
+              .setKey(stored.put().key())
+              .setIndex(stored.index())
+              .setValue(stored.put().value())
+              .setOrganizes(organizes);
+        }
+      }
+    }
+    return reply.build();
+  }
+
+  private List<Integer> groups() {
+    return visibility.groupsOf(visibility.callerId()).stream()
+        .map(own -> own.group().id())
+        .filter(id -> !request.getSheet().hasGroup() || id == request.getSheet().getGroup())
+        .toList();
+  }
+
   private List<Long> closed(List<Integer> groups) {
     IndexRange all = new IndexRange(0, reads.appliedIndex(), false);
     long[] keys =
         LongStream.concat(
-                Stream.concat(Stream.of(visibility.callerId()), groups.stream())
-                    .mapToLong(PostingKind.CLOSED_SHEETS::key),
-                answeredOutsideGroups(all).map(PostingKind.SHEET_TOTALS::key))
+                groups.stream().mapToLong(PostingKind.CLOSED_SHEETS::key),
+                request.getSheet().hasGroup()
+                    ? LongStream.empty()
+                    : LongStream.concat(
+                        LongStream.of(PostingKind.CLOSED_SHEETS.key(visibility.callerId())),
+                        answeredOutsideGroups(all).map(PostingKind.SHEET_TOTALS::key)))
             .toArray();
     return all.lists(reads, keys, limit()).stream()
         .flatMap(List::stream)
         .distinct()
         .sorted(Comparator.reverseOrder())
         .limit(limit())
-        .map(index -> (SheetStep) reads.withoutTexts(index).command())
+        .map(index -> (Command.Step) reads.withoutTexts(index).command())
         .takeWhile(closing -> closing.timeMs() >= request.getSheet().getClosedSinceMs())
-        .map(SheetStep::index)
+        .map(Command.Step::index)
         .toList();
   }
 

@@ -111,7 +111,7 @@ final class Dispatch {
       case LEAVE_TALK -> rules.messages().of((Command.LeaveTalk) command);
 
       case ANSWER -> rules.sheets().of((Command.Answer) command, at);
-      case SHEET_STEP -> rules.sheets().of((Command.SheetStep) command, at);
+      case SHEET_STEP, SHEET_WORK -> rules.sheets().of((Command.Step) command, at);
 
       case REGISTER, RAISE_FORMAT, COMMAND_NOT_SET ->
           throw new IllegalStateException("has no sequence: " + command);

@@ -2,6 +2,7 @@ package parley.timelineservice.state;
 
 import static parley.timelineservice.state.core.StateChecksum.hash;
 
+import java.util.List;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
@@ -310,7 +311,21 @@ public final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.Answer answer) {
     long choices = answer.choices().stream().mapToLong(choice -> 1L << choice).sum();
-    return hash(of(1200, answer.name(), answer.index()), choices, answer.replaces(), 0);
+    long tickets = 0;
+    for (Command.Answer.Claim claim :
+        answer.tickets().isEmpty() ? List.<Command.Answer.Claim>of() : answer.claimsAt(0)) {
+      tickets = hash(tickets, claim.person(), claim.ticket(), claim.waited() ? 1 : 0);
+    }
+    return hash(of(1200, answer.name(), answer.index()), choices, answer.replaces(), tickets);
+  }
+
+  @Override
+  public Long of(Command.SheetWork work) {
+    return hash(
+        of(1202, work.author(), work.index()),
+        work.action().getKindCase().getNumber(),
+        work.replaces(),
+        work.told().size());
   }
 
   @Override

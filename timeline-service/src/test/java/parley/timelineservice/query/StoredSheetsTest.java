@@ -36,11 +36,13 @@ import parley.log.Outcome;
 import parley.log.Poll;
 import parley.log.SheetCommands.SheetStep;
 import parley.log.SheetCommands.SheetStep.Kind;
+import parley.log.SheetCommands.Step;
 import parley.log.Standing;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.store.SheetRequest;
 import parley.testing.Sampled;
 import parley.timelineservice.state.Result;
@@ -150,8 +152,8 @@ class StoredSheetsTest {
   }
 
   /** Returns the step that is due at a time. It notifies at most two users. */
-  private SheetStep step(long nowMs) {
-    return (SheetStep)
+  private Step step(long nowMs) {
+    return (Step)
         EntryCodec.entry(
                 lookup(Deed.host(1), SheetRequest.Part.STEP, 2, nowMs).getSheet().getStep())
             .command();
@@ -257,9 +259,9 @@ class StoredSheetsTest {
     Command delayed = answer("dee", 1);
     assertThat(commit(answer("bob", 1), outdated)).containsExactly(DONE, OUT_OF_SEQUENCE);
 
-    for (Kind kind : List.of(Kind.CLOSE, Kind.RELEASE)) {
-      SheetStep step = step(LATER_MS);
-      assertThat(step.kind()).isEqualTo(kind);
+    for (KindCase kind : List.of(KindCase.CLOSE, KindCase.RELEASE)) {
+      Step step = step(LATER_MS);
+      assertThat(step.action().getKindCase()).isEqualTo(kind);
       done(step);
       assertLasting("final [0, 1, 1] by [cy[2], bob[1]], own [1]");
       assertThat(commit(step, delayed)).containsExactly(OUT_OF_SEQUENCE, POLL_ENDED);
@@ -304,8 +306,9 @@ class StoredSheetsTest {
                     List.of(),
                     sheet.totals(),
                     sheet.voters(),
+                    "",
                     LATER_MS),
-                new SheetStep("ann", post, Kind.RELEASE, 0, 0)))
+                new SheetStep("ann", post, Kind.RELEASE, 0, 0, 0, List.of(), List.of(), 0, "", 0)))
         .containsOnly(DONE);
   }
 
@@ -339,10 +342,11 @@ class StoredSheetsTest {
   @Tag("exhaustive")
   void aReminderContinuesAfterARestartAndRepeatsNoStep() throws IOException {
     askTeam();
-    Command first = new SheetStep("ann", post, Kind.REMIND, 0, 1);
+    Command first =
+        new SheetStep("ann", post, Kind.REMIND, 0, 1, 0, List.of(), List.of(), 0, "", 0);
     assertThat(commit(TEAM, answer("cy", 0), first, first))
         .containsExactly(DONE, DONE, OUT_OF_SEQUENCE);
-    SheetStep batch = step(1);
+    Step batch = step(1);
     assertThat(batch.told()).containsExactly("bob");
     commit(TEAM, batch);
 
@@ -425,7 +429,7 @@ class StoredSheetsTest {
 
     assertThat(sheets().vacancies(0, 9)).containsExactly(post);
     assertThat(sheets().concerning("ann", List.of(), 9)).containsExactly(post);
-    SheetStep notice = step(1);
+    Step notice = step(1);
     assertThat(notice.told()).containsExactly("ann");
     assertThat(commit(notice, notice)).containsExactly(DONE, OUT_OF_SEQUENCE);
     assertThat(sheets().vacancies(0, 9)).isEmpty();

@@ -47,7 +47,11 @@ public interface NotificationDetails {
     /** For its author: a limited place on the post's sheet has become free. */
     SHEET_PLACE_FREED,
     /** For administrators: the hosts have {@link #problems}, or all is well again. */
-    SERVER_HEALTH
+    SERVER_HEALTH,
+    /** The notified user has waited, and now has a place on the post's sheet. */
+    SHEET_PLACE_GIVEN,
+    /** For a group's managers: a series has stopped, because the user can no longer post there. */
+    SERIES_STOPPED
   }
 
   Notification notification();

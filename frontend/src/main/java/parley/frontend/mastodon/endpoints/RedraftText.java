@@ -32,7 +32,8 @@ final class RedraftText {
     StringBuilder text =
         new StringBuilder(AddressPrefix.withGroup(post, SheetNotice.written(post)));
     if (post.getPoll().hasSheet()) {
-      text.append('\n').append(SheetLine.of(post.getPoll(), post.getIndex() == 0));
+      text.append('\n')
+          .append(SheetLine.of(post.getPoll(), !post.getGroup().isEmpty(), post.getIndex() == 0));
     }
     if (post.getAnnouncement()) {
       text.append('\n').append(ANNOUNCEMENT);

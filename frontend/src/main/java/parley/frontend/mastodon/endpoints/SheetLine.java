@@ -32,6 +32,7 @@ final class SheetLine {
           Pattern.quote(START)
               + "(?<names>author|organizers|readers)"
               + "(?:; places(?<places>(?: [0-9]{1,9}){1,99}))?"
+              + "(?<several>; several people)?(?<quiet>; no reminder)?"
               + "(?:; from (?<start>\\S++)(?: to (?<end>\\S++))? (?<zone>[\\w/+-]++))?"
               + "(?:; open until (?<until>\\S++) (?<untilZone>[\\w/+-]++))?"
               + "(?:; at (?<location>.+))?]",
@@ -43,12 +44,18 @@ final class SheetLine {
 
   private SheetLine() {}
 
-  static String of(Poll poll, boolean isScheduled) {
+  static String of(Poll poll, boolean isInGroup, boolean isScheduled) {
     StringBuilder line = new StringBuilder(START);
     line.append(poll.getSheet().getNames().name().toLowerCase(Locale.ROOT));
     if (poll.getOptionsList().stream().anyMatch(option -> option.getPlaces() > 0)) {
       line.append("; places");
       poll.getOptionsList().forEach(option -> line.append(' ').append(option.getPlaces()));
+    }
+    if (poll.getSheet().getSeveralPeople()) {
+      line.append("; several people");
+    }
+    if (isInGroup && poll.getSheet().getWaitingList() && !poll.getSheet().getReminds()) {
+      line.append("; no reminder");
     }
     Sheet.Event event = poll.getSheet().getEvent();
     if (event.hasStartTime()) {
@@ -76,6 +83,9 @@ final class SheetLine {
     }
     NewSheet.Builder sheet = NewSheet.newBuilder();
     sheet.setNames(Sheet.Names.valueOf(form.group("names").toUpperCase(Locale.ROOT)));
+    sheet
+        .setSeveralPeople(form.group("several") != null)
+        .setNoReminder(form.group("quiet") != null);
     Splitter.on(' ')
         .omitEmptyStrings()
         .split(Strings.nullToEmpty(form.group("places")))

@@ -41,7 +41,9 @@ public final class NotificationTypes {
           SHEET_REMINDER,
           SHEET_DELETED,
           SHEET_ANSWER_REMOVED,
-          SHEET_PLACE_FREED ->
+          SHEET_PLACE_FREED,
+          SHEET_PLACE_GIVEN,
+          SERIES_STOPPED ->
           Optional.of("mention");
       case SHEET_CHANGED, SHEET_CANCELLED -> Optional.of("update");
       case QUOTED -> Optional.of("quote");
@@ -94,6 +96,9 @@ public final class NotificationTypes {
               language,
               notification,
               SheetText.withSubjects(SheetText.vacancy(notification), notification));
+      case SHEET_PLACE_GIVEN -> withHint(language, notification, SheetText.placeGiven());
+      case SERIES_STOPPED ->
+          withMessage(language, notification, SheetText.seriesStopped(notification.getUser()));
       default -> notification;
     };
   }

@@ -17,7 +17,8 @@ import parley.log.PostCommands.React;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SeriesRecords;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.Notification.Kind;
 
 /**
@@ -119,38 +120,50 @@ record NotificationKind(
               Urgency.ORDINARY),
           new NotificationKind(
               Kind.SHEET_REMINDER,
-              sheetStep(SheetStep.Kind.REMIND),
+              sheetStep(KindCase.REMIND),
               NotificationSubject.POLL,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
               Kind.SHEET_CHANGED,
-              sheetStep(SheetStep.Kind.CHANGED),
+              sheetStep(KindCase.CHANGED),
               NotificationSubject.POLL,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
               Kind.SHEET_DELETED,
-              sheetStep(SheetStep.Kind.DELETED),
+              sheetStep(KindCase.DELETED),
               NotificationSubject.ACTOR,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
               Kind.SHEET_CANCELLED,
-              sheetStep(SheetStep.Kind.CANCELLED),
+              sheetStep(KindCase.CANCELLED),
               NotificationSubject.POLL,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
               Kind.SHEET_ANSWER_REMOVED,
-              sheetStep(SheetStep.Kind.REMOVED),
+              sheetStep(KindCase.REMOVE),
               NotificationSubject.POLL,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(
               Kind.SHEET_PLACE_FREED,
-              sheetStep(SheetStep.Kind.FREED),
+              sheetStep(KindCase.FREED),
               NotificationSubject.POLL,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
+          new NotificationKind(
+              Kind.SHEET_PLACE_GIVEN,
+              sheetStep(KindCase.PROMOTED),
+              NotificationSubject.POLL,
+              Audience.ON_REQUEST,
+              Urgency.URGENT),
+          new NotificationKind(
+              Kind.SERIES_STOPPED,
+              command(Command.Put.class, SeriesRecords::isWrite),
+              NotificationSubject.SERIES,
               Audience.ON_REQUEST,
               Urgency.URGENT),
           new NotificationKind(

@@ -269,11 +269,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       TalkNews.Page news) {
     NotificationKind row = filter.row(posting);
     Notification.Builder notification =
-        row.subject()
-            .describe(posting)
-            .setIndex(posting.index())
-            .setKind(row.kind())
-            .setGroup(posting.group().name());
+        row.subject().describe(posting).setIndex(posting.index()).setKind(row.kind());
     if (notification.getKind() == Kind.MESSAGE) {
       notification.setMessage(news.messages().get(posting.index()));
     }

@@ -8,6 +8,7 @@ import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.Post;
 
 /**
@@ -49,8 +50,8 @@ record NotificationSource(BiPredicate<Posting, String> matches, Optional<Posting
         Optional.of(PostingKind.OTHER_NOTICES));
   }
 
-  static NotificationSource sheetStep(Command.SheetStep.Kind kind) {
-    return command(Command.SheetStep.class, step -> step.kind() == kind);
+  static NotificationSource sheetStep(KindCase kind) {
+    return command(Command.Step.class, step -> step.is(kind));
   }
 
   NotificationSource in(PostingKind ownList) {

@@ -1,12 +1,16 @@
 package parley.frontend.v1.notifications;
 
+import java.util.List;
 import java.util.stream.IntStream;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.log.Command;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SeriesRecords;
+import parley.log.SheetCommands.Step;
 import parley.proto.records.HealthNotice;
+import parley.proto.records.StoredSeries;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -29,6 +33,8 @@ enum NotificationSubject {
   RULE,
   /** The problems of the hosts. */
   HEALTH,
+  /** A series, by its author and its group. */
+  SERIES,
   NOTHING;
 
   boolean isGone(Posting posting) {
@@ -37,14 +43,14 @@ enum NotificationSubject {
   }
 
   /**
-   * The reminded user is notified of the change instead. That is not so for round 0, which follows
-   * a refused vote.
+   * The reminded user is notified of the change instead. That is not so for the reminder after a
+   * refused vote, if no round has begun.
    */
   private static boolean isObsolete(Command command, Post post) {
-    return command instanceof SheetStep step
-        && step.kind() == SheetStep.Kind.REMIND
+    return command instanceof Step step
+        && step.is(KindCase.REMIND)
         && (post.getPoll().getSheet().getCancelled()
-            || step.round() != 0
+            || step.action().getRemind().getAskedMs() != 0
                 && post.getPoll().getSheet().getChangesList().stream()
                     .anyMatch(
                         it ->
@@ -52,28 +58,29 @@ enum NotificationSubject {
                                 && SheetMapping.millis(it.getTime()) >= step.timeMs()));
   }
 
-  private static Notification.Builder ofSheet(SheetStep step, Poll poll) {
-    Notification.Builder notification = Notification.newBuilder().setAbout(step.by());
-    if (step.kind() == SheetStep.Kind.CHANGED) {
+  private static Notification.Builder ofSheet(
+      Step step, Poll poll, Notification.Builder notification) {
+    notification.setAbout(step.by());
+    if (step.is(KindCase.CHANGED)) {
       poll.getSheet().getChangesList().stream()
-          .filter(change -> change.getRevision() == step.round())
+          .filter(change -> change.getRevision() == step.action().getChanged().getRevision())
           .forEach(notification::addSheetChanges);
-    } else if (step.kind() == SheetStep.Kind.FREED) {
-      IntStream.range(0, Math.min(step.totals().size(), poll.getOptionsCount()))
-          .filter(option -> step.totals().get(option) > 0)
-          .forEach(notification::addFreedOptions);
     }
+    List<Integer> lost = step.action().getFreed().getLostList();
+    IntStream.range(0, Math.min(lost.size(), poll.getOptionsCount()))
+        .filter(option -> lost.get(option) > 0)
+        .forEach(notification::addFreedOptions);
     return notification;
   }
 
   /** Begins the notification for an entry of a kind with this subject. */
   Notification.Builder describe(Posting posting) {
-    Notification.Builder notification = Notification.newBuilder();
+    Notification.Builder notification = Notification.newBuilder().setGroup(posting.group().name());
     return switch (this) {
       case ACTOR -> notification.setUser(posting.user());
       case POLL ->
-          (posting.command() instanceof SheetStep step
-                  ? ofSheet(step, posting.post().orElseThrow().getPoll())
+          (posting.command() instanceof Step step
+                  ? ofSheet(step, posting.post().orElseThrow().getPoll(), notification)
                   : notification)
               .setUser(posting.user());
       case MEMBER -> {
@@ -101,6 +108,14 @@ enum NotificationSubject {
             .setUser(posting.user())
             .setTime(PostMapping.time(notice.getTimeMs()))
             .addAllProblems(notice.getProblemsList());
+      }
+      case SERIES -> {
+        StoredSeries series =
+            SeriesRecords.in(posting.command()).orElse(StoredSeries.getDefaultInstance());
+        yield notification
+            .setUser(posting.user())
+            .setGroup(series.getGroup().getName())
+            .setTime(PostMapping.time(series.getStoppedMs()));
       }
       case NOTHING -> notification;
     };

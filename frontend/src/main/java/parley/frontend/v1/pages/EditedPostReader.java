@@ -169,6 +169,8 @@ public final class EditedPostReader {
               post.getPoll(),
               votes.toBuilder()
                   .setOwnAnswer(view.getOwnAnswer())
+                  .clearOwnClaims()
+                  .addAllOwnClaims(view.getOwnClaimsList())
                   .clearOwnChoices()
                   .addAllOwnChoices(view.getOwnChoicesList())
                   .build(),

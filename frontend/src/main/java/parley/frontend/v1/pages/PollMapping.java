@@ -54,7 +54,7 @@ public final class PollMapping {
   /** Validates stripped options, or throws {@link InvalidInput}. */
   public static void checkOptions(String field, List<String> options) {
     for (String option : options) {
-      if (INVISIBLE.matcher(option).matches()) {
+      if (isBlank(option)) {
         throw invalid(field, "an option is blank: fill it in, or remove it");
       }
       int chars = option.codePointCount(0, option.length());
@@ -71,6 +71,11 @@ public final class PollMapping {
       }
       InputRules.checkOneLine(field, option);
     }
+  }
+
+  /** Returns whether a text has no visible character. */
+  public static boolean isBlank(String text) {
+    return INVISIBLE.matcher(text).matches();
   }
 
   public static InvalidInput invalid(String field, String template, Object... values) {

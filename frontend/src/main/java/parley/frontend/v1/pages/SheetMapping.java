@@ -6,7 +6,9 @@ import com.google.protobuf.util.Timestamps;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import parley.frontend.call.InputRules;
@@ -14,15 +16,19 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
+import parley.proto.store.SheetClaim;
 import parley.proto.v1.NewPoll;
 import parley.proto.v1.NewSheet;
+import parley.proto.v1.SeriesDate;
 import parley.proto.v1.Sheet.Change;
 import parley.proto.v1.Sheet.Event;
 import parley.proto.v1.Sheet.Names;
+import parley.proto.v1.Sheet.Person;
 import parley.proto.v1.SheetOrBuilder;
 
 /**
@@ -82,16 +88,19 @@ public final class SheetMapping {
     if (event.hasEndTime() && (startMs == 0 || millis(event.getEndTime()) <= startMs)) {
       throw PollMapping.invalid(field + ".end_time", "the event's end needs an earlier start");
     }
-    int chars = event.getLocation().codePointCount(0, event.getLocation().length());
+    checkLocation(field + ".location", event.getLocation());
+  }
+
+  /** Validates the location of an event, or throws {@link InvalidInput}. */
+  public static void checkLocation(String field, String location) {
+    int chars = location.codePointCount(0, location.length());
     int charsMax =
-        SheetText.isWebAddress(event.getLocation().strip())
-            ? Poll.ADDRESS_CHARS_MAX
-            : Poll.LOCATION_CHARS_MAX;
+        SheetText.isWebAddress(location.strip()) ? Poll.ADDRESS_CHARS_MAX : Poll.LOCATION_CHARS_MAX;
     if (chars > charsMax) {
       throw PollMapping.invalid(
-          field + ".location", "the location has {} characters: use at most {}", chars, charsMax);
+          field, "the location has {} characters: use at most {}", chars, charsMax);
     }
-    InputRules.checkOneLine(field + ".location", event.getLocation());
+    InputRules.checkOneLine(field, location);
   }
 
   /** Returns a time in milliseconds since 1970; 0 if it is absent or invalid. */
@@ -110,6 +119,17 @@ public final class SheetMapping {
                 : sheet.getPlacesList())
         .setEvent(decode(sheet.getEvent()))
         .build();
+  }
+
+  /** Adds what only newer sheets have. Asking for several people needs their log format. */
+  public static Sheet.Builder addRules(
+      Sheet.Builder sheet, NewSheet wanted, boolean isInGroup, int format) {
+    return format < EntryCodec.SEASON_FORMAT && !wanted.getSeveralPeople()
+        ? sheet
+        : sheet
+            .setWaitingList(true)
+            .setSeveralPeople(wanted.getSeveralPeople())
+            .setReminds(isInGroup && !wanted.getNoReminder());
   }
 
   /** Converts a valid event. A browser may know a newer zone than this JDK, so that is no error. */
@@ -136,13 +156,48 @@ public final class SheetMapping {
         .setEndedEarly(sheet.getEndedEarly())
         .addAllChanges(Lists.transform(sheet.getChangesList(), SheetMapping::encode))
         .setNotice(SheetNotice.of(names(sheet), language))
+        .setWaitingList(sheet.getWaitingList())
+        .setSeveralPeople(sheet.getSeveralPeople())
+        .setReminds(sheet.getReminds())
         .setRevision(sheet.getRevision());
+    if (sheet.hasSeries()) {
+      poll.getSheetBuilder().setSeries(encode(sheet.getSeries()));
+    }
     if (sheet.getEvent().getSerializedSize() > 0) {
       poll.getSheetBuilder().setEvent(encode(sheet.getEvent()));
     }
   }
 
-  private static Event encode(Sheet.Event event) {
+  private static SeriesDate encode(Sheet.SeriesDate date) {
+    return SeriesDate.newBuilder()
+        .setId(date.getId())
+        .setNumber(date.getNumber())
+        .setCreateTime(PostMapping.time(date.getCreatedMs()))
+        .build();
+  }
+
+  /** Groups the choices of an answer by person, in the order in which each first appears. */
+  public static List<Person> people(List<SheetClaim> claims) {
+    Map<Long, Person.Builder> people = new LinkedHashMap<>();
+    for (SheetClaim claim : claims) {
+      Person.Builder person =
+          people.computeIfAbsent(
+              claim.getPerson(), id -> Person.newBuilder().setId(id).setName(claim.getName()));
+      if (claim.getWaits()) {
+        person.addWaitingBuilder().setOption(claim.getOption()).setPosition(claim.getPosition());
+      } else {
+        person.addChoices(claim.getOption());
+      }
+    }
+    return people.values().stream().map(Person.Builder::build).toList();
+  }
+
+  /** Returns the options of these choices, including those that wait. */
+  public static List<Integer> options(List<SheetClaim> claims) {
+    return claims.stream().map(SheetClaim::getOption).distinct().sorted().toList();
+  }
+
+  public static Event encode(Sheet.Event event) {
     Event.Builder encoded =
         Event.newBuilder().setLocation(event.getLocation()).setTimeZone(event.getTimeZone());
     PostMapping.timeIfAny(event.getStartMs()).ifPresent(encoded::setStartTime);
@@ -195,6 +250,9 @@ public final class SheetMapping {
 
   static void addResults(
       PollResults results, boolean withOwn, long nowMs, parley.proto.v1.Poll.Builder poll) {
+    for (int i = 0; i < Math.min(poll.getOptionsCount(), results.getWaitingCount()); i++) {
+      poll.getOptionsBuilder(i).setWaitingCount(results.getWaiting(i));
+    }
     var sheet = poll.getSheetBuilder();
     // Hosts close only the sheets that they have in memory, and not always at once.
     boolean isOver =
@@ -210,12 +268,25 @@ public final class SheetMapping {
           .setOwnAnswer(results.getOwnAnswer())
           .setOwnRevision(results.getOwnRevision())
           .setOwnAnswerOutdated(
-              isOutdated(sheet, results.getOwnRevision(), results.getOwnChoicesList()))
+              isOutdated(sheet, results.getOwnRevision(), options(claims(results))))
+          .addAllOwnPeople(people(claims(results)))
           .setMayWithdraw(results.getOwnAnswer() != 0 && (!poll.getEnded() || isBeforeEvent))
           .setOrganizes(results.getOrganizes())
           .setManagesAnswers(results.getManagesAnswers());
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);
     }
+  }
+
+  /** Returns the caller's choices. */
+  public static List<SheetClaim> claims(PollResults results) {
+    return claims(results.getOwnClaimsList(), results.getOwnChoicesList());
+  }
+
+  /** A replica of release 1.4 reports only the options. */
+  public static List<SheetClaim> claims(List<SheetClaim> reported, List<Integer> options) {
+    return reported.isEmpty()
+        ? Lists.transform(options, option -> SheetClaim.newBuilder().setOption(option).build())
+        : reported;
   }
 
   /** Returns the cluster time from which the author may remind again; empty if she may now. */

@@ -69,7 +69,7 @@ public record PollMethods() {
     ApiError repeated =
         new ApiError(
             ErrorReason.ALREADY_VOTED, "you have already voted, and a vote can't be changed");
-    if (!tally.results().getOwnChoicesList().isEmpty()) {
+    if (!tally.results().getOwnChoicesList().isEmpty() || tally.results().getOwnAnswer() != 0) {
       throw tally.poll().sheet().isPresent() ? SheetMethods.conflict() : repeated;
     }
     tally.requireOpen(call);

@@ -123,7 +123,8 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       return;
     }
     Draft draft = DraftRules.validate(services.rules(), Draft.of(post, author, writer));
-    Command.Post command = PostPipeline.assemble(draft, defaults, services.time().nowMs());
+    Command.Post command =
+        PostPipeline.assemble(draft, defaults, services.time().nowMs(), services.format());
     // Each format and each valid batch.bytes.max allow a bare text.
     if (!command.more().isEmpty()) {
       int format = More.decode(command.more()).format();

@@ -9,8 +9,10 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetWork;
+import parley.log.SheetCommands.Step;
 import parley.proto.store.PollResults;
+import parley.proto.store.SheetAction;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -31,10 +33,10 @@ final class RefusedVotes {
 
   private RefusedVotes() {}
 
-  /** Does what {@link SheetMethods#maybeAnswer} does, and sends the reminder before it fails. */
+  /** Does what {@link NewAnswer#maybeSend} does, and sends the reminder before it fails. */
   static boolean maybeAnswer(Call call, NamedUser user, Tally tally, List<Integer> choices) {
     try {
-      return SheetMethods.maybeAnswer(call, user, tally, choices);
+      return NewAnswer.of(tally, choices).maybeSend(call, user);
     } catch (ApiError e) {
       if (e.reason() == ErrorReason.OPTION_FULL) {
         remind(call, user.name(), tally.post());
@@ -52,13 +54,16 @@ final class RefusedVotes {
               .getPollsOrDefault(post.index(), PollResults.getDefaultInstance());
       long last = results.getReminder();
       long next =
-          last != 0 && call.commands(READER, List.of(last)).get(last) instanceof SheetStep previous
-              ? previous.next()
+          last != 0 && call.commands(READER, List.of(last)).get(last) instanceof Step previous
+              ? previous.action().getRemind().getNextUser()
               : FINISHED;
-      SheetStep step =
-          new SheetStep(
-                  post.author(), post.index(), SheetStep.Kind.REMIND, last, results.getRemindedMs())
-              .telling(List.of(user), next);
+      var round =
+          SheetAction.Reminder.newBuilder().setAskedMs(results.getRemindedMs()).setNextUser(next);
+      Step step =
+          new SheetWork(
+                  post.author(), post.index(), SheetAction.newBuilder().setRemind(round), last)
+              .telling(List.of(user))
+              .in(call.services().format());
       if (!call.submit(Write.of(step).by(Principal.OPERATOR).in(post.group())).isConflict()) {
         return;
       }

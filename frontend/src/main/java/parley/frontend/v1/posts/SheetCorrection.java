@@ -85,7 +85,9 @@ final class SheetCorrection {
       add(Kind.END).setOldEndsMs(tally.poll().endsMs());
       poll = poll.endedAt(nowMs);
     }
-    if (changes.isEmpty()) {
+    if (request.hasReminds() && request.getReminds() != before.getReminds()) {
+      setReminds(request.getReminds());
+    } else if (changes.isEmpty()) {
       return Optional.empty();
     }
 
@@ -97,6 +99,16 @@ final class SheetCorrection {
         corrects
             ? new PostChange.Edit(text, withPreview(more).withPoll(poll))
             : new PostChange.End(poll));
+  }
+
+  private void setReminds(boolean isOn) {
+    if (!before.getWaitingList()
+        || tally.post().group().isNone()
+        || tally.post().group().isFollowers()) {
+      throw PollMapping.invalid(
+          "reminds", "only a new sign-up in a group reminds by itself: leave out 'reminds'");
+    }
+    poll = poll.with(sheet -> sheet.setReminds(isOn));
   }
 
   /** A new text may have another link. */
@@ -167,8 +179,17 @@ final class SheetCorrection {
   }
 
   private void changeOptions(List<OptionChange> wanted) {
+    Poll changed = withOptions(poll, wanted);
+    for (int at = 0; at < changed.options().size(); at++) {
+      compareOption(at, changed.options().get(at), changed.sheet().orElseThrow().getPlaces(at));
+    }
+    poll = changed;
+  }
+
+  /** Returns a sheet with changed options, or throws if these are not valid. */
+  static Poll withOptions(Poll poll, List<OptionChange> wanted) {
     List<String> texts = new ArrayList<>(poll.options());
-    List<Integer> places = new ArrayList<>(before.getPlacesList());
+    List<Integer> places = new ArrayList<>(poll.sheet().orElseThrow().getPlacesList());
     for (OptionChange option : wanted) {
       int at = option.getPosition();
       int last = Math.min(texts.size(), Poll.SHEET_OPTIONS_MAX - 1);
@@ -184,10 +205,7 @@ final class SheetCorrection {
     }
     PollMapping.checkOptions("options.text", texts);
     SheetMapping.checkPlaces("options.places", places);
-    for (int at = 0; at < texts.size(); at++) {
-      compareOption(at, texts.get(at), places.get(at));
-    }
-    poll = poll.withOptions(texts, places);
+    return poll.withOptions(texts, places);
   }
 
   private void compareOption(int at, String wording, int places) {

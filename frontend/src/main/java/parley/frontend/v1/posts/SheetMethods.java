@@ -1,14 +1,13 @@
 package parley.frontend.v1.posts;
 
-import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.i18n.SheetText;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PageSize;
@@ -19,20 +18,22 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostChange;
-import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.Outcome;
 import parley.log.TokenScope;
-import parley.proto.store.Sheet;
+import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
 import parley.proto.v1.AnswerSheetRequest;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListAnswerNamesRequest;
+import parley.proto.v1.ListAnswerNamesResponse;
 import parley.proto.v1.ListSheetAnswersRequest;
 import parley.proto.v1.ListSheetAnswersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
 import parley.proto.v1.RemindSheetRequest;
+import parley.proto.v1.RemoveAnswerNameRequest;
+import parley.proto.v1.RemoveAnswerNameResponse;
 import parley.proto.v1.RemoveSheetAnswerRequest;
 import parley.proto.v1.UpdateSheetRequest;
 
@@ -40,7 +41,7 @@ import parley.proto.v1.UpdateSheetRequest;
  * Answers the calls for sign-up sheets. Each reads the post, and sends a command that names what it
  * has read. Only the log decides who gets a place.
  */
-public record SheetMethods() {
+public record SheetMethods(RandomGenerator random) {
   public static final List<Rpc<SheetMethods>> CALLS =
       List.of(
           Rpc.of(
@@ -71,7 +72,17 @@ public record SheetMethods() {
                   "POST /v1/posts/{index}/sheet/reminders",
                   SheetMethods::remind)
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SHEET_FORMAT));
+              .since(EntryCodec.SHEET_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getListAnswerNamesMethod(),
+                  "GET /v1/users/{user}/answer-names",
+                  SheetMethods::listNames)
+              .needs(TokenScope.READ_STATUSES),
+          Rpc.of(
+                  ParleyGrpc.getRemoveAnswerNameMethod(),
+                  "DELETE /v1/users/{user}/answer-names/{id}",
+                  SheetMethods::removeName)
+              .needs(TokenScope.WRITE_STATUSES));
 
   private Poll answer(Call call, AnswerSheetRequest request) {
     NamedUser user = call.user("user", request.getUser());
@@ -82,95 +93,43 @@ public record SheetMethods() {
         parley.log.Poll.SHEET_OPTIONS_MAX,
         "choices",
         "per answer");
-    List<Integer> choices = request.getChoicesList().stream().sorted().toList();
-    Tally tally;
-    do {
-      tally = read(call, user, request.getIndex());
+    NewAnswer.check(request);
+    while (true) {
+      Tally tally = read(call, user, request.getIndex());
       Poll present = tally.encode(call, user.name());
+      AnswerNames names = new AnswerNames(call, user, random);
+      NewAnswer answer =
+          request.getPeopleCount() == 0
+              ? NewAnswer.of(tally, request.getChoicesList())
+              : NewAnswer.of(tally, request.getPeopleList(), names);
       boolean confirms =
           present.getSheet().getOwnAnswerOutdated()
               && present.getSheet().getMayWithdraw()
               && request.getReplaces() == tally.results().getOwnAnswer();
       // This comes first, so that a late retry learns that it counted.
-      if (choices.equals(present.getOwnChoicesList()) && !confirms) {
+      if (answer.changesNothing() && !confirms) {
         return present;
       }
-      if (!present.getSheet().getMayWithdraw() || !backsOut(tally, choices)) {
+      if (!present.getSheet().getMayWithdraw() || !answer.backsOut()) {
         tally.requireOpen(call);
       }
-      if (!choices.isEmpty()) {
-        tally.checkChoices(choices);
+      if (request.getPeopleCount() == 0 && request.getChoicesCount() > 0) {
+        tally.checkChoices(request.getChoicesList().stream().sorted().toList());
       }
       if (request.getReplaces() != tally.results().getOwnAnswer()) {
         throw conflict();
       }
-    } while (!maybeAnswer(call, user, tally, choices));
-    return Tally.current(call, tally.post().index(), user.name());
-  }
-
-  /** Returns whether a user who has answered promises nothing new. She may until the event. */
-  private static boolean backsOut(Tally tally, List<Integer> choices) {
-    List<String> options = tally.poll().options();
-    return tally.results().getCorrectable()
-        && tally.results().getOwnAnswer() != 0
-        && choices.stream()
-            .filter(choice -> !tally.results().getOwnChoicesList().contains(choice))
-            .allMatch(
-                choice ->
-                    choice >= 0
-                        && choice < options.size()
-                        && SheetText.declines(options.get(choice)));
+      names.keepFor(tally.post().index());
+      if (answer.maybeSend(call, user)) {
+        return Tally.current(call, tally.post().index(), user.name());
+      }
+    }
   }
 
   static ApiError conflict() {
     return new ApiError(
         ErrorReason.ANSWER_CONFLICT,
         "your answer has changed in the meantime: read the sheet again before you replace it");
-  }
-
-  /**
-   * Replaces the answer in the tally with valid choices. Returns false if the tally is outdated.
-   */
-  static boolean maybeAnswer(Call call, NamedUser user, Tally tally, List<Integer> choices) {
-    Sheet sheet = tally.poll().sheet().orElseThrow();
-    long replaces = tally.results().getOwnAnswer();
-    if (replaces == 0) {
-      call.requireRoom("answers");
-    }
-    List<Integer> sorted = choices.stream().sorted().toList();
-    Command answer =
-        new Command.Answer(
-            user.name(),
-            tally.post().author(),
-            tally.post().index(),
-            sorted,
-            Lists.transform(sorted, sheet::getPlaces),
-            Math.max(
-                tally.poll().endsMs(),
-                backsOut(tally, choices) ? sheet.getEvent().getStartMs() : 0),
-            sheet.getRevision(),
-            replaces,
-            tally.checkedIndex(),
-            0);
-    ApiError tooMany =
-        tally.results().getVoters() >= Command.Answer.PER_SHEET_MAX
-            ? new ApiError(
-                ErrorReason.OPTION_FULL,
-                "a sheet takes at most {} answers",
-                Command.Answer.PER_SHEET_MAX)
-            : new ApiError(
-                ErrorReason.LIMIT_REACHED,
-                "you can answer at most {limit} sheets at a time: withdraw an answer, or wait until"
-                    + " one is final",
-                Command.Answer.PER_USER_MAX);
-    return tally
-        .submit(call, answer)
-        .failWith(
-            new ApiError(
-                ErrorReason.OPTION_FULL, "an option has no free place: choose another one"),
-            Outcome.OPTION_FULL)
-        .failWith(tooMany, Outcome.TOO_MANY)
-        .checkOrConflict();
   }
 
   private ListSheetAnswersResponse list(Call call, ListSheetAnswersRequest request) {
@@ -195,6 +154,7 @@ public record SheetMethods() {
         ListSheetAnswersResponse.newBuilder()
             .setNextPageToken(page.getNext() == 0 ? "" : Long.toString(page.getNext()));
     for (SheetReply.Row row : page.getRowsList()) {
+      List<SheetClaim> claims = SheetMapping.claims(row.getClaimsList(), row.getChoicesList());
       var answer =
           response
               .addAnswersBuilder()
@@ -202,7 +162,9 @@ public record SheetMethods() {
               .setDisplayName(row.getDisplayName())
               .addAllChoices(row.getChoicesList())
               .setIndex(row.getIndex())
-              .setOutdated(SheetMapping.isOutdated(sheet, row.getRevision(), row.getChoicesList()));
+              .addAllPeople(SheetMapping.people(claims))
+              .setOutdated(
+                  SheetMapping.isOutdated(sheet, row.getRevision(), SheetMapping.options(claims)));
       PostMapping.timeIfAny(row.getTimeMs()).ifPresent(answer::setTime);
     }
     return response.build();
@@ -283,6 +245,25 @@ public record SheetMethods() {
     }
   }
 
+  private ListAnswerNamesResponse listNames(Call call, ListAnswerNamesRequest request) {
+    return ListAnswerNamesResponse.newBuilder()
+        .addAllNames(names(call, request.getUser()).list())
+        .build();
+  }
+
+  private RemoveAnswerNameResponse removeName(Call call, RemoveAnswerNameRequest request) {
+    InputRules.checkIndex("id", request.getId());
+    names(call, request.getUser()).remove(request.getId());
+    return RemoveAnswerNameResponse.getDefaultInstance();
+  }
+
+  private AnswerNames names(Call call, String name) {
+    NamedUser user = call.user("user", name);
+    call.sync();
+    call.requireOwnToken(user, "use sign-up sheets");
+    return new AnswerNames(call, user, random);
+  }
+
   private static Tally read(Call call, NamedUser user, long index) {
     InputRules.checkIndex("index", index);
     call.sync();
@@ -302,7 +283,7 @@ public record SheetMethods() {
     return tally;
   }
 
-  private static ApiError authorOnly(String action) {
+  static ApiError authorOnly(String action) {
     return new ApiError(
         ErrorReason.SHEET_AUTHOR_ONLY,
         "only the author of the sign-up, or a manager with that right, can " + action);

@@ -145,6 +145,16 @@ record Ring(PushMessage message, String alert, Optional<Profile> from) {
               SheetText.vacancy(notification),
               SheetText.withSubjects(body(post), notification),
               url(post));
+      case SHEET_PLACE_GIVEN ->
+          words.forAll(MENTION, SheetText.placeGiven(), body(post), url(post));
+      case SERIES_STOPPED ->
+          words.forAll(
+              MENTION,
+              SheetText.seriesStopped(name),
+              Text.verbatim(group),
+              "/groups/"
+                  + UrlEscapers.urlPathSegmentEscaper().escape(notification.getGroup())
+                  + "?show=events");
       case SHEET_DELETED ->
           words.forAll(MENTION, SheetText.deleted(name), Text.verbatim(group), "/notifications");
       case SCHEDULE_FAILED ->

@@ -21,9 +21,10 @@ import parley.log.RecordKind;
 import parley.proto.store.SheetRequest;
 
 /**
- * Publishes scheduled posts, reports the ends of polls, and works on sign-up sheets, on the
- * primary's frontend and by the cluster's clock. Each term rebuilds the queue from the log. The
- * state machine rejects repeated commands, so terms may overlap. Owned by the loop.
+ * Publishes scheduled posts and the dates of series, reports the ends of polls, and works on
+ * sign-up sheets, on the primary's frontend and by the cluster's clock. Each term rebuilds the
+ * queue from the log. The state machine rejects repeated commands, so terms may overlap. Owned by
+ * the loop.
  */
 public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   private static final Logger LOG = LoggerFactory.getLogger(PostTimer.class);
@@ -58,6 +59,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   public void beginTerm() {
     isInTerm = true;
     add(new PublishTask.Scan(), 0);
+    add(new SeriesTask.Scan(clock), 0);
     add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE, clock), 0);
     add(
         new PollEndTask.Scan(PostingKind.SHEETS, Poll.SHEET_DURATION_MAX, Long.MAX_VALUE, clock),
@@ -76,6 +78,8 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   public void onRecordChanged(String owner, RecordKind kind, long key) {
     if (kind == RecordKind.SCHEDULED_POST) {
       add(new PublishTask(owner), host.nowMs());
+    } else if (kind == RecordKind.SERIES) {
+      add(new SeriesTask(owner, clock), host.nowMs());
     }
   }
 

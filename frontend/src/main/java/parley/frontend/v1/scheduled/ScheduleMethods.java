@@ -133,7 +133,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     return ScheduledPosts.to(to.group())
         .setAnnounce(to.isDeed())
         .setText(draft.text())
-        .setMore(PostPipeline.assemble(whole, defaults, 0).more())
+        .setMore(PostPipeline.assemble(whole, defaults, 0, call.services().format()).more())
         .setHost(call.unary().host())
         .build();
   }

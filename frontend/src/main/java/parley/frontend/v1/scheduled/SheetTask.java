@@ -11,7 +11,6 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.proto.store.SheetStep;
 
 /**
  * Sends the next step of a sign-up sheet: a batch of notifications, its closing or its release. The
@@ -46,7 +45,7 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
 
   @Override
   public Map<TimedTask, Long> run(HostSteps host) {
-    Map<TimedTask, Long> next = new HashMap<>(send(host, Command.SheetStep.TOLD_MAX));
+    Map<TimedTask, Long> next = new HashMap<>(send(host, Command.Step.TOLD_MAX));
     if (host.knows(EntryCodec.ORGANIZER_FORMAT)) {
       next.put(new Scan(SheetRequest.Part.VACANCIES, 0, clock), host.nowMs() + VACANCY_POLL_MS);
     }
@@ -61,7 +60,7 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
     Entry step = EntryCodec.entry(next.getStep());
     long waitMs = clock.remainingMs();
     if (waitMs > 0
-        && next.getStep().getSheetStep().getKind() == SheetStep.Kind.CLOSE
+        && ((Command.Step) step.command()).action().hasClose()
         && !next.getFinalByHand()) {
       return Map.of(this, host.nowMs() + waitMs);
     }

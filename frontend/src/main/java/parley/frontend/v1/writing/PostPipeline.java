@@ -24,6 +24,7 @@ import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.pictures.Documents;
@@ -41,8 +42,9 @@ import parley.log.Outcome;
 import parley.log.Picture;
 import parley.log.Poll;
 import parley.log.RetentionPolicy;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetWork;
 import parley.proto.store.RetentionRequest;
+import parley.proto.store.SheetAction;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Post;
@@ -188,9 +190,9 @@ public record PostPipeline(
 
   /**
    * Creates the post, with its author's defaults for the fields that she has not set. Its poll
-   * starts at this cluster time.
+   * starts at this cluster time, and a sheet gets the rules of this log format.
    */
-  public static Command.Post assemble(Draft draft, Preferences defaults, long nowMs) {
+  public static Command.Post assemble(Draft draft, Preferences defaults, long nowMs, int format) {
     More more = draft.more();
     if (defaults.getSerializedSize() > 0) {
       more = more.withPlainFieldsOf(defaults).withPlainFieldsOf(draft.request());
@@ -198,7 +200,17 @@ public record PostPipeline(
     if (!draft.audience().isPublic()) {
       more = more.withPlainFieldsOf(NOT_PUBLIC);
     }
-    Optional<Poll> poll = draft.attachments().poll().map(it -> PollMapping.start(it, nowMs));
+    boolean isInGroup = !draft.audience().group().isEmpty();
+    Optional<Poll> poll =
+        draft
+            .attachments()
+            .poll()
+            .map(
+                it ->
+                    PollMapping.start(it, nowMs)
+                        .with(
+                            sheet ->
+                                SheetMapping.addRules(sheet, it.getSheet(), isInGroup, format)));
     return draft.barePost().with(poll.map(more::withPoll).orElse(more));
   }
 
@@ -292,19 +304,21 @@ public record PostPipeline(
       throw AudienceErrors.notManager(found.group());
     }
     String author = found.post().author();
-    SheetStep step;
+    SheetAction.Builder action = SheetAction.newBuilder();
+    SheetWork step;
     if (change instanceof PostChange.AnswerRemoval removal) {
-      step =
-          new SheetStep(author, found.index(), SheetStep.Kind.REMOVED, 0, removal.answer())
-              .telling(List.of(removal.owner()), 0);
+      action.getRemoveBuilder().setAnswer(removal.answer());
+      step = new SheetWork(author, found.index(), action, 0).telling(List.of(removal.owner()));
     } else {
       call.requireRoom("reminders");
-      long last = ((PostChange.Reminder) change).replaces();
+      action.getRemindBuilder().setAskedMs(call.services().time().nowMs());
       step =
-          new SheetStep(
-              author, found.index(), SheetStep.Kind.REMIND, last, call.services().time().nowMs());
+          new SheetWork(author, found.index(), action, ((PostChange.Reminder) change).replaces());
     }
-    Write write = Write.of(step.causedBy(user)).in(found.group()).sizedBy("index");
+    Write write =
+        Write.of(step.causedBy(user).in(call.services().format()))
+            .in(found.group())
+            .sizedBy("index");
     return user.equals(author) ? write : write.byFrontend();
   }
 
@@ -328,7 +342,9 @@ public record PostPipeline(
     }
 
     private void submit(PersonalRules rules) {
-      Command.Post post = assemble(draft, rules.defaults(), call.services().time().nowMs());
+      Command.Post post =
+          assemble(
+              draft, rules.defaults(), call.services().time().nowMs(), call.services().format());
       Write write = write(post).to(to).ifDefaultsAt(rules.defaultsIndex());
       Runnable send = () -> call.submit(write, this::answer);
       if (to.isDeed() && to.group().isNone()) {

@@ -275,9 +275,14 @@ class CalendarsTest {
             List.of(),
             List.of(1),
             1,
+            "",
             store.timeMs()));
     assertThat(app.sync()).isEqualTo(before);
-    store.commitIn(group, Deed.NONE, new SheetStep("ann", post, SheetStep.Kind.RELEASE, 0, 0));
+    store.commitIn(
+        group,
+        Deed.NONE,
+        new SheetStep(
+            "ann", post, SheetStep.Kind.RELEASE, 0, 0, 0, List.of(), List.of(), 0, "", 0));
     reach(62);
     assertThat(app.sync()).isEqualTo(before);
     reach(64);

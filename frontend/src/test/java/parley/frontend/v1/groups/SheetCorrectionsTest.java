@@ -28,7 +28,8 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.EntryCodec;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.Step;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
@@ -106,15 +107,12 @@ class SheetCorrectionsTest {
             .formatted(List.of(choices), read(user, post).getSheet().getOwnAnswer()));
   }
 
-  private List<String> told(SheetStep.Kind kind) {
+  private List<String> told(KindCase kind) {
     settle();
     return LongStream.rangeClosed(post, store.index())
         .mapToObj(store::command)
         .flatMap(
-            it ->
-                it instanceof SheetStep step && step.kind() == kind
-                    ? step.told().stream()
-                    : Stream.of())
+            it -> it instanceof Step step && step.is(kind) ? step.told().stream() : Stream.of())
         .toList();
   }
 
@@ -137,7 +135,7 @@ class SheetCorrectionsTest {
     assertThat(moved.getSheet().getChangesList())
         .map(it -> it.getBy() + " " + it.getKind())
         .containsExactly("bob TEXT_REWORDED", "bob TIME");
-    assertThat(told(SheetStep.Kind.CHANGED)).containsExactly("cy");
+    assertThat(told(KindCase.CHANGED)).containsExactly("cy");
     assertThat(read(cy, post).getSheet().getOwnAnswerOutdated()).isTrue();
     assertThat(answer(cy, 0).getSheet().getOwnAnswerOutdated()).isFalse();
     bob.call(ParleyGrpc.getUpdatePostMethod(), "author: ME text: 'Match at 12' index: " + post);
@@ -155,7 +153,7 @@ class SheetCorrectionsTest {
     assertThat(call(ann, ParleyGrpc.getListSheetAnswersMethod(), "").getAnswersList())
         .map(it -> it.getOutdated())
         .containsExactly(true, false);
-    assertThat(told(SheetStep.Kind.CHANGED)).containsExactly("bob", "cy", "dee");
+    assertThat(told(KindCase.CHANGED)).containsExactly("bob", "cy", "dee");
     assertThat(answer(dee, 2).getSheet().getChangesList())
         .hasSize(3)
         .allMatch(it -> it.getBy().equals("ann"));
@@ -242,8 +240,8 @@ class SheetCorrectionsTest {
     assertThat(cancelled.getEnded() && cancelled.getSheet().getCancelled()).isTrue();
     assertThat(update(ann, "cancel: true")).isEqualTo(cancelled);
     reach(0);
-    assertThat(told(SheetStep.Kind.CANCELLED)).containsExactly("bob", "cy");
-    assertThat(told(SheetStep.Kind.CHANGED)).isEmpty();
+    assertThat(told(KindCase.CANCELLED)).containsExactly("bob", "cy");
+    assertThat(told(KindCase.CHANGED)).isEmpty();
     assertThat(upcoming(cy)).containsExactly("Match at 10[Drive]");
     assertRefused(ErrorReason.POLL_ENDED, () -> update(bob, event(9)));
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(cy));
@@ -275,7 +273,7 @@ class SheetCorrectionsTest {
     answer(cy, 1);
 
     assertThat(call(ann, ParleyGrpc.getRemoveSheetAnswerMethod(), first).getVoterCount()).isOne();
-    assertThat(told(SheetStep.Kind.REMOVED)).containsExactly("cy");
+    assertThat(told(KindCase.REMOVE)).containsExactly("cy");
   }
 
   @Test
@@ -292,7 +290,7 @@ class SheetCorrectionsTest {
         ErrorReason.SHEET_AUTHOR_ONLY,
         () -> call(ann, ParleyGrpc.getRemoveSheetAnswerMethod(), "answer: " + answer));
     call(ann, ParleyGrpc.getRemindSheetMethod(), "");
-    assertThat(told(SheetStep.Kind.REMIND)).containsExactly("dee");
+    assertThat(told(KindCase.REMIND)).containsExactly("dee");
   }
 
   @Test
@@ -302,12 +300,12 @@ class SheetCorrectionsTest {
     answer(dee, 0);
     answer(ann, 1);
     answer(ann);
-    assertThat(told(SheetStep.Kind.FREED)).as("an unlimited option").isEmpty();
+    assertThat(told(KindCase.FREED)).as("an unlimited option").isEmpty();
     reach(4);
 
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(cy, 1));
     answer(cy);
-    assertThat(told(SheetStep.Kind.FREED)).containsExactly("bob");
+    assertThat(told(KindCase.FREED)).containsExactly("bob");
     reach(5);
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(dee));
   }
@@ -390,7 +388,7 @@ class SheetCorrectionsTest {
     cy.remove("cy");
     reach(0);
 
-    assertThat(told(SheetStep.Kind.FREED)).containsExactly("bob");
+    assertThat(told(KindCase.FREED)).containsExactly("bob");
     assertThat(upcoming(cy)).isEmpty();
   }
 

@@ -146,8 +146,7 @@ class SheetNotificationsTest {
   private long batches() {
     return LongStream.rangeClosed(sheet, store.index())
         .filter(
-            index ->
-                store.command(index) instanceof Command.SheetStep step && !step.told().isEmpty())
+            index -> store.command(index) instanceof Command.Step step && !step.told().isEmpty())
         .count();
   }
 

@@ -31,7 +31,9 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.Step;
 import parley.log.Standing;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Poll;
@@ -214,8 +216,13 @@ class SheetsTest {
     store.commitIn(
         group,
         Deed.NONE,
-        new SheetStep("ann", post, SheetStep.Kind.CLOSE, 0, post, 0, List.of(), List.of(1), 1, 0));
-    store.commitIn(group, Deed.NONE, new SheetStep("ann", post, SheetStep.Kind.RELEASE, 0, 0));
+        new SheetStep(
+            "ann", post, SheetStep.Kind.CLOSE, 0, post, 0, List.of(), List.of(1), 1, "", 0));
+    store.commitIn(
+        group,
+        Deed.NONE,
+        new SheetStep(
+            "ann", post, SheetStep.Kind.RELEASE, 0, 0, 0, List.of(), List.of(), 0, "", 0));
     store.release();
 
     assertThat(outcome(delayed)).isEqualTo("POLL_ENDED");
@@ -365,7 +372,7 @@ class SheetsTest {
   private boolean isReleased() {
     return LongStream.rangeClosed(post, store.index())
         .mapToObj(store::command)
-        .anyMatch(it -> it instanceof SheetStep step && step.kind() == SheetStep.Kind.RELEASE);
+        .anyMatch(it -> it instanceof Step step && step.is(KindCase.RELEASE));
   }
 
   @Test

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.GroupRef;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.SheetCommands.SheetWork;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
@@ -30,10 +32,13 @@ class NotificationKindTest {
   @ParameterizedTest
   @EnumSource(
       mode = Mode.EXCLUDE,
-      names = {"CLOSE", "RELEASE", "LIST"})
-  void eachStepThatNotifiesHasARow(SheetStep.Kind kind) {
+      names = {"CLOSE", "RELEASE", "LIMITS", "KIND_NOT_SET"})
+  void eachStepThatNotifiesHasARow(KindCase kind) {
+    var field = SheetAction.getDescriptor().findFieldByNumber(kind.getNumber());
+    SheetAction.Builder action = SheetAction.newBuilder();
+    action.setField(field, action.getField(field));
     Posting step =
-        Posting.other(2, GroupRef.NONE, new SheetStep("ann", 1, kind, 0, 0), Optional.empty());
+        Posting.other(2, GroupRef.NONE, new SheetWork("ann", 1, action, 0), Optional.empty());
     assertThat(NotificationKind.of(step, "bob").kind().name()).startsWith("SHEET_");
   }
 

@@ -45,6 +45,7 @@ import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.RetentionPolicy;
 import parley.log.Standing;
+import parley.proto.records.StoredName;
 import parley.proto.v1.Retention;
 import parley.proto.v1.Retention.Suspension;
 import parley.proto.v1.RetentionPreview;
@@ -138,6 +139,25 @@ class RetentionTest {
         .map(deed -> deed.getBy() + " " + deed.getText())
         .filter(text -> !text.endsWith("an administrator"))
         .toList();
+  }
+
+  @Test
+  void theNamesInAnswersGoUnlessANewerSheetHasThem() {
+    connect();
+    ByteString name = StoredName.newBuilder().setName("Mia").build().toByteString();
+    store.commit(RecordKind.ANSWER_NAME.put("ann", 1, name, Command.RecordWrite.ANY));
+    store.commit(RecordKind.ANSWER_NAME.put("bob", 1, name, Command.RecordWrite.ANY));
+    long old = post();
+    jump(29);
+    post();
+    store.commit(RecordKind.ANSWER_NAME.put("bob", 1, name, Command.RecordWrite.ANY));
+    jump(2);
+    set("days: 30");
+    passHours(25);
+
+    assertThat(deleted()).containsExactly(old);
+    assertThat(store.records("ann", RecordKind.ANSWER_NAME)).isEmpty();
+    assertThat(store.records("bob", RecordKind.ANSWER_NAME)).hasSize(1);
   }
 
   @Test

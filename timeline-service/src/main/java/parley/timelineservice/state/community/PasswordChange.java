@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -74,6 +75,11 @@ public record PasswordChange(Community community, DomainRules rules) {
       changes.addAll(community.groups().leaveAll(user));
       recordsOf(name, RecordKind.SCHEDULED_POST)
           .forEach(index -> changes.addAll(erasedWithPictures(index)));
+      if (at.format() >= EntryCodec.SEASON_FORMAT) {
+        Stream.of(RecordKind.ANSWER_NAME, RecordKind.SERIES)
+            .flatMap(kind -> recordsOf(name, kind))
+            .forEach(index -> changes.addAll(erased(index)));
+      }
       changes.addAll(ended(standings.staffSince(name)));
     }
     if (before.isProtected() != after.isProtected()) {

@@ -11,6 +11,7 @@ import parley.log.ReadRule;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
 import parley.log.Scope;
+import parley.log.SeriesRecords;
 import parley.log.Standing;
 import parley.timelineservice.state.community.Community;
 import parley.timelineservice.state.groups.Groups;
@@ -267,9 +268,9 @@ public final class Visibility {
     return switch (command.commandCase()) {
       case REQUEST_FOLLOW -> isOwn(((Command.RequestFollow) command).followee());
       case END_POLL -> isTold(((Command.EndPoll) command).told()) && isIn(entry.group());
-      case SHEET_STEP ->
-          isTold(((Command.SheetStep) command).told())
-              && mayRead(entry.group().scope(), ((Command.SheetStep) command).author());
+      case SHEET_STEP, SHEET_WORK ->
+          isTold(((Command.Step) command).told())
+              && mayRead(entry.group().scope(), ((Command.Step) command).author());
       case VOTE -> command.user().equals(caller) && isIn(entry.group());
       case PUT, DROP -> mayReadRecordWrite(index, entry);
       default -> mayReadInScope(index, entry);
@@ -284,6 +285,9 @@ public final class Visibility {
     Command command = entry.command();
     if (RecordKind.SERVER_HEALTH.isStoredBy(command)) {
       return isOwn(command.user());
+    }
+    if (SeriesRecords.isWrite(command)) {
+      return isTold(SeriesRecords.told(command));
     }
     if (ScheduledPosts.isWrite(command)) {
       // Hosts look for the uses of a file, and the post may be for a group.

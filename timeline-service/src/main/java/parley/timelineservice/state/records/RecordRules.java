@@ -11,6 +11,7 @@ import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
+import parley.log.SeriesRecords;
 import parley.timelineservice.state.core.Context;
 import parley.timelineservice.state.core.Rule;
 import parley.timelineservice.state.core.Rule.Senders;
@@ -36,7 +37,8 @@ public record RecordRules(Users users, Records records, Retention retention) {
             },
             () -> join(at.inForce(), erased(records.indexOf(at.group(), put))))
         // Hosts mark a suspended user's scheduled posts as failed.
-        .sentBy(Senders.ALSO_SUSPENDED, queuesMail || ScheduledPosts.isWrite(put));
+        .sentBy(Senders.ALSO_SUSPENDED, queuesMail || ScheduledPosts.isWrite(put))
+        .sentBy(Senders.ANY_STANDING, isOfSeries(put, at));
   }
 
   public Rule of(Command.Drop drop, Context at) {
@@ -50,7 +52,17 @@ public record RecordRules(Users users, Records records, Retention retention) {
             () -> judge(drop, group, records.indexOf(group, drop) != 0, Outcome.NOT_FOLLOWING),
             () -> dropped(drop, at))
         .sentBy(Senders.ALSO_SUSPENDED, ScheduledPosts.isWrite(drop))
-        .sentBy(Senders.ANY_STANDING, erasesAddress);
+        .sentBy(Senders.ANY_STANDING, erasesAddress || isOfSeries(drop, at))
+        // Retention needs no rights.
+        .sentBy(
+            Senders.ANYBODY,
+            at.format() >= EntryCodec.SEASON_FORMAT
+                && drop.kind() == RecordKind.ANSWER_NAME.number());
+  }
+
+  /** Hosts and a group's managers change a series in its author's name. */
+  private static boolean isOfSeries(Command write, Context at) {
+    return at.format() >= EntryCodec.SEASON_FORMAT && SeriesRecords.isWrite(write);
   }
 
   /** Older formats judge the user's own record first, and then refuse an entry with a group. */

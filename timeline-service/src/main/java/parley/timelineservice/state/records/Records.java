@@ -110,7 +110,19 @@ public final class Records {
     return owners;
   }
 
-  /** Does the same for any key. */
+  /** Returns the first records of a kind whose keys lie in a range, which excludes its end. */
+  public synchronized List<Stored> withKeys(RecordKind kind, long fromKey, long toKey, int limit) {
+    List<Stored> found = new ArrayList<>();
+    for (Id id : byKey().tailSet(new Id("", kind.number(), fromKey), true)) {
+      if (id.kind() != kind.number() || id.key() >= toKey || found.size() == limit) {
+        break;
+      }
+      found.add(byOwner.get(id));
+    }
+    return found;
+  }
+
+  /** Does the same as {@link #owners(int, long, String, int)} for any key. */
   public synchronized List<String> owners(int kind, String afterOwner, int limit) {
     List<String> owners = new ArrayList<>();
     Id id = byOwner().higherKey(new Id(afterOwner, kind, Long.MAX_VALUE));

@@ -2,13 +2,19 @@ package parley.timelineservice.state.sheets;
 
 import static parley.timelineservice.state.core.Changes.ended;
 import static parley.timelineservice.state.core.Changes.join;
+import static parley.timelineservice.state.core.Rule.require;
 
+import java.util.ArrayList;
 import java.util.List;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Hash64;
 import parley.log.Outcome;
-import parley.log.SheetCommands.SheetStep;
+import parley.log.Poll;
+import parley.log.SheetCommands.Answer.Claim;
+import parley.log.SheetCommands.Step;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetAction.KindCase;
 import parley.timelineservice.state.accounts.Accounts;
 import parley.timelineservice.state.core.Context;
 import parley.timelineservice.state.core.Rule;
@@ -71,20 +77,42 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
             || sheets.answerCount(answer.name()) >= Command.Answer.PER_USER_MAX)) {
       return Outcome.TOO_MANY;
     }
-    for (int i = 0; i < answer.choices().size(); i++) {
+    return judgePlaces(answer, sheet);
+  }
+
+  /** Those who wait count as if they held a place, so nobody passes them. */
+  private static Outcome judgePlaces(Command.Answer answer, Sheets.Snapshot sheet) {
+    List<Claim> before = sheet.own().map(Sheets.Held::claims).orElse(List.of());
+    List<Claim> claims = answer.claimsAt(0);
+    int[] own = new int[Poll.SHEET_OPTIONS_MAX];
+    List<Integer> added = new ArrayList<>();
+    for (int i = 0; i < claims.size(); i++) {
+      if (answer.tickets().isEmpty() || answer.tickets().get(i) == 0) {
+        added.add(i);
+      } else if (before.contains(claims.get(i))) {
+        own[claims.get(i).option()]++;
+      } else {
+        return Outcome.OUT_OF_SEQUENCE;
+      }
+    }
+    for (int i : added) {
+      int option = claims.get(i).option();
       int places = answer.places().get(i);
-      if (places != 0 && sheet.heldByOthers(answer.choices().get(i)) >= places) {
+      if (places != 0
+          && !claims.get(i).waited()
+          && sheet.claimedByOthers(option) + own[option] >= places) {
         return Outcome.OPTION_FULL;
       }
+      own[option]++;
     }
     return Outcome.DONE;
   }
 
-  public Rule of(SheetStep step, Context at) {
+  public Rule of(Step step, Context at) {
     return Rule.of(() -> judge(step), () -> changes(step, at))
         .thenTally(
             () -> {
-              if (step.kind() == SheetStep.Kind.CLOSE) {
+              if (step.is(KindCase.CLOSE)) {
                 posts
                     .reactions()
                     .take(users.id(step.author()), closingKey(step.index()), at.index());
@@ -92,13 +120,12 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
             });
   }
 
-  private List<Change> changes(SheetStep step, Context at) {
-    return switch (step.kind()) {
+  private List<Change> changes(Step step, Context at) {
+    return switch (step.action().getKindCase()) {
       case RELEASE -> released(step.index());
-      case REMOVED ->
+      case REMOVE ->
           sheets.at(step.index(), step.told().get(0)).withoutOwnAnswer(List.of(), step.organizer());
-      case REMIND, CHANGED, DELETED, CLOSE, CANCELLED, FREED, LIST ->
-          join(at.inForce(), ended(step.replaces()));
+      default -> join(at.inForce(), ended(step.replaces()));
     };
   }
 
@@ -107,35 +134,39 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
     return ended(sheets.entriesOf(post));
   }
 
-  private Outcome judge(SheetStep step) {
+  private Outcome judge(Step step) {
     Sheets.Snapshot sheet = sheets.at(step.index(), "");
+    SheetAction action = step.action();
     boolean isGone = posts.isRemoved(step.index(), step.author());
     boolean isOpen = !isGone && !sheet.isClosed() && !wasClosed(step.index(), step.author());
     boolean isDue =
-        switch (step.kind()) {
+        switch (action.getKindCase()) {
           case REMIND -> isOpen;
-          case FREED, LIST -> isOpen && !posts.reactions().mayHaveForgottenAfter(step.round());
-          case REMOVED ->
+          case FREED ->
+              isOpen && !posts.reactions().mayHaveForgottenAfter(action.getFreed().getReadIndex());
+          case LIMITS ->
+              isOpen && !posts.reactions().mayHaveForgottenAfter(action.getLimits().getReadIndex());
+          case REMOVE ->
               isOpen
                   && step.told().size() == 1
                   && sheets
                       .answerOf(step.told().get(0), step.index())
-                      .filter(held -> held.index() == step.round())
+                      .filter(held -> held.index() == action.getRemove().getAnswer())
                       .isPresent();
-          case CHANGED, CANCELLED -> isOpen && sheet.exists();
+          case CHANGED, CANCELLED, PROMOTED -> isOpen && sheet.exists();
           case DELETED -> isGone && sheet.exists();
           // The author may just have postponed the event.
           case CLOSE ->
               isOpen
                   && sheet.exists()
-                  && !posts.edits().mayHaveEditAfter(step.index(), step.round())
-                  && step.totals().equals(sheet.totals())
-                  && step.voters() == sheet.voters();
+                  && !posts.edits().mayHaveEditAfter(step.index(), action.getClose().getReadIndex())
+                  && action.getClose().getTotalsList().equals(sheet.totals())
+                  && action.getClose().getVoters() == sheet.voters();
           case RELEASE -> sheet.exists() && (isGone || sheet.isClosed());
+          case KIND_NOT_SET -> false;
         };
-    return isDue && step.replaces() == sheet.indexOf(step.kind())
-        ? Outcome.DONE
-        : Outcome.OUT_OF_SEQUENCE;
+    return require(
+        isDue && step.replaces() == sheet.indexOf(action.getKindCase()), Outcome.OUT_OF_SEQUENCE);
   }
 
   /**

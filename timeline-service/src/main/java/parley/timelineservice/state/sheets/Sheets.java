@@ -4,7 +4,10 @@ import static parley.timelineservice.state.core.Changes.ended;
 import static parley.timelineservice.state.core.Changes.erased;
 import static parley.timelineservice.state.core.Changes.join;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +22,10 @@ import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Poll;
-import parley.log.SheetCommands.SheetStep;
-import parley.log.SheetCommands.SheetStep.Kind;
+import parley.log.SheetCommands.Answer.Claim;
+import parley.log.SheetCommands.Step;
+import parley.proto.store.SheetAction;
+import parley.proto.store.SheetAction.KindCase;
 import parley.timelineservice.state.core.Effect;
 import parley.timelineservice.state.core.InForce;
 import parley.timelineservice.state.values.Change;
@@ -33,17 +38,26 @@ import parley.timelineservice.state.values.Change;
 public final class Sheets {
   // Approximate sizes in a JVM with compressed pointers.
   private static final int ENTRY_BYTES = 600;
+  private static final int TICKET_BYTES = 120;
 
   /** An answer and its index. */
-  public record Held(long index, Command.Answer answer) {}
+  public record Held(long index, Command.Answer answer) {
+    public List<Claim> claims() {
+      return answer.claimsAt(index);
+    }
+  }
+
+  /** A claim with a ticket, in the queue of its option. */
+  public record Queued(long ticket, String user, boolean waited) {}
 
   /** A step and its index. */
-  public record Taken(long index, SheetStep step) {}
+  public record Taken(long index, Step step) {}
 
   /**
    * One sheet at one moment.
    *
-   * @param totals for each option, without trailing zeros
+   * @param totals the claims of each option, without trailing zeros
+   * @param hasWaiters whether any ticket was taken to wait
    * @param own the answer of the user whom the read has named
    * @param steps the last one of each kind
    */
@@ -52,53 +66,67 @@ public final class Sheets {
       GroupRef group,
       List<Integer> totals,
       int voters,
+      boolean hasWaiters,
       Optional<Held> own,
-      Map<Kind, Taken> steps) {
+      Map<KindCase, Taken> steps) {
     private static final Snapshot NONE =
-        new Snapshot("", GroupRef.NONE, List.of(), 0, Optional.empty(), Map.of());
+        new Snapshot("", GroupRef.NONE, List.of(), 0, false, Optional.empty(), Map.of());
 
     public boolean exists() {
       return !author.isEmpty();
     }
 
     public boolean isClosed() {
-      return steps.containsKey(Kind.CLOSE);
+      return steps.containsKey(KindCase.CLOSE);
     }
 
     /** Returns the index of the last step of a kind; 0 for none. */
-    public long indexOf(Kind kind) {
+    public long indexOf(KindCase kind) {
       return steps.containsKey(kind) ? steps.get(kind).index() : 0;
     }
 
-    public Optional<SheetStep> last(Kind kind) {
+    public Optional<Step> last(KindCase kind) {
       return Optional.ofNullable(steps.get(kind)).map(Taken::step);
     }
 
+    /** Returns the action of the last step of a kind; an empty one if there is none. */
+    public SheetAction action(KindCase kind) {
+      return last(kind).map(Step::action).orElse(SheetAction.getDefaultInstance());
+    }
+
     /**
-     * Returns the changes that erase the own answer. If somebody else than the author frees a
-     * limited place, the step FREED ends too, which makes a host notify her.
+     * Returns the changes that erase the own answer. If that frees a limited place, the step FREED
+     * ends too, which makes a host notify the author or the next who waits.
      */
     public List<Change> withoutOwnAnswer(List<Integer> keptOptions, String sender) {
       Held held = own.orElseThrow();
       boolean isNews =
-          !sender.equals(author)
-              && held.answer().choices().stream()
-                  .anyMatch(option -> isLimited(option) && !keptOptions.contains(option));
-      return join(erased(held.index()), ended(isNews ? indexOf(Kind.FREED) : 0));
+          (hasWaiters || !sender.equals(author))
+              && lost(held, keptOptions).stream().anyMatch(this::isLimited);
+      return join(erased(held.index()), ended(isNews ? indexOf(KindCase.FREED) : 0));
     }
 
     /** Returns whether an option has limited places, as far as a host has listed them. */
-    boolean isLimited(int option) {
-      return last(Kind.LIST)
-          .map(SheetStep::totals)
-          .filter(places -> option < places.size() && places.get(option) > 0)
-          .isPresent();
+    private boolean isLimited(int option) {
+      List<Integer> places = action(KindCase.LIMITS).getLimits().getPlacesList();
+      return option < places.size() && places.get(option) > 0;
     }
 
-    int heldByOthers(int option) {
-      boolean isOwn = own.filter(it -> it.answer().choices().contains(option)).isPresent();
-      return (option < totals.size() ? totals.get(option) : 0) - (isOwn ? 1 : 0);
+    public int total(int option) {
+      return option < totals.size() ? totals.get(option) : 0;
     }
+
+    int claimedByOthers(int option) {
+      return total(option)
+          - own.map(it -> Collections.frequency(it.answer().choices(), option)).orElse(0);
+    }
+  }
+
+  /** Returns an option once for each place that an answer gives up. */
+  private static List<Integer> lost(Held held, List<Integer> keptOptions) {
+    List<Integer> lost = new ArrayList<>(held.answer().choices());
+    keptOptions.forEach(lost::remove);
+    return lost;
   }
 
   private static final class Sheet {
@@ -107,7 +135,12 @@ public final class Sheets {
     final NavigableMap<Long, Held> answers = new TreeMap<>();
     final int[] totals = new int[Poll.SHEET_OPTIONS_MAX];
     final int[] freed = new int[Poll.SHEET_OPTIONS_MAX];
-    final Map<Kind, Taken> steps = new EnumMap<>(Kind.class);
+    final Map<KindCase, Taken> steps = new EnumMap<>(KindCase.class);
+
+    /** By option, ordered by ticket. */
+    final Map<Integer, List<Queued>> queues = new TreeMap<>();
+
+    int waiters;
 
     Sheet(String author, GroupRef group) {
       this.author = author;
@@ -130,9 +163,12 @@ public final class Sheets {
     inForce
         .on(
             Command.Answer.class,
-            (answer, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), answer)))
+            (answer, at) ->
+                new Effect(
+                    ENTRY_BYTES + TICKET_BYTES * answer.tickets().size(),
+                    begin(at.index(), at.entry().group(), answer)))
         .on(
-            SheetStep.class,
+            Step.class,
             (step, at) -> new Effect(ENTRY_BYTES, begin(at.index(), at.entry().group(), step)));
   }
 
@@ -151,12 +187,37 @@ public final class Sheets {
         sheet.group,
         Arrays.stream(sheet.totals, 0, options).boxed().toList(),
         sheet.answers.size(),
+        sheet.waiters > 0,
         answerOf(user, post),
         new EnumMap<>(sheet.steps));
   }
 
   public synchronized Optional<Held> answerOf(String user, long post) {
     return Optional.ofNullable(byUser.getOrDefault(user, Map.of()).get(post));
+  }
+
+  /** Returns how many tickets of an option are lower than this one. */
+  public synchronized int rank(long post, int option, long ticket) {
+    return rank(queue(post, option), ticket);
+  }
+
+  /** Returns the claims of an option with a range of ranks, which excludes its end. */
+  public synchronized List<Queued> queued(long post, int option, int fromRank, int toRank) {
+    List<Queued> queue = queue(post, option);
+    int to = Math.min(toRank, queue.size());
+    return List.copyOf(queue.subList(Math.min(fromRank, to), to));
+  }
+
+  private List<Queued> queue(long post, int option) {
+    Sheet sheet = byPost.get(post);
+    return sheet == null ? List.of() : sheet.queues.getOrDefault(option, List.of());
+  }
+
+  private static int rank(List<Queued> queue, long ticket) {
+    int found =
+        Collections.binarySearch(
+            queue, new Queued(ticket, "", false), Comparator.comparingLong(Queued::ticket));
+    return found < 0 ? ~found : found;
   }
 
   /**
@@ -201,6 +262,11 @@ public final class Sheets {
     return newest.descendingSet().stream().limit(limit).toList();
   }
 
+  /** Returns the newest sheets in one group. */
+  public List<Long> inGroup(int group, int limit) {
+    return concerning("", List.of(group), limit);
+  }
+
   /** A stream of a tail map would first count all its entries. */
   private static Stream<Long> keys(NavigableMap<Long, ?> map, long from) {
     return Stream.iterate(map.ceilingKey(from), Objects::nonNull, map::higherKey);
@@ -238,14 +304,23 @@ public final class Sheets {
     Sheet sheet = add(post, answer.author(), group);
     Held held = new Held(index, answer);
     sheet.answers.put(index, held);
-    answer.choices().forEach(option -> sheet.totals[option]++);
+    for (Claim claim : held.claims()) {
+      sheet.totals[claim.option()]++;
+      if (claim.ticket() != 0) {
+        List<Queued> queue =
+            sheet.queues.computeIfAbsent(claim.option(), first -> new ArrayList<>());
+        queue.add(
+            rank(queue, claim.ticket()), new Queued(claim.ticket(), answer.name(), claim.waited()));
+        sheet.waiters += claim.waited() ? 1 : 0;
+      }
+    }
     byUser.computeIfAbsent(answer.name(), first -> new TreeMap<>()).put(post, held);
     return () -> end(held, List.of());
   }
 
-  private synchronized Runnable begin(long index, GroupRef group, SheetStep step) {
+  private synchronized Runnable begin(long index, GroupRef group, Step step) {
     Taken taken = new Taken(index, step);
-    add(step.index(), step.author(), group).steps.put(step.kind(), taken);
+    add(step.index(), step.author(), group).steps.put(step.action().getKindCase(), taken);
     reindex(step.index());
     return () -> end(taken);
   }
@@ -254,14 +329,19 @@ public final class Sheets {
     Command.Answer answer = held.answer();
     Sheet sheet = byPost.get(answer.index());
     if (sheet.answers.remove(held.index(), held)) {
-      answer.choices().forEach(option -> sheet.totals[option]--);
+      for (Claim claim : held.claims()) {
+        sheet.totals[claim.option()]--;
+        if (claim.ticket() != 0) {
+          List<Queued> queue = sheet.queues.get(claim.option());
+          queue.remove(rank(queue, claim.ticket()));
+          sheet.waiters -= claim.waited() ? 1 : 0;
+        }
+      }
       // An answer ends before the step FREED that it ends, so earlier losses were not news.
-      if (sheet.steps.containsKey(Kind.FREED)) {
+      if (sheet.steps.containsKey(KindCase.FREED)) {
         Arrays.fill(sheet.freed, 0);
       }
-      answer.choices().stream()
-          .filter(option -> !kept.contains(option))
-          .forEach(option -> sheet.freed[option]++);
+      lost(held, kept).forEach(option -> sheet.freed[option]++);
       byUser.get(answer.name()).remove(answer.index());
       byUser.remove(answer.name(), Map.of());
       reindex(answer.index());
@@ -269,7 +349,7 @@ public final class Sheets {
   }
 
   private synchronized void end(Taken taken) {
-    byPost.get(taken.step().index()).steps.remove(taken.step().kind(), taken);
+    byPost.get(taken.step().index()).steps.remove(taken.step().action().getKindCase(), taken);
     reindex(taken.step().index());
   }
 
@@ -284,7 +364,7 @@ public final class Sheets {
 
   private void reindex(long post) {
     Sheet sheet = byPost.get(post);
-    if (sheet.steps.containsKey(Kind.LIST) && !sheet.steps.containsKey(Kind.FREED)) {
+    if (sheet.steps.containsKey(KindCase.LIMITS) && !sheet.steps.containsKey(KindCase.FREED)) {
       vacancies.put(post, sheet);
     } else {
       vacancies.remove(post);

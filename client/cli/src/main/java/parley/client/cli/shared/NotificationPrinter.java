@@ -66,6 +66,8 @@ public record NotificationPrinter(PostPrinter posts) {
           case SHEET_ANSWER_REMOVED -> organizer + " has removed your answer";
           case SHEET_PLACE_FREED -> "a place has become free on your sign-up";
           case SHEET_DELETED -> "a sign-up by " + user + " that you answered was deleted";
+          case SHEET_PLACE_GIVEN -> "you got a place from the waiting list";
+          case SERIES_STOPPED -> "can no longer post, so a series has stopped";
           case SERVER_HEALTH ->
               details.problems().isEmpty()
                   ? "the server works normally again"

@@ -1,0 +1,222 @@
+package parley.frontend.v1.posts;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import parley.frontend.call.CommandResult;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.i18n.SheetText;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.pages.SheetMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.log.Command;
+import parley.log.Outcome;
+import parley.log.Poll;
+import parley.proto.store.PollResults;
+import parley.proto.store.Sheet;
+import parley.proto.store.SheetClaim;
+import parley.proto.v1.AnswerSheetRequest;
+import parley.proto.v1.AnswerSheetRequest.Person;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * The answer that a member wants in place of the one in a tally. A choice that stays keeps its
+ * ticket, and so its place or its position. Immutable.
+ */
+record NewAnswer(Tally tally, List<Choice> choices) {
+  private static final int PEOPLE_MAX = 10;
+  private static final int NAME_CHARS_MAX = 50;
+
+  /** One option of one person, who is 0 for the member herself. */
+  record Choice(long person, int option, boolean mayWait) {}
+
+  /** Validates the people of a request, as far as that needs no read. */
+  static void check(AnswerSheetRequest request) {
+    InputRules.checkCount("people", request.getPeopleCount(), PEOPLE_MAX, "people", "per answer");
+    InputRules.checkCount(
+        "people.choices",
+        request.getPeopleList().stream().mapToInt(Person::getChoicesCount).sum(),
+        Poll.SHEET_OPTIONS_MAX,
+        "choices",
+        "per answer");
+    if (request.getPeopleCount() > 0 && request.getChoicesCount() > 0) {
+      throw new InvalidInput("people", "the answer has both 'choices' and 'people': send one");
+    }
+    for (Person person : request.getPeopleList()) {
+      InputRules.checkIndexIfAny("people.id", person.getId());
+      String name = person.getName().strip();
+      InputRules.checkOneLine("people.name", name);
+      if (!person.getName().isEmpty()
+          && (PollMapping.isBlank(name)
+              || name.codePointCount(0, name.length()) > NAME_CHARS_MAX)) {
+        throw new InvalidInput(
+            "people.name",
+            "the name %s needs 1 to %d characters".formatted(ApiError.quote(name), NAME_CHARS_MAX));
+      }
+    }
+  }
+
+  /** Takes the options of a client that knows no people. Her people keep those that they have. */
+  static NewAnswer of(Tally tally, List<Integer> options) {
+    List<SheetClaim> before = SheetMapping.claims(tally.results());
+    List<Choice> choices = new ArrayList<>();
+    for (int option : options.stream().sorted().toList()) {
+      List<SheetClaim> kept = before.stream().filter(it -> it.getOption() == option).toList();
+      kept.forEach(it -> choices.add(new Choice(it.getPerson(), option, false)));
+      if (kept.isEmpty()) {
+        choices.add(new Choice(0, option, false));
+      }
+    }
+    InputRules.checkCount(
+        "choices", choices.size(), Poll.SHEET_OPTIONS_MAX, "choices", "per answer");
+    return new NewAnswer(tally, choices);
+  }
+
+  /** Takes the people of a {@linkplain #check checked} request. One without choices drops out. */
+  static NewAnswer of(Tally tally, List<Person> people, AnswerNames names) {
+    Set<Long> ids = new HashSet<>();
+    List<Choice> choices = new ArrayList<>();
+    for (Person person : people.stream().filter(it -> it.getChoicesCount() > 0).toList()) {
+      tally.checkChoices(person.getChoicesList());
+      long id = idOf(person, tally, names);
+      if (!ids.add(id)) {
+        throw new InvalidInput("people", "the answer has a person twice: remove one");
+      }
+      person.getChoicesList().stream()
+          .sorted()
+          .forEach(it -> choices.add(new Choice(id, it, person.getMayWait())));
+    }
+    return new NewAnswer(tally, choices);
+  }
+
+  private static long idOf(Person person, Tally tally, AnswerNames names) {
+    long id = person.getId();
+    if (id == 0 && person.getName().isEmpty()) {
+      return 0;
+    } else if (!tally.poll().sheet().orElseThrow().getSeveralPeople()) {
+      throw new InvalidInput("people", "this sign-up takes one answer per member: name nobody");
+    } else if (id == 0) {
+      return names.use(person.getName().strip());
+    } else if (names.use(id)
+        || tally.results().getOwnClaimsList().stream().anyMatch(it -> it.getPerson() == id)) {
+      return id;
+    }
+    throw new InvalidInput(
+        "people.id",
+        "you have no name with the id %d: it may have been removed, so send the name"
+            .formatted(id));
+  }
+
+  private Optional<SheetClaim> before(Choice choice) {
+    return SheetMapping.claims(tally.results()).stream()
+        .filter(it -> it.getPerson() == choice.person && it.getOption() == choice.option)
+        .findFirst();
+  }
+
+  private List<Choice> added() {
+    return choices.stream().filter(it -> before(it).isEmpty()).toList();
+  }
+
+  boolean changesNothing() {
+    return added().isEmpty()
+        && Set.copyOf(choices).size() == choices.size()
+        && choices.size() == SheetMapping.claims(tally.results()).size();
+  }
+
+  /** Returns whether a member who has answered promises nothing new. She may until the event. */
+  boolean backsOut() {
+    List<String> options = tally.poll().options();
+    return tally.results().getCorrectable()
+        && tally.results().getOwnAnswer() != 0
+        && added().stream()
+            .allMatch(
+                it ->
+                    it.option >= 0
+                        && it.option < options.size()
+                        && SheetText.declines(options.get(it.option)));
+  }
+
+  /** Sends an answer whose choices are valid. Returns false if the tally is outdated. */
+  boolean maybeSend(Call call, NamedUser user) {
+    if (tally.results().getOwnAnswer() == 0) {
+      call.requireRoom("answers");
+    }
+    ApiError tooMany =
+        tally.results().getVoters() >= Command.Answer.PER_SHEET_MAX
+            ? new ApiError(
+                ErrorReason.OPTION_FULL,
+                "a sheet takes at most {} answers",
+                Command.Answer.PER_SHEET_MAX)
+            : new ApiError(
+                ErrorReason.LIMIT_REACHED,
+                "you can answer at most {limit} sheets at a time: withdraw an answer, or wait until"
+                    + " one is final",
+                Command.Answer.PER_USER_MAX);
+    CommandResult result =
+        tally.submit(call, command(user.name())).failWith(tooMany, Outcome.TOO_MANY);
+    // Somebody has taken a place since the read, so whoever may wait tries again.
+    boolean waitsNext = result.is(Outcome.OPTION_FULL) && added().stream().allMatch(this::mayWait);
+    return !waitsNext
+        && result
+            .failWith(
+                new ApiError(
+                    ErrorReason.OPTION_FULL, "an option has no free place: choose another one"),
+                Outcome.OPTION_FULL)
+            .checkOrConflict();
+  }
+
+  private Sheet sheet() {
+    return tally.poll().sheet().orElseThrow();
+  }
+
+  /** Returns whether the log can accept this choice, however many others there are. */
+  private boolean mayWait(Choice choice) {
+    return sheet().getWaitingList() && choice.mayWait || sheet().getPlaces(choice.option) == 0;
+  }
+
+  private Command command(String user) {
+    Sheet sheet = sheet();
+    List<Choice> withTickets = sheet.getWaitingList() ? choices : List.of();
+    return new Command.Answer(
+        user,
+        tally.post().author(),
+        tally.post().index(),
+        Lists.transform(choices, Choice::option),
+        Lists.transform(choices, it -> sheet.getPlaces(it.option)),
+        Math.max(tally.poll().endsMs(), backsOut() ? sheet.getEvent().getStartMs() : 0),
+        sheet.getRevision(),
+        tally.results().getOwnAnswer(),
+        tally.checkedIndex(),
+        Lists.transform(withTickets, Choice::person),
+        Lists.transform(withTickets, it -> before(it).map(SheetClaim::getTicket).orElse(0L)),
+        Lists.transform(
+            withTickets,
+            it -> before(it).map(SheetClaim::getWaited).orElseGet(() -> it.mayWait && isFull(it))),
+        0);
+  }
+
+  /** Returns whether the others and the earlier choices leave no place for an added one. */
+  private boolean isFull(Choice choice) {
+    int option = choice.option;
+    PollResults results = tally.results();
+    long others =
+        results.getTotals(option)
+            + results.getWaiting(option)
+            - results.getOwnClaimsList().stream().filter(it -> it.getOption() == option).count();
+    long own =
+        choices.stream()
+            .filter(
+                it ->
+                    it.option == option
+                        && (before(it).isPresent()
+                            || choices.indexOf(it) < choices.indexOf(choice)))
+            .count();
+    return sheet().getPlaces(option) != 0 && others + own >= sheet().getPlaces(option);
+  }
+}
