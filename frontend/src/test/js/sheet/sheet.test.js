@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Browser } from '../browser.js';
+import { Browser, settle } from '../browser.js';
 
 const SHEET = { names: 'AUTHOR', notice: 'Nicht anonym.' };
 const OPEN = {
@@ -37,13 +37,14 @@ async function show(poll, post = {}) {
 const linesOf = file => new TextDecoder('utf-16le').decode(file).split('\r\n').slice(1, -1);
 
 /** Shows a sheet, and checks its first option. */
-async function choose() {
-  const { browser, tab, form } = await show(OPEN);
+async function choose(poll = { ...OPEN, multiple: true }, key = '') {
+  const { browser, tab, form } = await show(poll);
   const fire = (target, type) =>
-    target.dispatchEvent(new tab.window.document.defaultView.Event(type, { bubbles: true }));
+    target.dispatchEvent(Object.assign(new tab.window.document.defaultView.Event(type, { bubbles: true }), { key }));
   const bar = form.querySelector('.sheet-save');
   bar.scrollIntoView = () => {};
   const input = form.querySelector('input');
+  fire(input, 'keydown');
   input.checked = true;
   fire(input, 'change');
   return { browser, form, bar, submit: () => fire(form, 'submit') };
@@ -72,7 +73,7 @@ test('a selection does not replace an answer that another device gave meanwhile'
   await request.answer({ reason: 'ANSWER_CONFLICT' }, 412);
   await browser.take().answer(answered(1, '9'));
   await refused;
-  assert.deepEqual(state.selected, [1]);
+  assert.deepEqual([...state.selected], [1]);
   state.answer([0]);
   assert.equal(browser.take().body.replaces, '9');
 });
@@ -93,7 +94,7 @@ test('a reminder whose response was lost succeeds, and a second one does not', a
 test('a reader learns who sees the names, and only a holder can choose a full option', async () => {
   const options = [OPEN.options[0], { ...OPEN.options[1], voteCount: 3 }];
   const { browser, form } = await show({ ...OPEN, options, voterCount: 3 });
-  assert.match(form.textContent, /the author of this post sees your name.*I drive.*3 of 3/);
+  assert.match(form.textContent, /The author sees your name.*I drive.*3 of 3/);
   assert.ok(form.querySelector('[data-action=names]').hidden);
   assert.ok(form.querySelector('[value="1"]').disabled);
   await browser.advance(2_000);
@@ -108,6 +109,71 @@ test('a choice is marked, and has the button below it, until it is saved', async
   submit();
   await browser.take().answer(answered(0, '9'));
   assert.ok(bar.hidden && !form.querySelector('.unsaved'));
+});
+
+test('a single choice is sent at once, unless an arrow key made it', async () => {
+  const { browser, form, bar } = await choose(OPEN);
+  const request = browser.take();
+  assert.deepEqual(request.body, { choices: [0] });
+  await request.answer(answered(0, '9'));
+  assert.ok(bar.hidden);
+  assert.match(form.textContent, /Your answer: Yes/);
+
+  const browsing = await choose(OPEN, 'ArrowDown');
+  assert.deepEqual([browsing.browser.requests.length, browsing.bar.hidden], [0, false]);
+});
+
+test('a full option offers its waiting list, and shows the position', async () => {
+  const full = withSheet({ ...OPEN, options: [{ text: 'Yes', places: 1, voteCount: 1 }] }, { waitingList: true });
+  const { browser, form } = await choose(full);
+  assert.match(form.textContent, /Join the waiting list/);
+  const request = browser.take();
+  assert.deepEqual(request.body, { people: [{ choices: [0], mayWait: true }] });
+  await request.answer(withSheet(full, { ownPeople: [{ waiting: [{ position: 2 }] }] }));
+  assert.match(form.textContent, /Waiting list: no. 2/);
+  assert.doesNotMatch(form.textContent, /Your answer/);
+});
+
+test('quick taps for two children both count, and a second tap takes one back', async () => {
+  const poll = withSheet(OPEN, { severalPeople: true, waitingList: true });
+  const { browser, form } = await show(poll);
+  const names = [
+    { id: '1', name: 'Leo' },
+    { id: '2', name: 'Mia' },
+  ];
+  await browser.take().answer({ names });
+  const tap = (name, position) => form.querySelector(`[aria-label=${name}] [value="${position}"]`).click();
+  const ownPeople = names.map((name, i) => ({ ...name, choices: [i] }));
+  const sent = ownPeople.map(({ id, choices }) => ({ id, choices }));
+  tap('Leo', 0);
+  tap('Mia', 1);
+  await settle();
+  await browser.take().answer(withSheet(poll, { ownAnswer: '8', ownPeople: ownPeople.slice(0, 1) }));
+  const second = browser.take();
+  assert.deepEqual(second.body, { people: sent, replaces: '8' });
+  await second.answer(withSheet(poll, { ownAnswer: '9', ownPeople }));
+  tap('Leo', 0);
+  await settle();
+  assert.deepEqual(browser.take().body, { people: sent.slice(1), replaces: '9' });
+});
+
+test('the CSV file names each person, her member, and who waits', async () => {
+  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const answers = [
+    { user: 'al', people: [{ id: '1', name: '=Mia', waiting: [{ position: 1 }] }] },
+    {
+      user: 'jo',
+      people: [
+        { id: '0', name: '', choices: [0] },
+        { id: '2', name: '', choices: [0] },
+      ],
+    },
+  ];
+  assert.deepEqual(linesOf(csvOf([{ text: 'Yes' }], answers)), [
+    '"jo"\t"jo"\t"jo"\t"Yes"\t\t',
+    '"Name removed"\t"jo"\t"jo"\t"Yes"\t\t',
+    `"'=Mia"\t"al"\t"al"\t"Yes"\t1\t`,
+  ]);
 });
 
 test('an answer that reached no host says so until it turns out to be saved', async () => {
@@ -139,7 +205,7 @@ test('counts are refreshed after the end, until the sheet is final', async () =>
   const { browser, form } = await show({ ...OPEN, ended: true, voterCount: 3 });
   await browser.advance(6_000);
   await browser.take().answer({ ...OPEN, ended: true, voterCount: 2, sheet: { ...SHEET, isFinal: true } });
-  assert.match(form.textContent, /2 answers. The sign-up has ended/);
+  assert.match(form.textContent, /2 answers. Answers are closed/);
   await browser.assertSilent(10_000);
 });
 
@@ -196,10 +262,15 @@ test('the tools follow the rights, the hosts and the thread', async () => {
     [{}, { author: 'ann' }, 'names unanswered change-event end-sheet use-again'],
     [manager, {}, 'remind-unnamed correct-sheet end-sheet cancel-sheet use-again'],
     [{ ...manager, managesAnswers: true }, {}, 'names unanswered correct-sheet end-sheet cancel-sheet use-again'],
+    [
+      { ...manager, series: { id: '3' } },
+      {},
+      'remind-unnamed correct-sheet change-following all-dates end-sheet cancel-sheet end-series',
+    ],
     [manager, { threadClosed: true }, 'end-sheet cancel-sheet use-again'],
   ]) {
     const { form } = await show(withSheet({ ...OPEN, voterCount: 1 }, sheet), { group: 'team', ...post });
-    const tools = [...form.querySelectorAll('.sheet-tools > :not([hidden])')];
+    const tools = [...form.querySelectorAll('.sheet-tools [data-action]:not([hidden])')];
     assert.equal(tools.map(tool => tool.dataset.action).join(' '), expected);
   }
 });
@@ -227,9 +298,9 @@ test('a quiet sheet follows a manager’s change, and marks what is newer than t
 test('after the end, a reader can give up one of two choices, and take no other', async () => {
   const { state } = await open(withSheet({ ...OPEN, ended: true, ownChoices: [0, 1] }, { mayWithdraw: true }));
   state.selected = [1];
-  assert.deepEqual(state.selected, [1]);
+  assert.deepEqual([...state.selected], [1]);
   state.selected = [1, 2];
-  assert.deepEqual(state.selected, [0, 1]);
+  assert.deepEqual([...state.selected], [0, 1]);
 });
 
 test('after the end, a reader can change Yes to No, but not back', async () => {
@@ -257,6 +328,7 @@ test('notifications about one sheet say what happened, and to which option', asy
     [{ kind: 'SHEET_CHANGED', sheetChanges }, /changed a sign-up$/, { warning: 'Surprise' }],
     [{ kind: 'SHEET_PLACE_FREED', freedOptions: [1] }, /^A place became free on your sign-up · I drive$/],
     [{ kind: 'SHEET_PLACE_FREED', freedOptions: [0] }, /^Somebody withdrew an answer from your sign-up · Yes$/],
+    [{ kind: 'SHEET_PLACE_GIVEN' }, /^You got a place/],
     [{ kind: 'SHEET_REMINDER' }, /is waiting for your answer/],
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: answered(0, '9') }],
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: { ...OPEN, ended: true } }],

@@ -28,18 +28,61 @@ test('the link follows the entries, and an idle tab never asks for them', async 
   assert.ok(browser.stored['parley.hasUpcoming']);
 });
 
-test('only what needs an answer stands out, and no address is offered while they are off', async () => {
+test('only a change since the answer stands out, and no address is offered while they are off', async () => {
   const { browser, tab } = await open(true);
   const view = (await tab.load('upcoming/view.js')).upcomingView();
   const answered = { ownChoices: ['Drive'] };
   const kinds = [{}, { ...answered, ownAnswerOutdated: true }, answered, { cancelled: true }, { author: 'ann' }];
   await browser.advance(0);
-  await Promise.all(browser.requests.map(each => each.answer({ entries: kinds.map(it => ({ ...ENTRY, ...it })) })));
+  await Promise.all(
+    browser.requests.map(each => each.answer({ entries: kinds.map((it, i) => ({ ...ENTRY, ...it, index: `1${i}` })) })),
+  );
   const { element } = await view;
   const marks = [...element.querySelectorAll('article')].map(row => Boolean(row.querySelector('.caution')));
-  assert.deepEqual(marks, [true, true, false, false, false]);
+  assert.deepEqual(marks, [false, true, false, false, false]);
   assert.match(element.textContent, /<b>Match<\/b>.*Drive.*Cancelled.*turned off/);
   assert.ok(!element.querySelector('button'));
+});
+
+/** Opens Upcoming with these entries. */
+async function show(entries) {
+  const { browser, tab } = await open(true);
+  const opening = (await tab.load('upcoming/view.js')).upcomingView();
+  await browser.advance(0);
+  await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries })));
+  const { element } = await opening;
+  tab.window.document.body.append(element);
+  return { browser, element };
+}
+
+test('one tap answers, and a slow reload does not undo it', async () => {
+  const poll = { options: [{ text: 'Yes' }, { text: 'No' }], sheet: {} };
+  const { browser, element } = await show([{ ...ENTRY, poll }]);
+  await browser.advance(10_000);
+  const slow = browser.take();
+  element.querySelector('[value="1"]').click();
+  await browser.advance(0);
+  const answer = browser.take();
+  assert.deepEqual([answer.url.pathname, answer.body], ['/v1/posts/7/sheet/answers/ann', { choices: [1] }]);
+  await answer.answer({ ...poll, ownChoices: [1], sheet: { ownPeople: [{ id: '0', name: '', choices: [1] }] } });
+  await slow.answer({ entries: [{ ...ENTRY, poll: { ...poll, voterCount: 5 } }] });
+  assert.equal(element.querySelector('[aria-pressed=true]').textContent, 'No');
+  assert.equal(element.querySelectorAll('[role=group]').length, 1);
+});
+
+test('only organizers get a menu for a date, with what its state allows', async () => {
+  const date = { ...ENTRY, index: undefined, event: { startTime: ENTRY.endTime }, organizes: true };
+  const planned = { ...date, publishTime: ENTRY.endTime };
+  const kinds = [{ ...planned, organizes: false }, planned, { ...planned, cancelled: true }, date];
+  const { element } = await show(kinds.map((kind, number) => ({ ...kind, series: { id: '3', number } })));
+  const actionsIn = row => [...row.querySelectorAll('[data-action]')].map(item => item.dataset.action).join(' ');
+  assert.deepEqual([...element.querySelectorAll('article')].map(actionsIn), [
+    '',
+    'change-date change-following skip-date end-series',
+    'change-following restore-date end-series',
+    'resume-series change-date change-following skip-date end-series',
+  ]);
+  assert.ok(!element.querySelector('article a'), 'a date has no post yet');
 });
 
 test('an open list follows a cancellation, outlasts a failed reload, and stops reloading at its end', async () => {

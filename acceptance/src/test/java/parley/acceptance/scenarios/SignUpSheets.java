@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,11 +57,7 @@ interface SignUpSheets extends Operated {
       String match = postMatch(coach);
       for (Phone parent : List.of(tom, samir, jana)) {
         operate("PUT", "/v1/groups/under12/members/" + parent.username(), "{}");
-        parent
-            .load(match)
-            .says(
-                "legend",
-                "Not anonymous: signed-in readers of this post see your name and your answer.");
+        parent.load(match).says("legend", "Signed-in readers see your name.");
         assertThat(parent.reader().shown()).containsExactly(MATCH);
       }
 
@@ -72,19 +70,14 @@ interface SignUpSheets extends Operated {
       answerWith(jana, COMES);
       tom.shows(".poll-summary", "3 answers").checkDocument("sheet");
 
-      // Samir takes the last place while Jana has it selected.
-      jana.tap(DRIVES + "input")
-          .says(DRIVES + "+ .sheet-save", "Not saved yet")
-          .checkDocument("sheet-unsaved");
+      // Samir takes the last place. Jana waits, and gets that of Tom.
       answerWith(samir, DRIVES);
-      jana.act("answer-sheet")
-          .says("#said", "No place is free there any more. Choose another option.");
-      jana.has(".sheet-save .problem")
-          .has(COMES + ":checked")
-          .has(DRIVES + ":disabled")
+      jana.says(DRIVES, "Join the waiting list")
+          .tap(DRIVES + "input")
+          .says(DRIVES, "Waiting list: no. {position}", Map.of("position", 1))
           .checkDocument("sheet-full");
-      tom.act("withdraw-answer");
-      answerWith(jana, DRIVES);
+      tom.shows(DRIVES, "1 waiting").act("withdraw-answer").confirm();
+      jana.has(DRIVES + "[role=img]");
       samir
           .checkDocument("sheet")
           .act("names")
@@ -106,7 +99,7 @@ interface SignUpSheets extends Operated {
           .act("confirm")
           .has("dialog [data-user]", 2);
       coach.tap("dialog [data-action=close]").act("end-sheet").confirm();
-      tom.says(".poll-summary", "The sign-up has ended.").lacks(".poll input");
+      tom.says(".poll-summary", "Answers are closed.").lacks(".poll input");
       coach.act("withdraw-answer").confirm().shows(DRIVES, "1 of 3");
       cancelMatch(coach, samir);
 
@@ -120,6 +113,7 @@ interface SignUpSheets extends Operated {
           .has("[data-kind=SHEET_DELETED]")
           .checkDocument("sheet-deleted");
       scheduleSheet(samir);
+      planSeason(tom, jana);
     }
     findings.assertAll();
   }
@@ -137,7 +131,7 @@ interface SignUpSheets extends Operated {
     coach
         .fill("dialog li:last-child [name=option]", "Yes, and I can drive")
         .fill("dialog li:last-child [name=places]", "3");
-    coach.tap("dialog summary").fill("dialog [name=location]", "Riverside Park, pitch 2");
+    coach.fill("dialog [name=location]", "Riverside Park, pitch 2");
     coach.reader().run(SET_MATCH_TIME, "endTime", "12:00");
     coach.says("dialog", "Enter a start that is before the end.");
     coach.reader().run(SET_MATCH_TIME, "startTime", "10:00");
@@ -156,7 +150,7 @@ interface SignUpSheets extends Operated {
   }
 
   private static void answerWith(Phone member, String option) {
-    member.tap(option + "input").act("answer-sheet").has(option + "[role=img]");
+    member.tap(option + "input").has(option + "[role=img]");
   }
 
   private static void moveMatch(Phone coach, Phone driver, String match) throws IOException {
@@ -215,11 +209,46 @@ interface SignUpSheets extends Operated {
         .containsExactly("10:00", "4", "11:00", "4");
     author.act("remove-option").has("dialog [name=option]", 1);
     author.tap("dialog [data-action=schedule]").confirm().open("/scheduled");
-    author.says(
-        ".scheduled .poll",
-        "Not anonymous: the author of this post sees your name and your answer.");
+    author.says(".scheduled .poll", "The author sees your name.");
     assertThat(author.reader().await(".scheduled .text").getText()).isEqualTo(MATCH);
     author.checkDocument("sheet-scheduled").act("cancel-scheduled").confirm();
+  }
+
+  /** Sets up twenty weeks, answers for two children, and moves all dates. */
+  private static void planSeason(Phone coach, Phone parent) throws IOException {
+    String select = "phone.select(...arguments)";
+    LocalDate first = LocalDate.now().plusDays(3);
+    coach.open("/groups/under12?show=events").has("main [data-writes-to]").write("Training");
+    coach.tap("dialog [data-action=sheet]").fill("dialog [name=location]", "Riverside Park");
+    coach
+        .until(select, "dialog [name=startTime]", first + "T17:00")
+        .until(select, "dialog [name=everyWeeks]", "1")
+        .until(select, "dialog [name=lastDay]", first.plusWeeks(19).toString())
+        .checkDocument("series-editor")
+        .tap("dialog [name=severalPeople]")
+        .tap("dialog [data-action=post]")
+        .confirm()
+        .has(".upcoming.later", 19);
+
+    parent.open("/upcoming");
+    for (String child : List.of("Mia", "Leo")) {
+      parent.act("add-person").fill("dialog [name=person]", child).confirm();
+      parent.tap("[aria-label=%s] button".formatted(child));
+      parent.has("[aria-label=%s] [aria-pressed=true]".formatted(child));
+    }
+    parent.checkDocument("series-upcoming");
+
+    coach.act("change-following").fill("dialog [name=location]", "Gym");
+    coach.until(select, "dialog [name=startTime]", first + "T18:00");
+    coach.checkDocument("series-change").confirm().shows(".later:last-child", "Gym");
+    coach.tap(".later [data-action=skip-date]").has(".later s", 1);
+    coach.tap("[aria-label=Me] button").shows(".counts", "Yes 3").has("[aria-label=Me]", 1);
+    coach.checkDocument("series-events").act("restore-date").lacks(".later s");
+    coach.act("end-series").confirm().lacks(".later").tap(".upcoming h2 a");
+    coach.has("main .large").checkDocument("series-date").act("names");
+    coach.has("dialog [data-user=jana]", 2).shows("dialog", "Mia").checkDocument("series-names");
+    parent.act("add-person").act("remove-name").tap("dialog + dialog [data-action=confirm]");
+    parent.lacks("[aria-label=Leo]").says("main", "Name removed");
   }
 
   private static String downloaded(Path file, Charset charset) throws IOException {

@@ -63,7 +63,8 @@ interface UnsavedInput extends Operated {
       slip.run();
       umpire.has(DISCARD_QUESTION);
       escape.run();
-      umpire.lacks(DISCARD_QUESTION).has(EDITED_TEXT);
+      // A closed question ignores the next slip until it has left the page.
+      umpire.until("!document.querySelector(arguments[0])", DISCARD_QUESTION).has(EDITED_TEXT);
     }
     reader.run("document.querySelector('dialog').requestClose()");
     umpire.tap(DISCARD_QUESTION + "button").lacks(DISCARD_QUESTION);

@@ -357,7 +357,7 @@ class WritingIT extends SingleHost {
     ann.tap(form + "[data-action=sheet]")
         .fill(form + "[name=places]", "3")
         .tap(form + "[value=AUTHOR]");
-    ann.tap(form + "summary").fill(form + "[name=location]", "Hall");
+    ann.fill(form + "[name=location]", "Hall");
     ann.until("phone.select(...arguments)", form + "[name=startTime]", "2040-05-05T10:00");
     ann.until("phone.select(...arguments)", form + "[name=endTime]", "2040-05-05T12:00");
     ann.until("phone.select(...arguments)", form + "[name=openUntil]", "2040-05-04T10:00");

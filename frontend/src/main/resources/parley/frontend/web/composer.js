@@ -274,7 +274,7 @@ export function postForm(options) {
     text,
     poll?.element,
     notes,
-    h('div', { class: 'buttons' }, attach, attachDocument, poll?.sheetButton, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
+    h('div', { class: 'buttons' }, poll?.sheetButton, attach, attachDocument, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
     footer,
     suggestions,
   );
@@ -301,7 +301,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const poll = new PollEditor();
   audience.ondraw = () => {
     policy.draw();
-    poll.element.classList.toggle('in-group', Boolean(audience.group));
+    poll.setAudience(Boolean(audience.group), Boolean(answered));
   };
   const quoted = h('div', { class: 'draft-quote' });
   let quoteOf;
@@ -355,6 +355,14 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
       .then(isScheduled => isScheduled && clear(), error => say(error.message));
   }
 
+  /** A sign-up that repeats becomes a series, whichever button sends it. */
+  const orSeries = deliver => written =>
+    written.poll?.sheet?.repeat
+      ? load('sheet')
+          .then(module => module.createSeries(addressed(written)))
+          .then(isCreated => isCreated && clear(), error => say(error.message))
+      : deliver(written);
+
   function clear() {
     Object.assign(attachments, filesIn({}));
     kept.markSent(emptyDraft());
@@ -374,8 +382,8 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     footer: h('div', { class: 'composer-footer' }, audience.line, policy.button),
     onchange: keep,
     validate: () => audience.validate(),
-    submit: post,
-    schedule,
+    submit: orSeries(post),
+    schedule: orSeries(schedule),
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
   form.prepend(audience.picker);

@@ -12,6 +12,7 @@ import { contentOf } from '../post/post.js';
 import { whileSeen } from '../refresh/schedule.js';
 import { readRetention, ruleSentences } from '../retention/notice.js';
 import { hear, me, token } from '../session.js';
+import { load } from '../shell/modules.js';
 import { dayOf, textOf } from '../text.js';
 import { mediaFeed } from '../timeline/media.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
@@ -25,7 +26,8 @@ import { settingsPart } from './settings.js';
 /**
  * @typedef {import('./memberships.js').Group} Group
  * @typedef {{manages: boolean, q: string, place?: object}} Options
- * @typedef {(group: Group, options: Options) => {content: unknown, feed?: object, shown?: Function, end?: Function}} Part
+ * @typedef {{content: unknown, feed?: object, shown?: Function, end?: Function}} Content
+ * @typedef {(group: Group, options: Options) => Content | Promise<Content>} Part
  */
 
 const MARKING_MS = 1_000;
@@ -69,6 +71,9 @@ function postsPart(group, { place }) {
     },
   };
 }
+
+/** @type {Part} */
+const eventsPart = ({ name }) => load('upcoming').then(module => module.eventsPart(name));
 
 /** @type {Part} */
 function mediaPart({ name }) {
@@ -140,6 +145,7 @@ function tabsOf(group, manages) {
   const search = [icon('search'), h('span', { class: 'unseen' }, t('Search this group'))];
   return [
     { label: t('Posts'), part: reads ? postsPart : outsidePart, isShown: true },
+    { show: 'events', label: t('Events'), part: eventsPart, isShown: reads && Boolean(token()) },
     { show: 'media', label: t('Media'), part: mediaPart, isShown: reads },
     { show: 'own', label: t('Your posts'), part: ownPart, isShown: !reads && Boolean(token()) },
     { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
@@ -164,7 +170,7 @@ export async function groupView({ name: written, show, q = '', place }) {
   const manages = isManager(group) || administers();
   const tabs = tabsOf(group, manages);
   const current = tabs.find(tab => tab.show === show) ?? tabs[0];
-  const { content, ...view } = current.part(group, { manages, q, place });
+  const { content, ...view } = await current.part(group, { manages, q, place });
   const links = tabs.map(tab =>
     h(
       'a',

@@ -325,6 +325,8 @@ export function explain(reason, metadata) {
       return t('Places already taken: {count}. Keep at least that many, or remove answers first.', {
         count: Number(metadata.count),
       });
+    case 'SERIES_NOT_FOUND':
+      return t('This series has ended.');
     case 'SHEET_TOO_LONG':
       return t('Old posts are deleted here, so a sign-up can last at most {limit} days.', { limit });
     case 'SHEET_AUTHOR_ONLY':

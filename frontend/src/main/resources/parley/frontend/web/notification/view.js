@@ -120,6 +120,14 @@ const OFFICIAL = {
   },
   REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
   SCHEDULE_FAILED: () => ['clock', '/scheduled', t('A scheduled post was not published')],
+  SERIES_STOPPED: ({ user, group }) => [
+    'calendar',
+    `${groupAddress(group)}?show=events`,
+    rich('A series in {group} has stopped, because {user} can’t post there.', {
+      user: nameLabel(user),
+      group: titleOf(groupNamed(group)),
+    }),
+  ],
   SERVER_HEALTH: ({ problems }) =>
     problems?.length
       ? ['warning', '/cluster', t('The server needs attention')]
@@ -153,6 +161,7 @@ const ABOUT_POLLS = {
   SHEET_CHANGED: name => ['poll', rich('{name} changed a sign-up', { name })],
   SHEET_CANCELLED: name => ['remove', rich('{name} cancelled a sign-up', { name })],
   SHEET_ANSWER_REMOVED: name => ['remove', rich('{name} removed your answer from a sign-up', { name })],
+  SHEET_PLACE_GIVEN: () => ['check', t('You got a place from the waiting list')],
   SHEET_PLACE_FREED: (_, notification) => ['people', vacancyWords(notification)],
 };
 

@@ -5,7 +5,7 @@ import { me } from '../session.js';
 
 /**
  * @typedef {object} Poll
- * @property {{text: string, voteCount?: number, places?: number, declines?: boolean}[]} options
+ * @property {{text: string, voteCount?: number, places?: number, declines?: boolean, waitingCount?: number}[]} options
  * @property {string} endTime
  * @property {boolean} [ended]
  * @property {boolean} [multiple]

@@ -73,10 +73,12 @@ export class PollEditor {
   #sheet;
   /** @type {import('../sheet/fields.js').SheetFields | undefined} */
   #sheetFields;
+  #isInGroup = false;
+  #mayRepeat = false;
   #sheetTitle = h(
     'p',
     {},
-    h('b', {}, t('sheet|Sign-up')),
+    h('b', {}, t('Event or sign-up')),
     h('small', {}, t('Answers have names, and can be changed.')),
   );
   #list = h('ol');
@@ -119,13 +121,24 @@ export class PollEditor {
     'button',
     {
       type: 'button',
-      class: 'quiet',
       'data-action': 'sheet',
-      'aria-label': t('sheet|Sign-up'),
       onclick: () => this.#toggle(true),
     },
-    icon('list'),
+    icon('calendar'),
+    h('span', {}, t('Event')),
   );
+
+  /** Shows the fields that only a group has. @param {boolean} isInGroup @param {boolean} isReply */
+  setAudience(isInGroup, isReply) {
+    const isChanged = isInGroup !== this.#isInGroup;
+    this.#isInGroup = isInGroup;
+    this.#mayRepeat = isInGroup && !isReply;
+    this.element.classList.toggle('in-group', isInGroup);
+    this.element.classList.toggle('may-repeat', this.#mayRepeat);
+    if (isChanged && this.#sheetFields) {
+      this.#changed();
+    }
+  }
 
   /** @returns {NewPoll | undefined} the fields as they were typed */
   get draft() {
@@ -161,6 +174,8 @@ export class PollEditor {
       draft.sheet = {
         ...draft.sheet,
         endTime,
+        noReminder: (this.#isInGroup && draft.sheet.noReminder) || undefined,
+        repeat: this.#mayRepeat ? draft.sheet.repeat : undefined,
         places: draft.sheet.places.filter((_, i) => !isBlank(draft.options[i])),
       };
     }
@@ -174,7 +189,7 @@ export class PollEditor {
    */
   validate(hasQuestion) {
     const { written } = this;
-    const sheetProblem = this.#sheetFields?.problem ?? (this.#sheet ? t('Loading…') : '');
+    const sheetProblem = this.#sheetFields?.problem(this.#mayRepeat) ?? (this.#sheet ? t('Loading…') : '');
     const wordingProblem = optionsProblem(this.#inputs());
     const problem = written ? sheetProblem || wordingProblem || problemOf(written, hasQuestion) : '';
     setText(this.#problem, problem);
@@ -183,6 +198,7 @@ export class PollEditor {
 
   /** @param {NewSheet} [sheet] */
   #showSheet(sheet) {
+    this.#sheetFields?.first.remove();
     this.#sheetFields?.element.remove();
     this.#sheetFields = undefined;
     this.#sheet = sheet;
@@ -195,6 +211,7 @@ export class PollEditor {
         ({ SheetFields }) => {
           if (this.#sheet === sheet && !this.#sheetFields) {
             this.#sheetFields = new SheetFields(this.#list, sheet);
+            this.#list.before(this.#sheetFields.first);
             this.#problem.before(this.#sheetFields.element);
             this.#list.inert = false;
             this.#changed();
@@ -290,7 +307,7 @@ export class PollEditor {
       this.#toggleSheet();
     }
     this.#changed();
-    if (!this.element.hidden) {
+    if (!(this.element.hidden || wantsSheet)) {
       this.#inputs()[0].focus();
     }
   }
@@ -330,8 +347,9 @@ export class PollEditor {
     this.#sheetFields?.drawPlaces();
     this.element.disabled = this.element.hidden; // an invalid field would block the form, even if hidden
     const hasSheet = Boolean(this.#sheet) && !this.element.hidden;
-    this.sheetButton.title = hasSheet ? t('Remove the sign-up') : t('Add a sign-up');
+    this.sheetButton.title = hasSheet ? t('Remove the sign-up') : t('Add an event or a sign-up');
     this.sheetButton.setAttribute('aria-expanded', hasSheet);
+    this.sheetButton.lastChild.classList.toggle('unseen', hasSheet); // the buttons then fit in one row
     this.button.hidden = hasSheet;
     this.button.title = this.element.hidden ? t('Add a poll') : t('Remove the poll');
     this.button.setAttribute('aria-expanded', !this.element.hidden);

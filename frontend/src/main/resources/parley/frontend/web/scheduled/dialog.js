@@ -37,7 +37,7 @@ function sheetSeconds(publishTime, endTime) {
       }),
     );
   } else if (!(seconds <= SHEET_SECONDS_MAX)) {
-    throw wrong('openUntil', t('The sign-up must end in the future, within a year.'));
+    throw wrong('openUntil', t('The deadline must be in the future, within a year.'));
   }
   return seconds;
 }
@@ -133,7 +133,7 @@ export function edit(address, post, present, isDraft) {
     nameCompletion(text),
     field(t('Content warning'), warning),
     field(t('Date and time'), time),
-    oldEnd && field(t('Open for answers until'), end),
+    oldEnd && field(t('Deadline for answers'), end),
   ];
   return ask(t('Edit scheduled post'), fields, present ? t('Save') : t('verb|Schedule'), save, 'primary');
 }

@@ -12,12 +12,17 @@ const WEEK_MS = 7 * 86_400_000;
  * @param {import('../post/post.js').Content} post
  * @param {import('./state.js').Poll} poll
  */
-export function nextDraft(post, { options, multiple, endTime, sheet: { names, event = {}, endedEarly } }) {
+export function nextDraft(
+  post,
+  { options, multiple, endTime, sheet: { names, event = {}, endedEarly, severalPeople, waitingList, reminds } },
+) {
   const weeks = Math.max(1, Math.ceil((Date.now() - Date.parse(event.startTime ?? endTime)) / WEEK_MS));
   const later = (/** @type {string | undefined} */ time) =>
     time && new Date(new Date(time).setDate(new Date(time).getDate() + 7 * weeks)).toISOString();
   const sheet = {
     names,
+    severalPeople,
+    noReminder: Boolean(post.group && waitingList && !reminds),
     places: options.map(({ places = 0 }) => places),
     event: { ...event, startTime: later(event.startTime), endTime: later(event.endTime), timeZone: ownZone() },
     endTime: endedEarly ? undefined : later(endTime),

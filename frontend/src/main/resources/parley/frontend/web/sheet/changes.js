@@ -20,11 +20,11 @@ export function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }
     case 'PLACES':
       return [t('Number of places changed: {option}', { option }), oldPlaces && formatNumber(oldPlaces)];
     case 'END':
-      return [t('End of the sign-up changed'), oldEndTime && until(oldEndTime)];
+      return [t('Deadline for answers changed'), oldEndTime && until(oldEndTime)];
     case 'TIME':
       return [t('Time changed'), oldEvent.startTime && timeText(oldEvent.startTime, oldEvent.endTime)];
     case 'LOCATION':
-      return [t('event|Place changed'), oldEvent.location];
+      return [t('Location changed'), oldEvent.location];
     case 'CANCELLED':
       return [t('Cancelled')];
     default:

@@ -6,10 +6,10 @@ import { cleanInput, markProblems, oneLine } from '../poll/input.js';
 import { me } from '../session.js';
 import { isBlank, textOf } from '../text.js';
 import { endField, eventFields } from './event.js';
-import { drawPlaces, placesIn, placesProblem } from './fields.js';
+import { drawPlaces, placesIn, placesProblem, reminderSwitch } from './fields.js';
 
 /** @param {import('./state.js').Poll['options']} options */
-function optionFields(options) {
+export function optionFields(options) {
   const list = h('ol');
   const onclick = () => addRow().focus();
   const add = h('button', { type: 'button', class: 'link', 'data-action': 'add-option', onclick }, t('Add option'));
@@ -64,7 +64,9 @@ export function correct(state, post) {
   const event = eventFields(shown.sheet.event);
   const end = correctable && !endedEarly ? endField(event.start, shown.endTime) : undefined;
   const options = optionFields(shown.options);
-  const before = { text: text.value, endTime: end?.read(), event: event.read() };
+  const reminder = reminderSwitch(Boolean(shown.sheet.reminds));
+  const read = () => ({ text: text.value, endTime: end?.read(), reminds: reminder.firstChild.checked });
+  const before = { ...read(), event: event.read() };
   let replaced = shown;
 
   /** Moves to the marked field. The form cannot find it, because all rows have the same names. @param {string} message */
@@ -74,7 +76,7 @@ export function correct(state, post) {
   }
 
   async function send() {
-    const change = changesOf({ text: text.value, endTime: end?.read() }, before);
+    const change = changesOf(read(), before);
     const problem = event.problem() || ('endTime' in change && end?.problem()) || options.problem();
     if (problem) {
       throw refusal(problem);
@@ -108,7 +110,8 @@ export function correct(state, post) {
     event.element,
     correctable && options.element,
     end?.element,
+    post.group && shown.sheet.waitingList && !endedEarly && reminder,
     h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
   ];
-  return ask(correctable ? t('Edit sign-up') : t('Time and place'), fields, t('Save'), send, 'primary');
+  return ask(correctable ? t('Edit sign-up') : t('Time and location'), fields, t('Save'), send, 'primary');
 }

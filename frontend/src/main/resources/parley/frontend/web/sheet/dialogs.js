@@ -1,10 +1,12 @@
 /** The dialogs of a sign-up sheet: its names, and what its organizers can do. */
 import { save } from '../document/download.js';
 import { ask, form, h, icon, openDialog, say } from '../dom.js';
-import { t } from '../i18n/translate.js';
+import { list, t } from '../i18n/translate.js';
 import { avatar, displayName, introduce, nameLink } from '../people.js';
 import { formatNumber, until } from '../text.js';
-import { csvOf } from './files.js';
+import { personName, waitingText } from './buttons.js';
+import { csvOf, holdersOf } from './files.js';
+import { hasId } from './state.js';
 
 /** @typedef {import('./state.js').SheetState} SheetState */
 /** @typedef {import('./state.js').Answer} Answer */
@@ -12,12 +14,17 @@ import { csvOf } from './files.js';
 const PAGE_SIZE = 50;
 const CSV_PAGE_SIZE = 1_000;
 
-/** @param {Answer[]} answers @param {(answer: Answer) => unknown} [tool] */
-function people(answers, tool) {
-  const rows = answers.map(answer => {
+/** @param {{answer: Answer, name?: string, waiting?: {position?: number}}[]} holders @param {(answer: Answer) => unknown} [tool] */
+function people(holders, tool) {
+  const rows = holders.map(({ answer, name, waiting }) => {
     const { user, outdated } = answer;
-    const mark = outdated && h('small', { class: 'outdated' }, t('Answered before a change'));
-    return h('li', { 'data-user': user }, avatar(user), h('div', {}, nameLink(user), mark), tool?.(answer));
+    const lines = [
+      name && h('bdi', { class: 'sheet-person' }, name),
+      nameLink(user),
+      waiting && h('small', { class: 'waits' }, waitingText(waiting.position)),
+      outdated && h('small', { class: 'outdated' }, t('Answered before a change')),
+    ];
+    return h('li', { 'data-user': user }, avatar(user), h('div', {}, lines), tool?.(answer));
   });
   return h('ul', {}, rows);
 }
@@ -25,7 +32,13 @@ function people(answers, tool) {
 /** @param {SheetState} state @param {Answer} answer @param {() => void} onremoved */
 function removeButton(state, answer, onremoved) {
   const title = t('Remove the answer of {name}', { name: displayName(answer.user) });
-  const effect = h('p', {}, t('This removes all of this person’s choices, and notifies them.'));
+  const { people = [] } = answer;
+  const names = list(people.map(person => (hasId(person) ? personName(person) : displayName(answer.user)))).join('');
+  const words =
+    people.length > 1
+      ? t('This removes the member’s whole answer, for {names}, and notifies the member.', { names })
+      : t('This removes all of this person’s choices, and notifies them.');
+  const effect = h('p', {}, words);
   const onclick = async () =>
     (await ask(title, [effect], t('Remove'), () => state.removeAnswer(answer))) && onremoved();
   return h(
@@ -111,10 +124,12 @@ export async function showAnswers(state, rights) {
   const tool = (/** @type {Answer} */ answer) => rights.mayRemove && removeButton(state, answer, reload);
   const names = await pagedNames(state, false, answers =>
     state.poll.options.flatMap(({ text, voteCount = 0 }, position) => {
-      const holders = answers.filter(answer => answer.choices?.includes(position));
+      const holders = holdersOf(answers, position);
       // Names load in the order of answering, so the count shows that some are still missing.
-      const count = Math.max(voteCount, holders.length);
-      return count ? [h('h3', {}, h('bdi', {}, text), ` · ${formatNumber(count)}`), people(holders, tool)] : [];
+      const count = Math.max(voteCount, holders.filter(({ waiting }) => !waiting).length);
+      return count || holders.length
+        ? [h('h3', {}, h('bdi', {}, text), ` · ${formatNumber(count)}`), people(holders, tool)]
+        : [];
     }),
   );
   const download = async () => save(new File([await loadCsv(state)], 'answers.csv', { type: 'text/csv' }));
@@ -124,7 +139,7 @@ export async function showAnswers(state, rights) {
 
 /** Shows which members of the group have not answered. @param {SheetState} state @param {boolean} mayRemind */
 export async function showUnanswered(state, mayRemind) {
-  const names = await pagedNames(state, true, answers => [people(answers)]);
+  const names = await pagedNames(state, true, answers => [people(answers.map(answer => ({ answer })))]);
   async function remind() {
     await state.remind();
     dialog.close();
@@ -148,10 +163,10 @@ export function remindUnnamed(state) {
 /** @param {SheetState} state */
 export function endEarly(state) {
   const effect = h('p', {}, t('Nobody can sign up after that. It can’t be undone.'));
-  return ask(t('End this sign-up?'), [effect], t('End now'), () => state.update({ end: true }));
+  return ask(t('Close answers'), [effect], t('Close answers'), () => state.update({ end: true }));
 }
 
-/** @param {SheetState} state */
+/** @param {Pick<SheetState, 'update'>} state */
 export function cancel(state) {
   const effect = t('The post stays, marked as cancelled. Everyone who has answered is notified. It can’t be undone.');
   const send = () => state.update({ cancel: true });

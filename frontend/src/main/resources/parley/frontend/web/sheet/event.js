@@ -1,4 +1,4 @@
-/** Shows and edits the time and place of a sign-up sheet, in the browser's time zone. */
+/** Shows and edits the time and location of a sign-up sheet, in the browser's time zone. */
 import { field, h, icon } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { cleanInput, markProblems, oneLine } from '../poll/input.js';
@@ -95,18 +95,14 @@ export function eventFields(event = {}) {
     const problems = [
       start.isValid() ? !isOrdered && t('Enter a start that is before the end.') : incomplete,
       !end.isValid() && incomplete,
-      [...location].length > limit && t('The place can have up to {limit} characters.', { limit }),
+      [...location].length > limit && t('The location can have up to {limit} characters.', { limit }),
     ];
     return markProblems([start.input, end.input, place], (_, i) => problems[i]);
   }
 
-  const fields = [
-    field(t('event|Start'), start.input),
-    field(t('event|End'), end.input),
-    field(t('event|Place'), place),
-  ];
+  const fields = [field(t('event|Start'), start.input), field(t('event|End'), end.input), field(t('Location'), place)];
   return {
-    element: h('fieldset', { class: 'event-fields', 'aria-label': t('Time and place') }, fields),
+    element: h('fieldset', { class: 'event-fields', 'aria-label': t('Time and location') }, fields),
     start: start.input,
     read,
     problem,
@@ -152,6 +148,6 @@ export function endField(start, time, isSuggested = false) {
   const daysLeft = () => Math.ceil((Date.parse(read() ?? '') - Date.now()) / 86_400_000);
   const isInRange = () => daysLeft() > 0 && daysLeft() <= OPEN_DAYS_MAX;
   const problem = () =>
-    markProblems([input], () => !isInRange() && t('The sign-up must end in the future, within a year.'));
-  return { element: field(t('Open for answers until'), input), read, daysLeft, problem, isChosen: () => !follows };
+    markProblems([input], () => !isInRange() && t('The deadline must be in the future, within a year.'));
+  return { element: field(t('Deadline for answers'), input), read, daysLeft, problem, isChosen: () => !follows };
 }

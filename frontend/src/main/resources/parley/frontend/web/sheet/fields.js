@@ -3,8 +3,18 @@ import { choice, h } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { markProblems } from '../poll/input.js';
 import { endField, eventFields } from './event.js';
+import { repeatFields } from './repeat.js';
 
-/** @typedef {{names: string, places: number[], endTime?: string, event?: import('./event.js').SheetEvent}} NewSheet */
+/**
+ * @typedef {object} NewSheet
+ * @property {string} names
+ * @property {number[]} places
+ * @property {string} [endTime]
+ * @property {import('./event.js').SheetEvent} [event]
+ * @property {boolean} [severalPeople]
+ * @property {boolean} [noReminder]
+ * @property {import('./repeat.js').Repeat} [repeat] makes it a series. No host knows this field
+ */
 
 const PLACES_MAX = 10_000;
 const DAY_SECONDS = 86_400;
@@ -36,23 +46,43 @@ export function drawPlaces(list, places = []) {
   });
 }
 
+/** @param {boolean} checked */
+export const reminderSwitch = checked =>
+  choice(
+    { type: 'checkbox', name: 'reminds', checked },
+    t('Remind those who haven’t answered, a day before the deadline'),
+  );
+
 /** The fields of one draft. They include a number of places in the row of each option. */
 export class SheetFields {
   #list;
   #event;
   #end;
+  #repeat;
+  #severalPeople;
+  #reminder;
 
   /** @param {HTMLElement} list the rows of the options @param {NewSheet} draft */
-  constructor(list, { names, places, event, endTime }) {
+  constructor(list, { names, places, event, endTime, severalPeople, noReminder, repeat }) {
     this.#list = list;
     this.#event = eventFields(event);
     const suggested = event?.startTime ?? new Date(Date.now() + 7 * DAY_SECONDS * 1_000).toISOString();
     this.#end = endField(this.#event.start, endTime ?? suggested, !endTime);
+    this.#repeat = repeatFields(this.#event.start, repeat);
+    this.#severalPeople = choice(
+      { type: 'checkbox', name: 'severalPeople', checked: severalPeople },
+      t('Members can answer for several people, such as their children'),
+    );
+    this.#reminder = reminderSwitch(!noReminder);
+    /** The fields above the options. */
+    this.first = h('section', { class: 'sheet-fields' }, this.#event.element, this.#repeat.element);
     /** @param {string} value @param {string} label */
     const audience = (value, label) => choice({ type: 'radio', name: 'names', value, checked: value === names }, label);
     this.element = h(
       'section',
       { class: 'sheet-fields' },
+      this.#severalPeople,
+      this.#reminder,
       h(
         'fieldset',
         {},
@@ -60,12 +90,6 @@ export class SheetFields {
         audience('READERS', t('Signed-in readers')),
         audience('ORGANIZERS', t('The group’s managers and I')),
         audience('AUTHOR', t('Only me')),
-      ),
-      h(
-        'details',
-        { open: Boolean(event?.startTime || event?.endTime || event?.location) },
-        h('summary', {}, t('Time and place')),
-        this.#event.element,
       ),
       this.#end.element,
     );
@@ -79,6 +103,10 @@ export class SheetFields {
       places: placesIn(this.#list).map(input => Number(input.value)),
       event: this.#event.read(),
       endTime: this.#end.isChosen() ? this.#end.read() : undefined,
+      // Older hosts refuse these fields, so they are absent unless they are needed.
+      severalPeople: this.#severalPeople.firstChild.checked || undefined,
+      noReminder: !this.#reminder.firstChild.checked || undefined,
+      repeat: this.#repeat.read(),
     };
   }
 
@@ -87,9 +115,14 @@ export class SheetFields {
     return { endTime: this.#end.read(), durationSeconds: this.#end.daysLeft() * DAY_SECONDS };
   }
 
-  /** What the author must still change, or an empty string. */
-  get problem() {
-    return [placesProblem(this.#list), this.#event.problem(), this.#end.problem()].find(Boolean) ?? '';
+  /** Returns what the author must still change, or an empty string. @param {boolean} mayRepeat */
+  problem(mayRepeat) {
+    const repeatProblem = this.#repeat.problem();
+    return (
+      [placesProblem(this.#list), this.#event.problem(), mayRepeat && repeatProblem, this.#end.problem()].find(
+        Boolean,
+      ) || ''
+    );
   }
 
   drawPlaces() {

@@ -1,6 +1,8 @@
 /** Writes the answers of a sign-up sheet for a spreadsheet. */
 import { t } from '../i18n/translate.js';
 import { inputTime } from '../text.js';
+import { personName } from './buttons.js';
+import { choicesOf, hasId } from './state.js';
 
 /** Matches where a spreadsheet would begin a formula, even if it is told to split at commas or semicolons. */
 const FORMULA = /^(?=[\s\p{Cf}"]*[-=+@\uFF0D\uFF1D\uFF0B\uFF20])|[,;](?="*[-+@]|[\s"]*=)/gu;
@@ -16,23 +18,53 @@ const utf16 = text =>
   Uint8Array.from({ length: 2 * text.length }, (_, i) => text.charCodeAt(i >> 1) >> (i % 2 ? 8 : 0));
 
 /**
- * Returns a table with a row for each choice, in the order of the options. Excel splits UTF-8 at the separator of the
+ * Returns the people who have chosen an option: first those with a place, then those who wait, in their order.
+ * `name` is absent for the member herself.
+ *
+ * @param {import('./state.js').Answer[]} answers
+ * @param {number} option
+ */
+export const holdersOf = (answers, option) =>
+  answers
+    .flatMap(answer =>
+      (answer.people ?? [{ choices: answer.choices }])
+        .filter(person => choicesOf(person).includes(option))
+        .map(person => ({
+          answer,
+          name: hasId(person) ? personName(person) : undefined,
+          waiting: person.waiting?.find(it => (it.option ?? 0) === option),
+        })),
+    )
+    .sort((a, b) => (a.waiting ? a.waiting.position || 1 : 0) - (b.waiting ? b.waiting.position || 1 : 0));
+
+/**
+ * Returns a table with a row for each person and choice, in the order of the options. Excel splits UTF-8 at the separator of the
  * system's region, which a page cannot know. It splits UTF-16 with a byte order mark at tabs in every region.
  *
  * @param {{text: string}[]} options
  * @param {import('./state.js').Answer[]} answers
  */
 export function csvOf(options, answers) {
-  const notes = answers.some(answer => answer.outdated) ? [t('Note')] : [];
-  const header = [t('Name'), t('Username'), t('sheet|Answer'), t('Date and time'), ...notes].map(cell);
-  const rows = options.flatMap(({ text }, position) =>
-    answers
-      .filter(({ choices }) => choices?.includes(position))
-      .map(({ user, displayName, time, outdated }) => [
-        ...[displayName || user, user, text].map(cell),
-        time && inputTime(time).replace('T', ' '),
-        ...notes.map(() => (outdated ? cell(t('Answered before a change')) : '')),
-      ]),
-  );
-  return utf16(`\uFEFF${[header, ...rows].map(row => `${row.join('\t')}\r\n`).join('')}`);
+  const holders = options.flatMap(({ text }, position) => holdersOf(answers, position).map(it => ({ ...it, text })));
+  const hasPeople = holders.some(({ name }) => name);
+  const hasWaiting = holders.some(({ waiting }) => waiting);
+  const hasNotes = answers.some(({ outdated }) => outdated);
+  const isShown = [true, hasPeople, true, true, hasWaiting, true, hasNotes];
+  const titles = [
+    t('Name'),
+    t('Answered by'),
+    t('Username'),
+    t('sheet|Answer'),
+    t('Waiting list'),
+    t('Date and time'),
+    t('Note'),
+  ];
+  const rows = holders.map(({ answer: { user, displayName, time, outdated }, name, waiting, text }) => [
+    ...[name || displayName || user, displayName || user, user, text].map(cell),
+    waiting ? waiting.position || cell(t('Yes')) : '',
+    time && inputTime(time).replace('T', ' '),
+    outdated ? cell(t('Answered before a change')) : '',
+  ]);
+  const lines = [titles.map(cell), ...rows].map(row => `${row.filter((_, i) => isShown[i]).join('\t')}\r\n`);
+  return utf16(`\uFEFF${lines.join('')}`);
 }

@@ -20,18 +20,31 @@ import { me, tell } from '../session.js';
  * @property {boolean} [mayWithdraw]
  * @property {boolean} [organizes]
  * @property {boolean} [managesAnswers]
+ * @property {boolean} [severalPeople]
+ * @property {boolean} [waitingList]
+ * @property {boolean} [reminds]
+ * @property {import('./series.js').SeriesDate} [series]
+ * @property {Person[]} [ownPeople]
  * @property {number} [ownRevision]
  * @property {import('./changes.js').Change[]} [changes]
  */
 
 /** @typedef {import('../poll/ballot.js').Poll & {sheet: Sheet}} Poll */
-/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean}} Answer */
+/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, people?: Person[]}} Answer */
+/** @typedef {{id?: string, name?: string, choices?: number[], waiting?: {option?: number, position?: number}[]}} Person Without an id and a name, the member herself. */
 
 const ANSWERS_MAX = 10_000;
 
 /** @param {Poll} poll */
 const textRevision = ({ sheet }) =>
   sheet.changes?.findLast(({ kind }) => kind === 'TEXT_REWORDED' || kind === 'POST_EDITED')?.revision;
+
+/** Returns the options in which a person has a place or waits, in ascending order. @param {Person} person */
+export const choicesOf = ({ choices = [], waiting = [] }) =>
+  [...choices, ...waiting.map(({ option = 0 }) => option)].sort((a, b) => a - b);
+
+/** Hosts give the member herself the id "0". @param {Person} person */
+export const hasId = ({ id }) => Number(id) > 0;
 
 /** One reader's state of one sheet. */
 export class SheetState {
@@ -68,13 +81,20 @@ export class SheetState {
   }
 
   /** After the end, the reader can only decline, or give up some of several choices. @param {number} position */
-  mayToggle(position) {
-    const offered = this.poll.options.flatMap(({ declines }, i) => (declines || this.held.includes(i) ? [i] : []));
+  mayToggle(position, held = this.held) {
+    const offered = this.poll.options.flatMap(({ declines }, i) => (declines || held.includes(i) ? [i] : []));
     return this.isOpen || (this.mayWithdraw && offered.length > 1 && offered.includes(position));
   }
 
+  /** @returns {Person[]} those in the reader's answer. An older host names only her choices */
+  get people() {
+    const { sheet, ownChoices: choices } = this.poll;
+    return sheet.ownPeople?.length ? sheet.ownPeople : choices?.length ? [{ choices }] : [];
+  }
+
+  /** The options in which any of her people has a place or waits. */
   get held() {
-    return this.poll.ownChoices ?? [];
+    return [...new Set(this.people.flatMap(choicesOf))].sort((a, b) => a - b);
   }
 
   /** @param {number} position */
@@ -112,7 +132,7 @@ export class SheetState {
   /** Loads the counts if they can still change. After a failure, the last ones remain. */
   async refresh() {
     if (!(this.#running || this.poll.sheet.isFinal || this.isGone)) {
-      await this.#load();
+      await this.reload();
     }
   }
 
@@ -120,11 +140,28 @@ export class SheetState {
   answer(choices) {
     const replaces = this.#draft ? this.#draft.replaces : this.poll.sheet.ownAnswer;
     this.selected = choices;
-    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { choices, replaces }).catch(error => {
+    // She waits only for an option that she has seen as full.
+    const mayWait = choices.some(position => this.isFull(position) && !this.poll.ownChoices?.includes(position));
+    const body = mayWait && this.poll.sheet.waitingList ? { people: [{ choices, mayWait }] } : { choices };
+    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { ...body, replaces }).catch(error => {
       this.#failed = { choices, error };
       this.onchange();
       throw error;
     });
+  }
+
+  /** Replaces the reader's answer, and leaves out the people without a choice. @param {(Person & {mayWait?: boolean})[]} all */
+  answerFor(all) {
+    const { ownAnswer: replaces, severalPeople, waitingList } = this.poll.sheet;
+    const people = all
+      .map(it => ({
+        ...(hasId(it) ? { id: it.id } : { name: it.name || undefined }),
+        choices: choicesOf(it),
+        mayWait: it.mayWait || undefined,
+      }))
+      .filter(({ choices }) => choices.length);
+    const body = severalPeople || waitingList ? { people } : { choices: people[0]?.choices ?? [] };
+    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { ...body, replaces });
   }
 
   /** @param {object} change fields of an UpdateSheetRequest */
@@ -170,10 +207,10 @@ export class SheetState {
       await this.#fetch(method, suffix, body);
     } catch (error) {
       if (error instanceof Refused) {
-        await this.#load();
+        await this.reload();
         this.#draft = undefined;
         if (error.reason === 'POLL_ENDED') {
-          error.message = t('The sign-up has ended.');
+          error.message = t('Answers are closed.');
         }
       }
       throw error;
@@ -183,7 +220,7 @@ export class SheetState {
     }
   }
 
-  #load() {
+  reload() {
     return this.#fetch('GET', `/poll${query({ viewer: this.#reader })}`).catch(error => {
       this.isGone ||= error.status === 404; // the page's header shows connection problems
     });

@@ -1,21 +1,27 @@
 /** Shows the sign-up sheet of a post. Counts change in place, so a refresh keeps the focus and the selection. */
 import { startDraft } from '../composer.js';
 import { save } from '../document/download.js';
-import { h, icon, say, setText, sure } from '../dom.js';
+import { h, icon, say, setText } from '../dom.js';
+import { groupAddress } from '../group/labels.js';
 import { list, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { followPoll } from '../poll/refresh.js';
 import { me, tell, token } from '../session.js';
+import { actionMenu } from '../shell/menu.js';
 import { guard } from '../shell/unsaved.js';
 import { formatNumber, until } from '../text.js';
 import { nextDraft } from './again.js';
+import { answerButtons, confirmGivingUp, isForGood, waitingText } from './buttons.js';
 import { changeList } from './changes.js';
 import { correct } from './correction.js';
 import { cancel, endEarly, remindUnnamed, showAnswers, showUnanswered } from './dialogs.js';
 import { eventLines } from './event.js';
+import * as series from './series.js';
 import { SheetState } from './state.js';
 
 export { SheetFields } from './fields.js';
+export { createSeries } from './repeat.js';
+export { series };
 
 /** @typedef {import('../post/post.js').Content} Post */
 
@@ -28,13 +34,13 @@ export const styled = new Promise(resolve => {
 /** @type {WeakMap<object, SheetState>} by post, because edits and scrolling replace a post's elements */
 const states = new WeakMap();
 
-/** The host's own sentence is in the language of the post. @param {{names: string}} sheet */
+/** The host's own sentence is longer, and in the language of the post. @param {{names: string}} sheet */
 const noticeText = ({ names }) =>
   names === 'AUTHOR'
-    ? t('Not anonymous: the author of this post sees your name and your answer.')
+    ? t('The author sees your name.')
     : names === 'ORGANIZERS'
-      ? t('Not anonymous: the author and the group’s managers see your name and your answer.')
-      : t('Not anonymous: signed-in readers of this post see your name and your answer.');
+      ? t('The organizers see your name.')
+      : t('Signed-in readers see your name.');
 
 /** @param {number} count @param {number} [places] */
 const countText = (count, places) => (places ? t('seats|{count} of {places}', { count, places }) : formatNumber(count));
@@ -44,17 +50,17 @@ function statusText({ poll, isGone }) {
   if (isGone) {
     return t('This post is no longer available.');
   }
-  const end = poll.ended ? t('The sign-up has ended.') : t('Open until {time}.', { time: until(poll.endTime) });
+  const end = poll.ended ? t('Answers are closed.') : t('Open until {time}.', { time: until(poll.endTime) });
   return `${t('{count, plural, one {# answer.} other {# answers.}}', { count: poll.voterCount })} ${poll.sheet.cancelled ? t('Cancelled') : end}`;
 }
 
 /** Names the stored answer, which stays after a refused change. @param {SheetState} state */
-function hintText({ poll, held, isOpen }) {
+function hintText({ poll, isOpen }) {
   if (isOpen && me() && !token()) {
     return t('Only accounts with a password can answer.');
   }
-  const choices = list(held.map(position => poll.options[position].text)).join('');
-  return choices ? t('Your answer: {choices}', { choices }) : '';
+  const choices = list((poll.ownChoices ?? []).map(position => poll.options[position].text)).join('');
+  return choices && !poll.sheet.severalPeople ? t('Your answer: {choices}', { choices }) : '';
 }
 
 /**
@@ -63,8 +69,9 @@ function hintText({ poll, held, isOpen }) {
  * @param {string} action
  * @param {string} label
  * @param {() => Promise<unknown>} act
+ * @param {string} [picture] the icon of an item in a menu
  */
-function link(action, label, act) {
+function link(action, label, act, picture = '') {
   let isRunning = false;
   async function onclick() {
     if (!isRunning) {
@@ -73,7 +80,12 @@ function link(action, label, act) {
       isRunning = false;
     }
   }
-  return h('button', { type: 'button', class: 'link', 'data-action': action, onclick }, label);
+  return h(
+    'button',
+    { type: 'button', class: !picture && 'link', 'data-action': action, onclick },
+    picture && icon(picture),
+    label,
+  );
 }
 
 /** @param {string} index */
@@ -87,8 +99,7 @@ async function saveEvent(index) {
 function eventCard(state) {
   const lines = h('div');
   const mark = h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled'));
-  const calendar = link('calendar', t('Add to calendar'), () => saveEvent(state.index));
-  const element = h('div', { class: 'sheet-event' }, mark, lines, calendar);
+  const element = h('div', { class: 'sheet-event' }, mark, lines);
   let drawnRevision = -1;
   function draw() {
     const { event, cancelled, revision = 0 } = state.poll.sheet;
@@ -98,7 +109,6 @@ function eventCard(state) {
     }
     mark.hidden = !cancelled;
     element.hidden = !(event || cancelled);
-    calendar.hidden = !event?.startTime || cancelled || state.isGone;
   }
   return { element, draw };
 }
@@ -107,22 +117,30 @@ function eventCard(state) {
 function optionRow(state, position, lang) {
   const input = h('input', { type: state.poll.multiple ? 'checkbox' : 'radio', name: 'choice', value: position });
   const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
-  const full = h('small', {}, t('seats|Full'));
+  const note = h('small');
   const count = h('b');
   const text = h('bdi', { lang, translate: 'yes' });
-  const result = h('span', { class: 'poll-result' }, full, ' ', count);
-  const element = h('label', { class: 'poll-option' }, input, text, own, result);
+  const result = h('span', { class: 'poll-result' }, count);
+  const element = h('label', { class: 'poll-option' }, input, h('span', {}, text, note), own, result);
   function draw() {
-    const { voteCount = 0, places } = state.poll.options[position];
+    const { voteCount = 0, places, waitingCount } = state.poll.options[position];
+    const { severalPeople, waitingList } = state.poll.sheet;
     setText(text, state.poll.options[position].text);
     const isFull = state.isFull(position);
     const isHeld = state.held.includes(position);
+    const waiting = !severalPeople && state.people[0]?.waiting?.find(({ option = 0 }) => option === position);
     input.checked = state.selected.includes(position);
-    input.hidden = !(state.mayToggle(position) && token());
-    input.disabled = input.hidden || (isFull && !isHeld && !input.checked);
+    input.hidden = Boolean(severalPeople) || !(state.mayToggle(position) && token());
+    const mayWait = isFull && !isHeld && !input.hidden && waitingList && state.isOpen;
+    input.disabled = input.hidden || (isFull && !isHeld && !input.checked && !mayWait);
     element.classList.toggle('unsaved', input.checked !== isHeld);
-    own.hidden = !isHeld;
-    full.hidden = !isFull;
+    own.hidden = !isHeld || Boolean(waiting || severalPeople);
+    const notes = [
+      isFull && !(waitingCount || mayWait) && t('seats|Full'),
+      waitingCount && t('{count} waiting', { count: waitingCount }),
+      mayWait && t('Join the waiting list'),
+    ];
+    setText(note, waiting ? waitingText(waiting.position) : notes.filter(Boolean).join(' · '));
     setText(count, countText(voteCount, places));
     element.style.setProperty('--share', voteCount / (places || state.poll.voterCount || 1));
   }
@@ -142,29 +160,57 @@ function toolRow(state, post, withdraw) {
   const mayRemove = () => mayWrite() && managesAnswers() && Boolean(sheet().correctable);
   const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayRemove() });
   const edit = () => correct(state, post);
-  /** @type {[HTMLElement, () => unknown][]} */
+  const date = () => /** @type {series.SeriesDate} */ (sheet().series);
+  const changeFollowing = async () => (await series.change(date(), true)) && tell('edited', { index: state.index });
+  const showDates = async () => tell('open', `${groupAddress(post.group ?? '')}?show=events`);
+  /** @type {[string, string, string, () => Promise<unknown>, () => unknown][]} the action, icon, label, effect and condition */
   const tools = [
+    ['withdraw-answer', 'close', t('Withdraw answer'), withdraw, () => state.mayWithdraw],
     [
-      link('names', t('Show names'), showNames),
-      () => (managesAnswers() || sheet().names === 'READERS') && state.poll.voterCount,
+      'calendar',
+      'download',
+      t('Add to calendar'),
+      () => saveEvent(state.index),
+      () => sheet().event?.startTime && !sheet().cancelled,
     ],
-    [link('withdraw-answer', t('Withdraw answer'), withdraw), () => state.mayWithdraw],
     [
-      link('unanswered', t('Who hasn’t answered?'), () => showUnanswered(state, mayRemind())),
+      'unanswered',
+      'people',
+      t('Who hasn’t answered?'),
+      () => showUnanswered(state, mayRemind()),
       () => managesAnswers() && post.group && !sheet().cancelled,
     ],
-    [link('remind-unnamed', t('Send a reminder'), () => remindUnnamed(state)), () => mayRemind() && !managesAnswers()],
-    [link('correct-sheet', t('Edit sign-up'), edit), () => mayWrite() && sheet().correctable],
-    [link('change-event', t('Change time and place'), edit), () => mayWrite() && !sheet().correctable],
-    [link('end-sheet', t('End now'), () => endEarly(state)), () => organizes() && state.isOpen],
-    [link('cancel-sheet', t('Cancel event'), () => cancel(state)), () => mayChange() && sheet().correctable],
-    [link('use-again', t('Use again'), () => startDraft(nextDraft(post, state.poll))), organizes],
+    [
+      'remind-unnamed',
+      'bell',
+      t('Send a reminder'),
+      () => remindUnnamed(state),
+      () => mayRemind() && !managesAnswers(),
+    ],
+    ['correct-sheet', 'write', t('Edit sign-up'), edit, () => mayWrite() && sheet().correctable],
+    ['change-event', 'write', t('Time and location'), edit, () => mayWrite() && !sheet().correctable],
+    ['change-following', 'calendar', t('Change this and all following'), changeFollowing, () => organizes() && date()],
+    ['all-dates', 'list', t('All dates'), showDates, date],
+    ['end-sheet', 'lock', t('Close answers'), () => endEarly(state), () => organizes() && state.isOpen],
+    ['cancel-sheet', 'block', t('Cancel event'), () => cancel(state), () => mayChange() && sheet().correctable],
+    ['end-series', 'remove', t('End the series'), () => series.end(date()), () => organizes() && date()],
+    ['use-again', 'boost', t('Use again'), () => startDraft(nextDraft(post, state.poll)), () => organizes() && !date()],
   ];
-  const element = h('div', { class: 'sheet-tools' }, ...tools.map(([button]) => button));
+  const items = tools.map(([action, picture, label, act]) => link(action, label, act, picture));
+  const names = link('names', t('Show names'), showNames);
+  const menu = actionMenu(...items);
+  // A word tells this menu from that of the post.
+  const opener = h('button', { type: 'button', class: 'link', 'data-menu': true, 'aria-expanded': 'false' });
+  menu.firstChild?.replaceWith(opener);
+  const element = h('div', { class: 'sheet-tools' }, names, menu);
   function draw() {
-    for (const [button, isOffered] of tools) {
-      button.hidden = state.isGone || !(token() && isOffered());
-    }
+    tools.forEach(([action, , , , isOffered], i) => {
+      items[i].hidden = state.isGone || !((token() || action === 'calendar') && isOffered());
+    });
+    const seesNames = token() && (managesAnswers() || sheet().names === 'READERS');
+    names.hidden = state.isGone || !(seesNames && state.poll.voterCount);
+    menu.hidden = items.every(item => item.hidden);
+    setText(opener, organizes() ? t('Organize') : t('More'));
   }
   return { element, draw };
 }
@@ -182,7 +228,10 @@ function answerForm(state, post) {
     return send(choices);
   }
   const tools = toolRow(state, post, () => sendFromTool([]));
-  const confirm = link('confirm-answer', t('Confirm answer'), () => sendFromTool(state.held));
+  const people = state.poll.sheet.severalPeople && token() ? answerButtons(state) : undefined;
+  const confirm = link('confirm-answer', t('Confirm answer'), () =>
+    people ? state.answerFor(state.people) : sendFromTool(state.held),
+  );
   confirm.className = 'primary';
   const outdated = h('div', { class: 'sheet-outdated' }, h('b', {}, t('You answered before this change.')), confirm);
   const button = h('button', { 'data-action': 'answer-sheet' });
@@ -192,11 +241,15 @@ function answerForm(state, post) {
   const footer = h('div', { class: 'poll-summary' }, summary, button);
   const unsaved = h('p');
   const saveBar = h('div', { class: 'sheet-save' }, unsaved);
+  /** Arrow keys pass through options that the reader does not mean, so they do not answer. */
+  let isBrowsing = false;
+  /** Whether a tap is being sent. It needs no button, unless it fails. */
+  let isTapped = false;
 
   /** The bar stands below the reader's last choice, because the end of a long sheet is off the screen. */
   function drawSaveBar() {
     const { failure, isChanged } = state;
-    saveBar.hidden = !(failure || isChanged);
+    saveBar.hidden = isTapped || !(failure || isChanged);
     unsaved.classList.toggle('problem', Boolean(failure));
     setText(unsaved, failure ? t('Not saved: {message}', { message: failure.message }) : t('Not saved yet'));
     const parent = isChanged ? saveBar : footer;
@@ -217,13 +270,13 @@ function answerForm(state, post) {
     for (const part of [card, changes, ...rows, tools]) {
       part.draw();
     }
+    people?.draw();
     drawSaveBar();
-    const hasAnswered = state.held.length > 0;
-    button.hidden = Boolean(me() && !token()) || (!state.isChanged && (hasAnswered || !state.isOpen));
+    button.hidden = Boolean(me() && !token()) || (!state.isChanged && Boolean(me() || !state.isOpen));
     button.classList.toggle('primary', state.isChanged);
     button.setAttribute('aria-disabled', state.isSending); // a disabled button would lose the focus
     setText(button, state.isSending ? t('Saving…') : me() ? t('Save answer') : t('Sign in to answer'));
-    setText(hint, hintText(state));
+    setText(hint, isTapped ? t('Saving…') : hintText(state));
     setText(status, statusText(state));
     if (form.contains(focused) && (focused !== document.activeElement || focused?.matches('[hidden], :disabled'))) {
       summary.focus({ preventScroll: true });
@@ -232,9 +285,13 @@ function answerForm(state, post) {
 
   /** @param {number[]} choices */
   async function send(choices) {
-    const isForGood = !state.isOpen && state.held.some(position => !choices.includes(position));
-    const effect = t('The sign-up has ended, so you can’t take it again.');
-    if (!state.isSending && (!isForGood || (await sure(t('Give up your place?'), effect, t('Give up place'))))) {
+    const dropped = state.held.filter(position => !choices.includes(position));
+    if (state.isSending) {
+      return;
+    }
+    if (isForGood(state, dropped) && !(await confirmGivingUp(state))) {
+      discard();
+    } else {
       const warn = (/** @type {Event} */ event) => event.preventDefault();
       addEventListener('beforeunload', warn);
       await state.answer(choices).catch(error => say(error.message));
@@ -255,25 +312,35 @@ function answerForm(state, post) {
   }
 
   /** @param {Event} event */
-  function onchange({ target }) {
-    if (!state.isSending) {
+  async function onchange({ target }) {
+    if (!(state.isSending || isTapped)) {
       state.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
       rows.find(({ input }) => input === target)?.element.after(saveBar);
+      if (!(state.poll.multiple || isBrowsing) && state.isChanged) {
+        isTapped = true;
+        await send(state.selected);
+        isTapped = false;
+        return draw();
+      }
     }
     draw();
     saveBar.scrollIntoView({ block: 'nearest' });
   }
 
+  const onkeydown = (/** @type {KeyboardEvent} */ { key }) => (isBrowsing = key.startsWith('Arrow'));
+  const onpointerdown = () => (isBrowsing = false);
   const form = h(
     'form',
-    { class: 'poll sign-up-sheet', onsubmit, onchange },
+    { class: 'poll sign-up-sheet', onsubmit, onchange, onkeydown, onpointerdown },
     card.element,
     changes.element,
     options,
+    people?.element,
     outdated,
     footer,
     tools.element,
   );
+  form.classList.toggle('several-people', Boolean(people));
   function discard() {
     state.selected = state.held;
     draw();

@@ -16,7 +16,11 @@ export function actionMenu(...items) {
   return h(
     'div',
     { class: 'action-menu' },
-    h('button', { 'data-menu': true, 'aria-expanded': 'false', 'aria-label': label, title: label }, icon('more')),
+    h(
+      'button',
+      { type: 'button', 'data-menu': true, 'aria-expanded': 'false', 'aria-label': label, title: label },
+      icon('more'),
+    ),
     h('div', { class: 'menu-items' }, items),
   );
 }

@@ -1,4 +1,4 @@
-/** The section of Upcoming in which the reader creates and deletes secret addresses for calendar apps. */
+/** The parts of Upcoming with which the reader creates and deletes secret addresses for calendar apps. */
 import { community, knowsCalendars } from '../community.js';
 import { actionButton, ask, h } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
@@ -20,35 +20,43 @@ async function create() {
   async function submit() {
     ({ token } = await requestToken({ label: t('Calendar'), access: 'CALENDAR' }));
   }
-  await ask(t('Calendar address'), consequences, t('Create address'), submit, 'primary');
+  await ask(t('Add to my calendar'), consequences, t('Create address'), submit, 'primary');
   if (token && me() === owner) {
     const address = `${location.origin}/hooks/${token}/calendar.ics?lang=${locale}`;
-    // A webcal link would be shorter, but some apps then send the secret without TLS.
+    const href = address.replace(/^https?:/, 'webcal:');
+    const steps = [
+      t('iPhone or Mac: choose “Open in my calendar”, then “Subscribe”.'),
+      t('Android: copy the address. At calendar.google.com, choose “Other calendars”, then “From URL”, and paste it.'),
+      t('In your calendar app, subscribe to this address. Some apps take a day to show a change.'),
+    ].map(step => h('li', {}, step));
     await showOnce(
       t('Calendar address'),
+      h('div', { class: 'buttons start calendar-link' }, h('a', { class: 'button', href }, t('Open in my calendar'))),
       copyable('calendar', t('Calendar address'), address),
-      h('p', {}, t('In your calendar app, subscribe to this address. Some apps take a day to show a change.')),
+      h('ul', { class: 'calendar-steps' }, steps),
     );
     await redraw();
   }
 }
 
-export async function calendarSection() {
+/** Returns the button that creates an address, and the section that lists them. */
+export async function calendarParts() {
   if (!knowsCalendars()) {
-    return undefined;
+    return {};
   }
   /** @type {{tokens?: import('../preferences/script-tokens.js').ScriptToken[]}} */
   const { tokens = [] } = await call('GET', path`/v1/users/${me()}/tokens`);
   const rows = tokens.filter(isCalendar).map(token => tokenRow(token, redraw));
-  const offer = [
-    !rows.length && h('p', {}, t('You have no active calendar address. With one, your calendar follows these events.')),
-    h('p', {}, actionButton('create-calendar', t('Create address'), create)),
-  ];
-  return h(
+  const { calendarsOff } = community;
+  const section = h(
     'section',
     { class: 'upcoming' },
     h('h2', {}, t('Calendar')),
     rows.length > 0 && h('ul', { class: 'devices script-tokens' }, rows),
-    community.calendarsOff ? h('p', {}, t('Calendar addresses are turned off.')) : offer,
+    calendarsOff && h('p', {}, t('Calendar addresses are turned off.')),
   );
+  return {
+    button: !calendarsOff && actionButton('create-calendar', t('Add to my calendar'), create),
+    section: Boolean(rows.length || calendarsOff) && section,
+  };
 }

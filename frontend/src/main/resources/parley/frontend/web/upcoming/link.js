@@ -50,6 +50,7 @@ hear({
   livePost: onPost,
   groupPost: onPost,
   posted: onPost,
+  seriesCreated: () => noteUpcoming(true),
   session: () => {
     version++;
     expire();
@@ -57,5 +58,5 @@ hear({
 });
 document.querySelector('[data-menu]')?.addEventListener('click', refresh);
 // An answer can put a sheet from outside the reader's groups on the list.
-addEventListener('submit', ({ target }) => /** @type {Element} */ (target).closest('.sign-up-sheet') && expire(), true);
+addEventListener('click', ({ target }) => /** @type {Element} */ (target).closest('.sign-up-sheet') && expire(), true);
 refresh();

@@ -1,105 +1,140 @@
-/** Lists the reader's open sign-up sheets and coming events, with her answers. */
-import { h, icon } from '../dom.js';
-import { groupNamed, groupsKnown, titleOf } from '../group/memberships.js';
+/** Lists the open sign-up sheets and coming events of the reader, or of one group, and lets her answer them. */
+import { h } from '../dom.js';
+import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
-import { call, path } from '../net.js';
+import { call, path, query } from '../net.js';
 import { keepFresh } from '../refresh/schedule.js';
-import { me } from '../session.js';
-import { eventLines } from '../sheet/event.js';
-import { until } from '../text.js';
-import { calendarSection } from './calendar.js';
+import { hear, me } from '../session.js';
+import { answerButtons } from '../sheet/buttons.js';
+import { SheetState } from '../sheet/state.js';
+import { calendarParts } from './calendar.js';
 import { noteUpcoming } from './link.js';
+import { keyOf, row } from './row.js';
 
 const RELOAD_MS = 10_000;
+/** A sheet with more options is answered on its post. */
+const BUTTONS_MAX = 6;
 
-/**
- * @typedef {object} Entry
- * @property {string} index
- * @property {string} author
- * @property {string} endTime
- * @property {string} [group]
- * @property {string} [title]
- * @property {import('../sheet/event.js').SheetEvent} [event]
- * @property {boolean} [ended]
- * @property {boolean} [cancelled]
- * @property {boolean} [ownAnswerOutdated]
- * @property {string[]} [ownChoices]
- */
-
+/** @typedef {import('./row.js').Entry} Entry */
 /** @typedef {{entries?: Entry[], incomplete?: boolean}} Page */
 
-/** @param {Entry} entry */
-function statusLines({ author, cancelled, ended, endTime, ownAnswerOutdated, ownChoices = [] }) {
-  if (cancelled) {
-    return h('p', { class: 'problem' }, h('strong', {}, t('event|Cancelled')));
-  } else if (ownChoices.length) {
-    return [
-      h('p', {}, icon('check'), t('Your answer: {choices}', { choices: ownChoices.join(' · ') })),
-      ownAnswerOutdated && h('p', { class: 'caution' }, t('Changed since you answered')),
-    ];
-  } else if (ended) {
-    return h('p', { class: 'muted' }, t('Closed for answers'));
+/** @param {{group?: string, past?: boolean}} filter @returns {Promise<Page>} */
+async function loadPage(filter) {
+  const address = path`/v1/users/${me()}/upcoming`;
+  const loading = call('GET', address + query({ withSeries: true, withPolls: true, ...filter }), {
+    optional: true,
+  }).catch(error => {
+    if (!(error.outdated || error.reason === 'UPGRADE_PENDING')) {
+      throw error;
+    }
+    // Hosts of release 1.4 know none of these parameters.
+    return filter.past ? {} : call('GET', address);
+  });
+  /** @type {[Page, unknown]} */
+  const [page] = await Promise.all([loading, groupsKnown()]);
+  if (!filter.group) {
+    noteUpcoming(Boolean(page.entries?.length));
   }
-  const time = until(endTime);
-  return author === me()
-    ? h('p', { class: 'muted' }, t('Open until {time}', { time }))
-    : h('p', { class: 'caution' }, t('Not answered yet. Open until {time}', { time }));
+  return { ...page, entries: page.entries?.filter(({ group }) => !filter.group || group === filter.group) };
 }
 
-/** @param {Entry} entry */
-function row(entry) {
-  const { index, author, group, title, event } = entry;
-  return h(
-    'article',
-    { class: 'upcoming', 'data-upcoming': index, tabindex: '-1' },
-    h('h2', {}, h('a', { href: path`/@${author}/${index}`, dir: 'auto' }, title || t('sheet|Sign-up'))),
-    eventLines(event),
-    h('p', {}, icon(group ? 'people' : 'you'), h('bdi', {}, group ? titleOf(groupNamed(group)) : author)),
-    statusLines(entry),
+/** Creates a list that keeps itself up to date. Only rows that change are drawn again. @param {string} [group] */
+async function liveList(group) {
+  const list = h('div', { class: 'list' });
+  const nothing = h(
+    'p',
+    { class: 'notice' },
+    group ? t('This group has no coming events.') : t('Open sign-ups and coming events of your groups appear here.'),
   );
-}
+  const incomplete = h('p', { class: 'notice' }, t('Older sign-ups may be missing here.'));
+  const element = h('div', {}, list, nothing, incomplete);
+  /** @type {Map<string, {json: string, element: HTMLElement}>} */
+  let rows = new Map();
+  /** @type {Map<string, {state: SheetState, element: HTMLElement}>} they outlast their rows, with their errors */
+  const answers = new Map();
+  /** Counts reloads and answers, so that a slow response cannot replace later news. */
+  let version = 0;
 
-/** @param {Page} page */
-function listOf({ entries = [], incomplete }) {
-  return h(
-    'div',
-    {},
-    entries.length
-      ? h('div', { class: 'list' }, entries.map(row))
-      : h('p', { class: 'notice' }, t('Open sign-ups and coming events of your groups appear here.')),
-    incomplete && h('p', { class: 'notice' }, t('Older sign-ups may be missing here.')),
-  );
-}
+  /** @param {Entry} entry */
+  function buttonsOf({ index, poll, cancelled }) {
+    if (!(index && poll) || poll.multiple || poll.ended || cancelled || poll.options.length > BUTTONS_MAX) {
+      return undefined;
+    }
+    if (!answers.has(index)) {
+      const state = new SheetState(index, poll);
+      const { element, draw } = answerButtons(state, reload);
+      state.onchange = () => {
+        version++;
+        draw();
+      };
+      answers.set(index, { state, element });
+    }
+    const { state, element } = /** @type {{state: SheetState, element: HTMLElement}} */ (answers.get(index));
+    state.poll = poll;
+    state.onchange();
+    return element;
+  }
 
-/** @returns {Promise<Page>} */
-async function loadPage() {
-  const [page] = await Promise.all([call('GET', path`/v1/users/${me()}/upcoming`), groupsKnown()]);
-  noteUpcoming(Boolean(page.entries?.length));
-  return page;
+  /** Returns whether anything has changed. @param {Page} page */
+  function draw({ entries = [], ...page }) {
+    const focused = /** @type {HTMLElement | null} */ (
+      list.contains(document.activeElement) ? document.activeElement : null
+    );
+    const focusedKey = focused?.closest('article')?.dataset.upcoming ?? '';
+    const previous = rows;
+    rows = new Map();
+    for (const entry of entries) {
+      const json = JSON.stringify(entry);
+      const old = previous.get(keyOf(entry));
+      const create = () => row(entry, { inGroup: Boolean(group), onchange: reload, buttons: buttonsOf(entry) });
+      rows.set(keyOf(entry), old?.json === json ? old : { json, element: create() });
+    }
+    const elements = [...rows.values()].map(it => it.element);
+    const isChanged = elements.length !== previous.size || elements.some((it, i) => it !== list.children[i]);
+    if (isChanged) {
+      list.replaceChildren(...elements);
+      const successor = rows.get(focusedKey)?.element ?? /** @type {HTMLElement} */ (document.querySelector('main h1'));
+      (focused?.isConnected ? focused : focused && successor)?.focus({ preventScroll: true });
+    }
+    list.hidden = !entries.length;
+    nothing.hidden = !list.hidden;
+    incomplete.hidden = !page.incomplete;
+    return isChanged;
+  }
+
+  async function reload() {
+    const asked = ++version;
+    const page = await loadPage({ group }).catch(() => undefined); // the page's header shows connection problems
+    const isCurrent = asked === version && ![...answers.values()].some(({ state }) => state.isSending);
+    return Boolean(page && isCurrent && draw(page));
+  }
+
+  draw(await loadPage({ group }));
+  const onPost = (/** @type {CustomEvent} */ { detail }) => detail?.poll?.sheet && element.isConnected && reload();
+  const ends = [
+    keepFresh({ element }, () => RELOAD_MS, reload),
+    hear({ seriesCreated: reload, posted: onPost, livePost: onPost, groupPost: onPost }),
+  ];
+  return { element, end: () => ends.map(end => end()) };
 }
 
 export async function upcomingView() {
-  let [page, calendar] = await Promise.all([loadPage(), calendarSection()]);
-  let list = listOf(page);
+  const [{ element: list, end }, { button, section }] = await Promise.all([liveList(), calendarParts()]);
   const title = t('Upcoming');
-  const element = h('div', {}, h('h1', { tabindex: '-1' }, title), list, calendar);
+  const header = h('div', { class: 'upcoming-title' }, h('h1', { tabindex: '-1' }, title), button);
+  return { title, passing: true, element: h('div', {}, header, list, section), end };
+}
 
-  async function reload() {
-    const next = await loadPage().catch(() => page); // the page's header shows connection problems
-    if (JSON.stringify(next) === JSON.stringify(page)) {
-      return false;
-    }
-    const focused = list.contains(document.activeElement) && document.activeElement?.closest('article');
-    const previous = list;
-    page = next;
-    list = listOf(page);
-    previous.replaceWith(list);
-    if (focused) {
-      const link = list.querySelector(`[data-upcoming="${focused.dataset.upcoming}"] a`);
-      (link ?? element.querySelector('h1')).focus({ preventScroll: true });
-    }
-    return true;
-  }
-
-  return { title, passing: true, element, end: keepFresh({ element }, () => RELOAD_MS, reload) };
+/** Creates the Events tab of a group. @param {string} group */
+export async function eventsPart(group) {
+  const { entries = [] } = await loadPage({ group, past: true });
+  const { element, end } = await liveList(group);
+  const past = entries.map(entry => row(entry, { inGroup: true, onchange() {} }));
+  const section = h(
+    'section',
+    { class: 'past-events' },
+    h('h2', {}, t('Past events')),
+    h('div', { class: 'list' }, past),
+  );
+  return { content: [element, past.length > 0 && section], end };
 }
