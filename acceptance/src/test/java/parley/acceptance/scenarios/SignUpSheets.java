@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
@@ -217,7 +218,7 @@ interface SignUpSheets extends Operated {
   /** Sets up twenty weeks, answers for two children, and moves all dates. */
   private static void planSeason(Phone coach, Phone parent) throws IOException {
     String select = "phone.select(...arguments)";
-    LocalDate first = LocalDate.now().plusDays(3);
+    LocalDate first = LocalDate.now(ZoneId.systemDefault()).plusDays(3);
     coach.open("/groups/under12?show=events").has("main [data-writes-to]").write("Training");
     coach.tap("dialog [data-action=sheet]").fill("dialog [name=location]", "Riverside Park");
     coach

@@ -241,7 +241,7 @@ public final class RandomCommands {
       people[i] = i == 0 && !base.user().isEmpty() ? base.user() : user();
     }
     String text = template[2];
-    for (Matcher choice; (choice = CHOICE.matcher(text)).find(); ) {
+    for (Matcher choice = CHOICE.matcher(text); choice.find(); choice.reset(text)) {
       text =
           text.substring(0, choice.start())
               + any(List.of(choice.group(1).split("\\|", -1)))
