@@ -326,7 +326,7 @@ export function explain(reason, metadata) {
         count: Number(metadata.count),
       });
     case 'SERIES_NOT_FOUND':
-      return t('This series has ended.');
+      return t('This series has ended. You can still change a posted date on its post.');
     case 'SHEET_TOO_LONG':
       return t('Old posts are deleted here, so a sign-up can last at most {limit} days.', { limit });
     case 'SHEET_AUTHOR_ONLY':

@@ -79,10 +79,12 @@ export async function change(date, following, posted) {
 
   const fields = [
     following && h('p', { class: 'muted' }, t('A new start gives the later dates the same weekday and time.')),
+    following &&
+      h('p', { class: 'muted' }, t('What you change here also replaces it on dates that were changed singly.')),
     event.element,
     series.author === me() && field(t('Text'), text),
     options.element,
-    h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
+    (following || posted) && h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
   ];
   return ask(
     following ? t('Change this and all following') : t('Change this date'),
