@@ -144,7 +144,7 @@ target/keycloak:
 ifeq ($(EXPERIMENTS),online)
 evaluation: LAB_OPTIONS = -XX:TieredStopAtLevel=1 -Xms1g
 endif
-evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages (the default, about an hour) for design/evaluation.md, which names the others; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary, cold, opening, online, million or requests with another build; EXPERIMENTS=million measures PEOPLE=1000000 members, needs 20 GB of memory, and keeps their data in COMMUNITIES=target/communities; EXPERIMENTS=online measures live streams for CELLS=web,https,lost-machine,restart,one-address,old-tabs,apps,library (or web-frontends, web-others), with REPETITIONS=6 frontend kills after SECONDS=30
+evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages, which takes about an hour; design/evaluation.md has the other experiments and their variables
 	@scripts/install_tools.sh plots
 	@$(if $(findstring reading,$(EXPERIMENTS))$(findstring pages,$(or $(EXPERIMENTS),pages)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring opening,$(EXPERIMENTS)),scripts/install_tools.sh opening)
@@ -175,7 +175,7 @@ replay: EXPERIMENTS = replay
 faults: EXPERIMENTS = faults
 bench: evaluation ## Measure commit latency against a minimal pipeline, and peak throughput
 replay: evaluation ## Replay a real trace, kill the primary halfway, and check every delivery
-faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset; RATE=60 is the posts per second and host; COLD=yes skips the warm-up; CELLS=clients-* measures what apps and browsers wait, in minutes, and with BASELINE=folder for another build too
+faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset
 fuzz: ONLY = clients
 fuzz: MINUTES = 5
 fuzz: chaos ## Run only the hostile clients, for MINUTES=5
