@@ -173,8 +173,9 @@ public final class BackupCopier {
     seenSlot = slot;
     failures = 0;
     progress.warn("copies", "");
-    // Also after an upload, because a busy host always has one.
-    if (keeper.filter(it -> it.isCheckDue(monotonicMs)).isPresent()
+    // A review is long enough for one turn. An upload is not, because a busy host always has one.
+    if (!reviews
+        && keeper.filter(it -> it.isCheckDue(monotonicMs)).isPresent()
         && keeper.get().check(source, monotonicMs)) {
       control.setDrillFailed(false);
     }
