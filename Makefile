@@ -101,7 +101,7 @@ exhaustive: ## Run the rest of the deterministic tests: whole matrices, all scen
 	@scripts/install_tools.sh test
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 3 test-page test-frontend test-others SUITE=$@)
 
-verify:
+verify: ## Run the Java tests of make test and make exhaustive in one pass
 	@scripts/install_tools.sh test
 	+$(call suite,$(MAKE) --no-print-directory --keep-going -j 2 test-frontend test-others SUITE=$@)
 
