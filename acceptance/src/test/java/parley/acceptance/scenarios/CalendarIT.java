@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,8 +122,7 @@ class CalendarIT extends SingleHost {
         folder.resolve("config"),
         CONFIG.formatted(folder, request(1, "/hooks/" + token + "/calendar.ics").build().uri()));
     Apps.run("vdirsyncer -c '%s/config' discover".formatted(folder), folder);
-    List<String> identities = sync().lines().filter(line -> line.startsWith("UID:")).toList();
-    assertThat(identities).hasSize(3);
+    assertThat(sync().lines()).filteredOn("LOCATION:Park"::equals).hasSize(3);
 
     call("PATCH", series, "{'number': 1, 'following': true, 'location': 'Gym'}");
     call("PATCH", series, "{'number': 2, 'skipped': true}");
@@ -133,8 +131,8 @@ class CalendarIT extends SingleHost {
     await().atMost(Duration.ofSeconds(60)).until(() -> sync().contains("/posts/"));
 
     String events = sync();
-    assertThat(events.lines().filter(line -> line.startsWith("UID:")))
-        .containsExactlyElementsOf(identities);
+    // It replaces each UID with a hash of the event, so SeriesTest checks the identities.
+    assertThat(events.lines()).filteredOn("BEGIN:VEVENT"::equals).hasSize(3);
     assertThat(events)
         .containsOnlyOnce("LOCATION:Park")
         .containsOnlyOnce("T110000Z")
