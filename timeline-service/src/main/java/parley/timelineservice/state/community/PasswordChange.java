@@ -22,7 +22,7 @@ import parley.timelineservice.state.values.Account;
 import parley.timelineservice.state.values.Change;
 
 /**
- * Sets or removes a password, or links an account to single sign-on. Whoever gets the name
+ * Sets or removes a password, or links an account to single sign-on. The next owner of the name
  * afterwards must not inherit what needed the old proof. For the replica's loop.
  */
 public record PasswordChange(Community community, DomainRules rules) {

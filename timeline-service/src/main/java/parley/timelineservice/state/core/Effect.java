@@ -3,7 +3,7 @@ package parley.timelineservice.state.core;
 import java.util.Map;
 
 /**
- * What an entry {@linkplain InForce in force} has done to the memory of its domain.
+ * The effect of an entry {@linkplain InForce in force} on the memory of its domain.
  *
  * @param bytes about how much memory it takes, beyond that of any entry
  * @param end undoes the effect

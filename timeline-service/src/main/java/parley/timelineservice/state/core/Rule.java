@@ -6,8 +6,8 @@ import parley.log.Outcome;
 import parley.timelineservice.state.values.Change;
 
 /**
- * What a domain says about one command. The state machine asks for the parts in their order here,
- * each only if those before it have passed. Nothing but {@code tally} changes the state.
+ * A domain's rule for one command. The state machine asks for the parts in their order here, each
+ * only if those before it have passed. Nothing but {@code tally} changes the state.
  *
  * @param checksGroup whether the sender needs the role that the option {@code in_group} names
  * @param changes for storage and memory, in order

@@ -9,8 +9,8 @@ import parley.timelineservice.state.core.Effect;
 import parley.timelineservice.state.core.InForce;
 
 /**
- * Who blocks whom, which follows from entries in force. The replica's loop changes it, and any
- * thread may read it meanwhile.
+ * The blocks between users, which follow from entries in force. The replica's loop changes them,
+ * and any thread may read them meanwhile.
  */
 public final class Blocks {
   /** The index of each block, by the user who blocks and then the blocked one. */

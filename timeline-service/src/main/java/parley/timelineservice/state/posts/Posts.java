@@ -8,7 +8,7 @@ import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.values.Change;
 
 /**
- * What memory keeps of posts: their numbers, the idempotency keys of posts and reactions, and the
+ * The in-memory state of posts: their numbers, the idempotency keys of posts and reactions, and the
  * recent edits. Any thread may read the numbers. The rest is for the replica's loop.
  */
 public final class Posts {
