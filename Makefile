@@ -24,41 +24,17 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
 .DEFAULT_GOAL := build
 .PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
 
-# Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
-# A new jar rightly replaces the old one.
-PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d' -e '/WARNING\] Overwriting /d'
-
 COMMA := ,
-PRODUCT := -Dmaven.test.skip -pl '!acceptance'
-
-# Hashes the names, sizes and times of the files in some folders, which may be missing.
-digest = $$({ echo "$$JAVA_HOME"; find $(1) -type f -printf '%p %s %T@\n' 2>/dev/null | sort; } | md5sum)
 MODULES := $(shell sed -n 's|^ *<module>\(.*\)</module>|\1|p' pom.xml)
-POMS := pom.xml $(MODULES:=/pom.xml)
-INPUT = $(call digest,$(POMS) .mvn $(wildcard $(MODULES:=/src)))
-OUTPUT = $(call digest,$(HOME_BUILT)/lib target/acceptance $(MODULES:=/target/*classes) $(MODULES:=/target/*.jar))
-
-# Fills target/parley. The argument has further options for Maven, which runs only if a file has changed since this target or a whole build ran.
-define package
-	@scripts/install_tools.sh
-	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
-	@mkdir -p target
-	@# The lock makes a build in another terminal wait. Maven adds the new version of a library, and leaves the old one on the class path.
-	@set -eo pipefail; exec 9>target/build.lock; flock 9; \
-	  for pom in $(POMS); do [ ! $$pom -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib; done; \
-	  input="$(MVN) $(INPUT)"; \
-	  if ! grep -qsxF "$$input $(OUTPUT)" target/build.stamp target/$@.stamp; then \
-	    $(MVN) package -T 2 -DskipTests $(1) 9>&- | $(PROGRESS); echo "$$input $(OUTPUT)" >target/$@.stamp; fi; \
-	  rm -rf $(HOME_BUILT)/{scripts,zk-conf,design}; \
-	  cp -r scripts zk-conf design README.md $(HOME_BUILT); \
-	  rm -rf $(HOME_BUILT)/{scripts/distribution,zk-conf/state,zk-conf/local/state}
-endef
+PRODUCT := -Dmaven.test.skip -pl '!acceptance'
+# Fills target/parley. Further options for Maven may follow.
+BUILD_HOME = scripts/distribution/build_home.sh $(HOME_BUILT) $@ $(MVN) --
 
 build: ## Build a runnable Parley in target/parley, the tests and the laboratory (the default)
-	$(call package)
+	@$(BUILD_HOME)
 
 product: ## Build only target/parley
-	$(call package,$(PRODUCT))
+	@$(BUILD_HOME) $(PRODUCT)
 
 ifdef LIVE
 run: export PARLEY_JAVA_OPTIONS += -Dparley.web.folder="$(CURDIR)/frontend/src/main/resources/parley/frontend/web"
@@ -87,7 +63,7 @@ style: ## Check formatting, and lint and type-check the web UI, without a build
 	frontend/check_page.sh --lint
 
 lint: style build ## Run make style, and compile with Error Prone and fatal warnings
-	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | $(PROGRESS)
+	@set -o pipefail; $(MVN) $(COMPILED) -Perror-prone test-compile -T 2 | scripts/distribution/shorten_maven_output.sh
 
 test: ## Run the unit tests, a sample of each matrix, and one smoke test on three hosts; ONLY=Class, Class#method or file.js runs any one test
 ifdef ONLY
@@ -140,21 +116,16 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
+EVALUATION_VARIABLES := EXPERIMENTS SECONDS POSTS PEOPLE BASELINE COMMUNITIES CELLS REPETITIONS RATE COLD
+# Expands to NAME='value' for each of the named variables that is set.
+assignments = $(foreach name,$(1),$(if $($(name)),$(name)='$($(name))'))
 # The clients of this experiment share the cores with hosts that are short of them, so they do without the optimizing compiler.
 ifeq ($(EXPERIMENTS),online)
 evaluation: LAB_OPTIONS = -XX:TieredStopAtLevel=1 -Xms1g
 endif
 evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages, which takes about an hour; design/evaluation.md has the other experiments and their variables
-	@scripts/install_tools.sh plots
-	@$(if $(findstring reading,$(EXPERIMENTS))$(findstring pages,$(or $(EXPERIMENTS),pages)),scripts/install_tools.sh evaluation)
-	@$(if $(findstring opening,$(EXPERIMENTS)),scripts/install_tools.sh opening)
-	@$(if $(findstring online,$(EXPERIMENTS)),scripts/install_tools.sh online)
-	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)
-	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
-	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
-	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
-	  $(if $(COMMUNITIES),--communities '$(COMMUNITIES)') \
-	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS)) $(if $(RATE),--rate $(RATE)) $(if $(COLD),--cold)
+	acceptance/run_evaluation.sh $(call assignments,$(EVALUATION_VARIABLES)) -- \
+	  $(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE)
 
 chaos: build ## Inject random faults under load for MINUTES=10, check what users saw, then run hostile clients; SEED=n repeats a run; SPARE=3 spares the processes of host 3 and reports their resource growth
 	$(LAB) parley.acceptance.scenarios.ChaosMain --home "$(CURDIR)/$(HOME_BUILT)" $(if $(ONLY),--only $(ONLY)) \
@@ -197,20 +168,14 @@ classes: build
 # An earlier build may have left other versions of libraries.
 dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients, and the Maven repository target/maven with the library
 	rm -rf $(HOME_BUILT)/lib
-	$(call package,$(PRODUCT) license:aggregate-add-third-party)
+	@$(BUILD_HOME) $(PRODUCT) license:aggregate-add-third-party
 	@$(MAKE) --no-print-directory packages
 	@scripts/distribution/maven_repository.sh $(VERSION) target/maven
 
-# Everybody may read what is unpacked, whatever the umask of the build was.
+# Packs what is in target/parley, without a build.
 packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)
 packages:
-	@scripts/debian/add_moved_pages.sh $(HOME_BUILT)/design
-	tar -czf $(PACKAGE).tar.gz --owner=0 --group=0 --mode=u=rwX,go=rX \
-	  --transform 's|^parley|parley-$(VERSION)|' \
-	  --exclude install_tools.sh --exclude scripts/debian --exclude 'cluster*.p12' -C $(dir $(HOME_BUILT)) \
-	  parley/lib parley/scripts parley/zk-conf parley/design parley/README.md
-	@echo $(PACKAGE).tar.gz
-	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) $(PACKAGE).deb
+	@scripts/distribution/build_packages.sh $(HOME_BUILT) $(VERSION) $(PACKAGE)
 
 container: dist ## Build the image localhost/parley with Podman; needs root and debootstrap, or BASE=a Debian image
 	scripts/container/build.sh target/parley-$(VERSION).tar.gz $(BASE)
