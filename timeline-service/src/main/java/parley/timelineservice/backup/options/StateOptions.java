@@ -47,12 +47,12 @@ public final class StateOptions {
   @Option(
       names = "--history",
       paramLabel = "ID",
-      description = "The history to use, if the backups are of several.")
+      description = "The ID of the history to use, if the backups belong to several.")
   private String history = "";
 
   @Option(
       names = "--partial",
-      description = "Do not ask before using the state before a damaged or missing file.")
+      description = "If files are damaged or missing, restore what is intact without asking.")
   private boolean partial;
 
   /** Reads a time. It includes the whole second, so a printed time selects its own state. */

@@ -17,12 +17,12 @@ final class RestoreOptions {
   @Option(
       names = "--history",
       paramLabel = "ID",
-      description = "The history or the copy to restore, if the destination has several.")
+      description = "The ID of the history or copy to restore, if the destination has several.")
   private String history;
 
   @Option(
       names = "--partial",
-      description = "Do not ask before restoring without a damaged file, or the state before it.")
+      description = "If files are damaged or missing, restore what is intact without asking.")
   private boolean partial;
 
   /** Returns whether the options ask for something other than the newest state. */
