@@ -15,6 +15,11 @@ import parley.coordinator.supervision.ClusterLock.Claim;
 /**
  * Runs background jobs, such as class archives, backups and conversions, as the cluster's tenth
  * process. A job runs one process at a time, which may be killed at any moment. Thread-safe.
+ *
+ * <p>Urgent jobs go first: the first five attempts of {@code service.command} interrupt any other
+ * job, and a conversion interrupts a backup. After three interruptions, or an hour of waiting, the
+ * backup takes its turn like a conversion. Class archives take only a free lock. A killed host
+ * keeps the lock for 30 s.
  */
 public final class TenthProcess implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TenthProcess.class);

@@ -16,6 +16,9 @@ import parley.proto.store.AccountRequest;
 /**
  * Extends the tokens that are in use, so that a sign-in ends 90 days after the day of its last use.
  * It writes at most once a day for each token, and no call waits for it. Owned by the loop.
+ *
+ * <p>An open stream counts as a use, and a push notification does not. Only the expiry changes,
+ * because second factors and the checks of single sign-on rely on the creation time.
  */
 public final class TokenRenewal {
   private static final long LIFETIME_MS = TimeUnit.DAYS.toMillis(90);

@@ -15,7 +15,12 @@ import parley.log.RecordKind;
 import parley.proto.records.StoredRefreshToken;
 import parley.proto.store.RecordsReply;
 
-/** Keeps the newest refresh token of each linked account. Methods block as {@link HostSteps} do. */
+/**
+ * Keeps the newest refresh token of each linked account. Methods block as {@link HostSteps} do.
+ *
+ * <p>If a frontend crashes before it has stored a rotated refresh token, that person must sign in
+ * again.
+ */
 record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems problems) {
   private static final RecordKind KIND = RecordKind.REFRESH_TOKEN;
 

@@ -45,6 +45,8 @@ import parley.proto.v1.ParleyGrpc;
  *   <li>{@link #callback} redeems the code. A known person is now signed in to the web UI.
  *   <li>{@link #finish} takes the form on which a person chooses a name, or admits an app.
  * </ol>
+ *
+ * <p>The web UI's token never appears in a URL.
  */
 final class SignInFlow {
   private static final Logger LOG = LoggerFactory.getLogger(SignInFlow.class);

@@ -25,7 +25,11 @@ import java.util.function.LongSupplier;
 import parley.common.config.OidcSettings;
 import parley.frontend.oidc.ProviderException.Kind;
 
-/** Validates the provider's signed tokens. May block to fetch keys. Thread-safe. */
+/**
+ * Validates the provider's signed tokens. May block to fetch keys. Thread-safe.
+ *
+ * <p>A token needs an RSA or ECDSA signature, and its times may be five minutes off cluster time.
+ */
 record TokenValidator(
     OidcSettings settings, Discovery discovery, LongSupplier clusterMs, ProviderProblems problems) {
   private static final long SKEW_MS = TimeUnit.MINUTES.toMillis(5);

@@ -22,7 +22,11 @@ import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.Picture;
 
-/** Fetches the preview of one post, and stores it. Blocks, as {@link HostSteps} does. */
+/**
+ * Fetches the preview of one post, and stores it. Blocks, as {@link HostSteps} does.
+ *
+ * <p>The preview's picture takes a thousandth of the author's daily quota.
+ */
 record PreviewWriter(
     HostSteps host, PageSource pages, PictureTranscoder transcoder, PictureSender pictures) {
   private static final Logger LOG = LoggerFactory.getLogger(PreviewWriter.class);

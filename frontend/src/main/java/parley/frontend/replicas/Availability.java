@@ -14,6 +14,10 @@ import org.slf4j.LoggerFactory;
  * better. So an available host does not always have a primary. A host of a cluster starts as
  * unavailable; a single host is always available. An orderly stop changes nothing here, because it
  * finishes its requests.
+ *
+ * <p>While a majority has no primary, its hosts stay available, and so in {@code PARLEY_SERVING},
+ * the list that {@code service.command} gets. Their clients then need not wait for DNS caches
+ * afterwards.
  */
 public final class Availability {
   private static final Logger LOG = LoggerFactory.getLogger(Availability.class);

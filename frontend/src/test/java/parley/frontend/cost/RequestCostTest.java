@@ -31,6 +31,10 @@ import parley.proto.v1.ParleyGrpc;
  * A request costs what it returns, not what the community holds. Two communities that differ only
  * in size get the rows of {@code requests.txt}, and each row must cause the same {@link Work} in
  * both, unless it names an {@link Exemption}.
+ *
+ * <p>The work is method entries, loop iterations, storage reads and replica calls. The test does
+ * not see background work, most loops inside libraries, or the real storage, which {@code
+ * StorageCostTest} covers. It can miss one cheap pass over a list of up to 1,000 entries.
  */
 class RequestCostTest {
   /** Enough fans to fill every page and unread count. */

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  *
  * <p>Every replica keeps all records in memory, so mass data belongs in the posting index. A value
  * is UTF-8 text or an encoded message, because a value of only zeros counts as erased.
+ *
+ * <p>A key is never erased, and even its hash could be guessed. That is why all followed hashtags
+ * of a user are one record.
  */
 public enum RecordKind {
   /** A list of people, by its id. */

@@ -32,6 +32,9 @@ import parley.timelineservice.state.retention.Retention;
  * </ol>
  *
  * <p>For one thread and one question.
+ *
+ * <p>Timestamps before 2025 or in the future are ignored. Without a later reliable one, a post's
+ * age counts from the first tick.
  */
 final class AgeSearch {
 

@@ -12,7 +12,13 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import parley.common.config.MailSettings;
 import parley.frontend.mail.smtp.MailException.Kind;
 
-/** Classifies the failures of one mail, and words them for operators. */
+/**
+ * Classifies the failures of one mail, and words them for operators.
+ *
+ * <p>It knows how Microsoft, Google, Amazon SES, Exim and Postfix word a reply about the sender,
+ * which affects all mails. Any other wording counts against that one mail, unless it answers {@code
+ * MAIL FROM}.
+ */
 record SmtpFailures(MailSettings settings, Mail mail) {
   private static final int REPLY_LENGTH_MAX = 300;
 

@@ -54,6 +54,17 @@ import parley.proto.v1.WithdrawInvitationLinkRequest;
 /**
  * Answers the calls about invitations and their links. Only the answer to AddInvitations has the
  * codes of links. No error and no log file may repeat one.
+ *
+ * <p>The log stores only a digest of each code. That digest includes the cluster's identity, so a
+ * restore invalidates all links. A mailed code is also stored until it is sent.
+ *
+ * <p>The state machine counts a link's uses, so concurrent sign-ups cannot exceed its limit. The
+ * limit on the staff's links is weaker: this class creates the invitation, and withdraws it if
+ * there are then too many. An interrupted call can leave it in place.
+ *
+ * <p>A group's manager can invite only if she is staff, because by default anybody can create a
+ * group. An invitation names up to 20 groups, and an existing user spends one use for each closed
+ * group.
  */
 public record InvitationMethods(FrontendServices services, Pages pages) {
   public static final List<Rpc<InvitationMethods>> CALLS =

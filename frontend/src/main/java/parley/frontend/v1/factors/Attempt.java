@@ -18,6 +18,10 @@ import parley.proto.v1.SecondFactors;
  *   <li>Host 2's command replaces index 40, and so has no effect. It reads index 41, and refuses.
  * </ol>
  *
+ * <p>The waits after wrong codes give a thief with the password about 380 guesses a year, and 15
+ * more after each sign-in of the owner. Each guess succeeds three times in a million. Recovery
+ * codes have 80 bits, and need no limit.
+ *
  * @param after the factors in which the proof is used up, or with one more wrong code
  */
 record Attempt(Factors after, boolean isRight) {

@@ -37,7 +37,13 @@ import parley.proto.store.Profile;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.ErrorReason;
 
-/** Finds a user's pictures by their ids, and decides whether posts and profiles may show them. */
+/**
+ * Finds a user's pictures by their ids, and decides whether posts and profiles may show them.
+ *
+ * <p>After deleting a post, a client must upload its files again, unless a redraft keeps them. If
+ * the frontend misses the deletion, for example because both requests arrive together, it accepts
+ * the old id, and the new post shows a broken picture.
+ */
 public final class UploadedPictures {
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
   private static final int DAYS_UPLOADS_MAX = 1_000;

@@ -30,6 +30,8 @@ import parley.proto.v1.VoteRequest;
  *   <li>If the log may have forgotten keys after 90, it refuses the second as out of sequence. That
  *       frontend reads again, and finds the first.
  * </ol>
+ *
+ * <p>An edit that arrives together with the first vote can still replace the question.
  */
 public record PollMethods() {
   public static final List<Rpc<PollMethods>> CALLS =

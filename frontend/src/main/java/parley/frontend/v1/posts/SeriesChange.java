@@ -28,6 +28,9 @@ import parley.proto.v1.UpdateSheetRequest;
 /**
  * Applies an UpdateSeries request to a series as it was read, and to its dates that are posted. For
  * one attempt of one call.
+ *
+ * <p>A change of posted dates is one correction for each, and not atomic. Repeating the call
+ * completes it.
  */
 record SeriesChange(Call call, NamedUser user, PlannedSeries before, UpdateSeriesRequest request) {
   private static final long SHIFT_DAYS_MAX = 28;

@@ -21,6 +21,13 @@ import parley.frontend.replicas.PrivateAccount;
  *   <li>The five newest likes ring at once. Older ones never do, and the app shows them.
  *   <li>More likes come, and the reply. 10 s later the reply rings, and 10 s after that a like.
  * </ol>
+ *
+ * <p>If the push service does not answer, or asks for a later attempt, a message is retried for two
+ * days: after {@code Retry-After}, or with backoff from 10 s, but at least hourly. A refused
+ * message is dropped, and the subscription ends after three days without a success.
+ *
+ * <p>Status 404 or 410 ends the subscription at once. The relay of Mastodon's iPhone app never
+ * returns 410, so its subscriptions last as long as their tokens.
  */
 final class Phone {
   /** A time or an index that never comes. */

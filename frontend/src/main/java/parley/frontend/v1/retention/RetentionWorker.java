@@ -32,6 +32,8 @@ import parley.proto.store.RetentionRequest;
  * tick the rules and the pending deletions take turns, with one page a second. The log has the
  * rules' progress, and the state machine checks each deletion, so terms may overlap. Owned by the
  * loop.
+ *
+ * <p>With more than 600 rules, each gets its turn less often than every ten minutes.
  */
 public final class RetentionWorker implements PrimaryRole.Work {
 

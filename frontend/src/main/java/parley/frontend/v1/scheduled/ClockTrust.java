@@ -7,6 +7,9 @@ import parley.frontend.background.HostSteps;
  * Decides when the cluster's time is reliable enough for a step that cannot be undone. A single
  * host has no other clock to compare with, so it waits after its start, and after each jump
  * forward. Thread-safe.
+ *
+ * <p>Closing a sign-up sheet is such a step. Until it is closed, deleting the sheet still notifies
+ * those who have answered.
  */
 final class ClockTrust {
   private static final long STEADY_MS = TimeUnit.HOURS.toMillis(6);

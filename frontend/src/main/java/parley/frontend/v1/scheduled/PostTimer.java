@@ -25,6 +25,10 @@ import parley.proto.store.SheetRequest;
  * sign-up sheets, on the primary's frontend and by the cluster's clock. Each term rebuilds the
  * queue from the log. The state machine rejects repeated commands, so terms may overlap. Owned by
  * the loop.
+ *
+ * <p>After an outage, overdue posts appear at once, and a sheet that appears after its end lasts
+ * five minutes. If only two hosts have run since the cluster started, the earlier clock counts, so
+ * posts can be late.
  */
 public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   private static final Logger LOG = LoggerFactory.getLogger(PostTimer.class);

@@ -35,6 +35,9 @@ import parley.proto.store.RecordsReply;
  *   <li>The post has a key that depends only on the series and the date, so the log takes it once.
  *   <li>Another write stores its index. Until then, each run repeats the second step.
  * </ol>
+ *
+ * <p>A scheduled post cannot serve here, because it consumes its record. A date that has begun is
+ * never posted, and the author's rights are checked when a date is due.
  */
 record SeriesTask(String author, ClockTrust clock) implements TimedTask {
   /** Finds all authors who have a series. */

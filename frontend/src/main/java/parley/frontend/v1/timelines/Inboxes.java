@@ -56,6 +56,9 @@ import parley.log.Standing;
  * COUNTING  becomes PAUSING   when a replica has answered, or the count has failed
  * PAUSING   becomes IDLE      after a second, and COUNTING at once if something has changed
  * </pre>
+ *
+ * <p>Until kept counts are renewed, they may include a post that was deleted meanwhile, or lack the
+ * last second before the stream broke.
  */
 public final class Inboxes implements NoticeListener, AccessListener {
   private static final int PAUSE_MS = 1_000;

@@ -1,4 +1,9 @@
-/** Reads Mastodon's CSV files, also after a spreadsheet or an editor has saved them. */
+/**
+ * Reads Mastodon's CSV files, also after a spreadsheet or an editor has saved them.
+ *
+ * Cells may be separated by commas, semicolons, tabs or bars. An address is `bob`, `bob@host`, `@bob@host` or
+ * `https://host/@bob`.
+ */
 import { t } from '../i18n/translate.js';
 import { decodings } from './encoding.js';
 

@@ -7,6 +7,11 @@
  * 4. Bob votes, which moves the cursor. The next round finds his vote, and the poll reloads every 2 s again.
  *
  * The stream only permits requests. Each tab's own timers send them, so tabs that get the same event do not ask together.
+ *
+ * Views choose their shortest pause: 2 s for polls and sheets, 10 s for new posts outside Home, and 20 s for likes,
+ * edits and pins. The community reloads every minute. Groups and announcements reload within a minute of an `inbox`
+ * event, which a host also sends when the member reads one on another device. A reconnection triggers no reload at
+ * once, except of the list of conversations while it is shown.
  */
 import { hear } from '../session.js';
 

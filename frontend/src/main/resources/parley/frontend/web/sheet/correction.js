@@ -1,4 +1,8 @@
-/** The dialog in which an organizer corrects a sign-up sheet. It sends only what she has changed. */
+/**
+ * The dialog in which an organizer corrects a sign-up sheet. It sends only what she has changed.
+ *
+ * After a conflict, saving again keeps the other organizer's changes to other fields.
+ */
 import { ask, changesOf, field, h, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { optionsProblem, SHEET_OPTIONS_MAX } from '../poll/editor.js';

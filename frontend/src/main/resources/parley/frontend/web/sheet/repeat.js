@@ -1,4 +1,8 @@
-/** Turns a new sign-up sheet into a series. It bypasses the outbox, because it is no post yet. */
+/**
+ * Turns a new sign-up sheet into a series. It bypasses the outbox, because it is no post yet.
+ *
+ * Its draft stays until the cluster confirms the series.
+ */
 import { ask, field, h, say, setText } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call } from '../net.js';

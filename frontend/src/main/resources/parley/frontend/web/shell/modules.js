@@ -1,6 +1,8 @@
 /**
  * Loads the page's modules on demand. Scripts come only from the page's own host, which may die or be upgraded. So the
  * page fetches all of them in the background once somebody uses it.
+ *
+ * If that host fails first, the page reopens at another one. At another address, the member must sign in again.
  */
 import { soon } from '../dom.js';
 import { t } from '../i18n/translate.js';

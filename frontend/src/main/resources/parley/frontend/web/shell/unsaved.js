@@ -2,6 +2,8 @@
  * Knows which input is not saved yet. It watches every field of the page, so a form needs no code of its own.
  * Dialogs and the router ask before they discard such input, and the browser asks before it leaves the page.
  * Nothing is stored.
+ *
+ * Only a change of the reader, or of her access, discards input without a question.
  */
 
 /** @typedef {HTMLInputElement & HTMLTextAreaElement} Field */

@@ -31,6 +31,9 @@ import parley.common.config.Settings;
  *   <li>An operator confirms that on any host, which begins era 2. The others adopt it.
  * </ol>
  *
+ * <p>The file is outside the log, so a restore does not change it. It is lost only if all hosts
+ * lose their folders at once.
+ *
  * @param backupEra odd while daily backups are expected
  * @param byHost the last settings that each host has reported
  */

@@ -13,6 +13,9 @@ import parley.proto.store.BackupHeader;
  * Says from which backup a host's data was restored. Its file is in the {@code timeline} folder, so
  * other data never inherits it. Immutable.
  *
+ * <p>Later backups list its histories as their ancestors. A host that has lost this file treats its
+ * predecessor as another history.
+ *
  * @param header of the backup, or of the last increment, with the last slot that was restored
  */
 public record RestoreReceipt(BackupHeader header) {

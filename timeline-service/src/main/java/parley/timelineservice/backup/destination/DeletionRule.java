@@ -23,6 +23,12 @@ import parley.proto.store.BackupProgress.Age;
  * <p>It needs a listed copy for each deletion, so an incomplete list deletes less, never more.
  * {@code DestinationSimulationTest} checks that no change is lost before its time.
  *
+ * <p>Containment compares the log's hash. Copies of releases up to 1.4 have none, and count as
+ * contained while the backup folder has their id. The hash covers each command's producer, sequence
+ * and key, but no text, because texts are erased. So it misses one case: a machine is reverted with
+ * its memory, and then gets the same commands from the same users, with other texts and without
+ * keys, as {@code hw2} sends them.
+ *
  * @param own what the host's backup folder holds
  * @param community the histories of rule 3
  * @param isInLog whether the host's log has a copy's hash at the copy's last slot

@@ -35,6 +35,19 @@ import parley.timelineservice.backup.file.FullBackup;
  *
  * <p>Nothing expires before a newer backup is verified, and has caught up with the increments of
  * its predecessor. Files with other names are never deleted. For one thread.
+ *
+ * <p>A daily backup has these steps. A file lock keeps increments out of steps 2, 3 and 5.
+ *
+ * <ol>
+ *   <li>The host writes the whole log to a new file, and verifies it ({@link ResumableBackup}).
+ *   <li>If increments have passed that file meanwhile, it gets an increment of its own. Later
+ *       increments extend it.
+ *   <li>The host deletes the oldest day's backups with their increments, and the pictures that no
+ *       remaining backup references.
+ *   <li>It copies new pictures, except those deleted since step 1, and replaces corrupt older
+ *       copies. Like step 1, this step resumes after an interruption.
+ *   <li>The coordinator runs {@code backup.command}. The backup is then complete.
+ * </ol>
  */
 public final class BackupFolder {
   private static final int PICTURES_PER_CHECKPOINT = 200;

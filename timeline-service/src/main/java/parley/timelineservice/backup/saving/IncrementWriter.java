@@ -17,6 +17,10 @@ import parley.timelineservice.replica.ReplicaStatus;
 /**
  * Decides when a host writes an increment, or needs a full backup first. While nothing changes, it
  * does not touch the backup disk. For one thread.
+ *
+ * <p>An increment waits a minute for a picture that the host lacks. It leaves that picture, or one
+ * for which there is no room, to the next full backup. If an increment goes missing, the host makes
+ * a new full backup.
  */
 public final class IncrementWriter {
   private static final Logger log = LoggerFactory.getLogger(IncrementWriter.class);

@@ -24,6 +24,9 @@ import parley.timelineservice.state.values.Change;
 /**
  * Begins, undoes or confirms a {@link PendingDeletion}. Meanwhile its user is suspended, or its
  * group is hidden. For the replica's loop.
+ *
+ * <p>The step ERASE makes a deletion final. The worker may send it only after seven days of ticks,
+ * and no undo is accepted afterwards. So a race has one winner ({@code PendingDeletionTest}).
  */
 public record PendingDeletions(Community community, DomainRules rules) {
   /** Registers the effect of a step that stays in force. */

@@ -13,6 +13,9 @@ import parley.timelineservice.state.core.InForce;
  *
  * <p>Invariants: a request never coexists with its follow; an approval ends with its follow; the
  * follower of either has a password.
+ *
+ * <p>A block, a deleted account or the requester's suspension ends a request. So does setting a
+ * first password or removing one, because the name may have changed hands.
  */
 public final class AccountLocks {
   /** How many pending requests a user may have sent, and how many received. */

@@ -13,7 +13,13 @@ import parley.timelineservice.state.accounts.Accounts;
 import parley.timelineservice.state.members.Standings;
 import parley.timelineservice.state.members.Users;
 
-/** Decides who takes part in followers-only threads, as of now. Any thread may call it. */
+/**
+ * Decides who takes part in followers-only threads, as of now. Any thread may call it.
+ *
+ * <p>An unapproved follower reads only the threads that began after her follow. She cannot read a
+ * later reply to an older thread, even if the account is locked again. A former follower can still
+ * delete her replies.
+ */
 public record FollowerAccess(
     Users users, Standings standings, Accounts accounts, Follows follows, AccountLocks locks) {
   /** See {@link ReadRule.Facts#readsThreadsAfter}. */
