@@ -135,8 +135,8 @@ public final class Million {
   }
 
   /**
-   * Compares the costs of common requests in two builds, with an installation's compilers. The
-   * baseline generates the community, unless an earlier run has kept it.
+   * Compares the costs of common requests in two builds, with an installation's compilers. This
+   * build generates the community, because the generator cannot link against an older one.
    *
    * @param requests the names of the table's rows, or "*" for all
    */
@@ -148,17 +148,17 @@ public final class Million {
         MockMailServer mail = new MockMailServer()) {
       Setup setup = new Setup(push, mail, false);
       withHosts(
-          baseline,
+          build,
           population,
           figures,
           setup,
-          older ->
+          newer ->
               withHosts(
-                  build,
+                  baseline,
                   population,
                   figures,
                   setup,
-                  newer ->
+                  older ->
                       result.add(new CostComparison(older.testbed, newer.testbed).run(requests))));
     }
     return result.get(0);
