@@ -11,6 +11,7 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.PostingKeys;
+import parley.log.PostingKind;
 import parley.timelineservice.state.collections.TopIndexes;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.files.Folder;
@@ -304,11 +305,45 @@ final class PostingFile implements PostingPart {
 
     private int count;
 
+    /** The file has no list with a key from {@code gapStart} to just before {@code gapEnd}. */
+    private long gapStart;
+
+    private long gapEnd;
+
     FileLists(BlockCache cache) {
       this.cache = cache;
     }
 
+    /**
+     * Few reactions come much later than their post, and their lists are sorted by post. So one gap
+     * between two such lists usually answers for a whole page, where the filter would cost a CPU
+     * cache miss for each post.
+     */
     private boolean mayHold(long key) {
+      long post = PostingKind.behind(key);
+      if (post == 0 || post >= end.firstIndex()) {
+        return passesFilter(key);
+      }
+      if (key < gapStart || key >= gapEnd) {
+        gapStart = key;
+        gapEnd = ceilingKey(key);
+      }
+      return key == gapEnd;
+    }
+
+    /** Returns the lowest key in the file that is at least this one, or the highest long. */
+    private long ceilingKey(long key) {
+      int number = blockOf(key, Long.MAX_VALUE);
+      if (number >= 0) {
+        long found = cache.get(cached, number).seek(key, end.firstIndex()).key;
+        if (found >= key) {
+          return found;
+        }
+      }
+      return number + 1 < firstKeys.length ? firstKeys[number + 1] : Long.MAX_VALUE;
+    }
+
+    private boolean passesFilter(long key) {
       int number = end.listBlocks() + PostingFilter.block(key, end.filterBlocks());
       return PostingFilter.mayHold(cache.get(cached, number).bytes(), CHECKSUM, key);
     }
