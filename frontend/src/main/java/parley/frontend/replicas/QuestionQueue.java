@@ -56,8 +56,12 @@ final class QuestionQueue {
 
   private static final int SMALL_BYTES = 16 << 10;
 
-  /** A batch ends with the question that reaches this weight. */
-  private static final int BATCH_WEIGHT = 256;
+  /**
+   * A batch ends with the question that reaches this weight, which is about four pages. A replica
+   * answers a batch on one thread, so a larger one would leave its other cores, and this frontend,
+   * idle.
+   */
+  private static final int BATCH_WEIGHT = 80;
 
   private final QueryLane lane;
   private final FrontendLoop loop;

@@ -44,7 +44,10 @@ class PageBatchesTest {
   private Map<String, Future<ListPostsResponse>> beginAll() {
     return Maps.toMap(
         clients.keySet(),
-        name -> clients.get(name).begin(ParleyGrpc.getListPostsMethod(), "author: '" + name + "'"));
+        name ->
+            clients
+                .get(name)
+                .begin(ParleyGrpc.getListPostsMethod(), "page_size: 20 author: '" + name + "'"));
   }
 
   private static void assertOwn(String name, Future<ListPostsResponse> page) {
@@ -58,10 +61,10 @@ class PageBatchesTest {
   }
 
   @Test
-  void twelvePagesTakeAtMostThreeCalls() {
+  void fourPagesShareACall() {
     int before = calls();
     beginAll().forEach(PageBatchesTest::assertOwn);
-    assertThat(calls() - before).isBetween(2, 3);
+    assertThat(calls() - before).isEqualTo(3);
   }
 
   @Test
