@@ -84,9 +84,13 @@ final class Dataset {
     return posts / people * (REPLY_EVERY - 1) / REPLY_EVERY;
   }
 
-  /** Returns the lowest index before which every reader has a full home page. */
+  /** Returns the first post before which every reader has a full home page. */
+  int olderPagePostMin() {
+    return Math.min(posts - 1, 2 * people);
+  }
+
   long olderPageIndexMin() {
-    return indexes[Math.min(posts - 1, 2 * people)];
+    return indexes[olderPagePostMin()];
   }
 
   long lastIndex() {

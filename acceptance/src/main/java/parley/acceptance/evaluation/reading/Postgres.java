@@ -21,8 +21,9 @@ import parley.acceptance.cluster.ProgressWait;
  * it is closed, or when the thread that started it ends. For one thread.
  */
 final class Postgres implements AutoCloseable {
-  /** The resources NAME.sql, which all return the same home page. */
-  static final List<String> QUERIES = List.of("merge", "pruned-merge", "feed");
+  /** The resources NAME.sql, which all return the same home page if it is the first. */
+  static final List<String> QUERIES =
+      List.of("merge", "pruned-merge", "older-pruned-merge", "feed");
 
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   private static final int PAGE_POSTS = 20;
@@ -95,7 +96,7 @@ final class Postgres implements AutoCloseable {
       String pages =
           psql(
               IntStream.range(0, CHECKED_READERS)
-                  .mapToObj(reader -> "\\set reader " + reader + "\n" + query)
+                  .mapToObj(reader -> variables(reader, data.posts()) + query)
                   .collect(Collectors.joining()));
       results.add(pages);
       int posts = pages.split("\"text\"", -1).length - 1;
@@ -108,11 +109,18 @@ final class Postgres implements AutoCloseable {
     pageBytes = results.get(0).length() / CHECKED_READERS;
   }
 
+  private static String variables(Object reader, Object beforePost) {
+    return "\\set reader " + reader + "\n\\set before " + beforePost + "\n";
+  }
+
   /** Reads home pages of random readers, and throws if a query fails. */
   Pages read(String query, int connections, int seconds) throws IOException, InterruptedException {
     String pgbench = "pgbench -n -M prepared --random-seed 1 -l -j 2 -c %s -T %s";
-    String reader = "\\set reader random(0, " + (data.people() - 1) + ")\n";
-    client(pgbench.formatted(connections, seconds), reader + Workspace.resource(query + ".sql"));
+    String variables =
+        variables(
+            "random(0, %d)".formatted(data.people() - 1),
+            "random(%d, %d)".formatted(data.olderPagePostMin(), data.posts()));
+    client(pgbench.formatted(connections, seconds), variables + Workspace.resource(query + ".sql"));
     List<Long> latenciesUs = new ArrayList<>();
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder.path(), "pgbench_log.*")) {
       for (Path log : logs) {
