@@ -31,8 +31,8 @@ import parley.timelineservice.backup.saving.LocalLog;
 import parley.timelineservice.backup.saving.ProgressTracker;
 
 /**
- * Decides when the {@link CopyKeeper} works, and reports the backups of other communities. It takes
- * no lock, so a destination that hangs delays nothing else. For one thread.
+ * Decides when the {@link CopyKeeper} works, and reports the backups of other communities. It does
+ * not lock the backup folder, so a destination that hangs delays no backup. For one thread.
  */
 public final class BackupCopier {
   private static final Logger log = LoggerFactory.getLogger(BackupCopier.class);
