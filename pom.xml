@@ -31,7 +31,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- What packages and programs report. Maven's version stays, because programs depend on the library by it. -->
-    <parley.release>1.4</parley.release>
+    <parley.release>1.5</parley.release>
     <!-- Only for make lint, so that a new JDK's warnings never stop a user's build. -->
     <parley.failOnWarning>true</parley.failOnWarning>
     <!-- scripts/distribution puts all jars here; scripts/ starts from it. -->
