@@ -64,6 +64,7 @@ class UpgradeIT {
   private static final String WITHOUT_CLIPS = "1.1";
   private static final String WITHOUT_SHEETS = "1.2";
   private static final String WITHOUT_CALENDARS = "1.3";
+  private static final String WITHOUT_SERIES = "1.4";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -212,6 +213,12 @@ class UpgradeIT {
   @Tag("operations")
   void formatsForRestoresAndCalendarsWaitUntilAllHostsKnowThem() throws Exception {
     upgradeWithRollback(Release.of(WITHOUT_CALENDARS));
+  }
+
+  @Test
+  @Tag("operations")
+  void formatsForHealthAndSeriesWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(Release.of(WITHOUT_SERIES));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
