@@ -235,7 +235,9 @@ public final class DestinationDataCommand {
                 out()));
     for (BackupCopy other : all) {
       if (other.hasWriterOf(chosen) && !other.equals(chosen)) {
-        out().printf("Using %s. To use this one, add --history %s:%n", chosen.name(), other.name());
+        out()
+            .printf(
+                "Using %s. For the copy below, add --history %s%n", chosen.name(), other.name());
         print(other);
       }
     }
