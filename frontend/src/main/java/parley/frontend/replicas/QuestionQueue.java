@@ -56,12 +56,14 @@ final class QuestionQueue {
 
   private static final int SMALL_BYTES = 16 << 10;
 
+  /** A batch ends with the question that reaches this weight. */
+  private static final int BATCH_WEIGHT = 256;
+
   /**
-   * A batch ends with the question that reaches this weight, which is about four pages. A replica
-   * answers a batch on one thread, so a larger one would leave its other cores, and this frontend,
-   * idle.
+   * It also ends with the page that reaches this many posts. A replica answers a batch on one
+   * thread, so more would leave its other cores, and this frontend, idle.
    */
-  private static final int BATCH_WEIGHT = 80;
+  private static final int BATCH_POSTS = 80;
 
   private final QueryLane lane;
   private final FrontendLoop loop;
@@ -153,7 +155,11 @@ final class QuestionQueue {
     int host = hosts.get(first.attempt % hosts.size());
     List<Question<?, ?>> batch = new ArrayList<>(List.of(first));
     int weight = first.weight;
-    while (first.mayShare && batch.size() < QueryLane.BATCH_MAX && weight < BATCH_WEIGHT) {
+    int posts = first.posts();
+    while (first.mayShare
+        && batch.size() < QueryLane.BATCH_MAX
+        && weight < BATCH_WEIGHT
+        && posts < BATCH_POSTS) {
       Question<?, ?> next = waiting.pollIf(first.caller(), question -> question.mayShare);
       if (next == null) {
         break;
@@ -161,6 +167,7 @@ final class QuestionQueue {
       if (next.isWanted()) {
         batch.add(next);
         weight += next.weight;
+        posts += next.posts();
       }
     }
     if (batch.size() == 1) {
@@ -218,6 +225,10 @@ final class QuestionQueue {
           (lane == QueryLane.ORDINARY || lane == QueryLane.NAME_SEARCH)
               && weight <= SMALL_WEIGHT
               && request.getSerializedSize() <= SMALL_BYTES;
+    }
+
+    int posts() {
+      return request instanceof HistoryRequest page ? page.getLimit() : 0;
     }
 
     boolean isWanted() {
