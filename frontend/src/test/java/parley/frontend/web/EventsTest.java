@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
@@ -20,15 +19,15 @@ import parley.log.More;
 import parley.log.PostCommands.PostKey;
 
 /** The home timeline as server-sent events, and posts as lines of JSON. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 class EventsTest {
   private static final Pattern TEXT = Pattern.compile("\"text\":\"(\\w+)\"");
   private static final Pattern ID = Pattern.compile("id: (\\S+)");
 
+  // One per test, because a new stream can include the last post of the test before.
   @AutoClose private final FakeCluster cluster = Loopback.cluster();
 
-  @BeforeAll
+  @BeforeEach
   void createUsers() {
     cluster.store().createUsers("author", "reader");
     cluster.store().follow("reader", "author");
