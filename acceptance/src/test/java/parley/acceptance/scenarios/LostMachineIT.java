@@ -5,6 +5,7 @@ import static parley.acceptance.scenarios.Machine.DOMAIN;
 import static parley.acceptance.scenarios.Machine.TIMEOUT;
 
 import java.awt.image.BufferedImage;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProgressWait;
 import parley.common.host.BackupLag;
+import parley.proto.store.BackupProgress;
 
 /**
  * Loses a machine under load, and brings its community back on an empty Debian, as backups.md says.
@@ -192,25 +194,30 @@ class LostMachineIT {
             "for ((i = 1; ; i++)); do echo number-$i; sleep 0.05; done | parley post bob");
     PATIENCE.await("members post", () -> posts(machine).size() > 100 || !load.isRunning());
     int acknowledged = posts(machine).size();
+    // The host polls for changes, and its progress omits those that it has not seen yet.
+    PATIENCE.await("the host has seen the posts", () -> progress(machine).getUnsavedMs() != 0);
     awaitCopied(machine);
     assertThat(load.isRunning()).isTrue();
     powerOff(machine);
     return acknowledged;
   }
 
-  /** Waits until no change from before this call is only on the machine. */
+  /** Waits until no change that the host has seen before this call is only on the machine. */
   private static void awaitCopied(DebianMachine machine) throws Exception {
-    Path host = machine.file("var/lib/parley/host1");
     long askedMs = System.currentTimeMillis();
     PATIENCE.await(
         "the changes have left the machine",
         () -> {
-          var progress = BackupLag.read(host).progress();
+          BackupProgress progress = progress(machine);
           return !progress.getPruned().isEmpty()
               && LongStream.of(
                       progress.getUnsavedMs(), progress.getWaitingMs(), progress.getCopyingMs())
                   .allMatch(ms -> ms == 0 || ms > askedMs);
         });
+  }
+
+  private static BackupProgress progress(DebianMachine machine) throws IOException {
+    return BackupLag.read(machine.file("var/lib/parley/host1")).progress();
   }
 
   private static List<Integer> posts(DebianMachine machine) throws Exception {
