@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import parley.acceptance.cluster.RealHosts;
 @InLaboratory
 class ServiceAddressIT {
   private static final String ADDRESS = "10.77.0.50";
+  private static final List<Integer> ALL = List.of(1, 2, 3);
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final ProgressWait PATIENCE =
       new ProgressWait(LIMIT).lookingEvery(Duration.ofMillis(300));
@@ -76,21 +78,22 @@ class ServiceAddressIT {
 
       ActiveFault unplugged = Kind.UNPLUG.of(first).inject(hosts);
       int second = awaitHolderOtherThan(first);
-      awaitCommand(second, List.of(1, 2, 3).stream().filter(host -> host != first).toList());
+      awaitCommand(second, ALL.stream().filter(host -> host != first).toList());
       unplugged.heal();
-      awaitCommand(second, List.of(1, 2, 3));
+      awaitCommand(second, ALL);
       assertThat(holders()).as("it does not move back").containsExactly(second);
 
       for (int host = 1; host <= LocalCluster.COUNT; host++) {
         on(host, "iptables -I INPUT -p tcp --dport 2181 -j REJECT --reject-with tcp-reset");
       }
+      Files.delete(folder.resolve("command.out"));
       hosts.killFrontend(second);
       PATIENCE.await("the address to be removed", () -> !holders().contains(second));
-      int third = awaitHolderOtherThan(0);
+      awaitHolderOtherThan(0);
       for (int host = 1; host <= LocalCluster.COUNT; host++) {
         on(host, "iptables -F");
       }
-      awaitCommand(third, List.of(1, 2, 3));
+      int third = awaitElectedHolder();
 
       int fourth = cutWhileConnecting(third);
       CommandRun stop =
@@ -149,7 +152,7 @@ class ServiceAddressIT {
     PATIENCE.await("its HTTPS port to close", () -> !on(holder, "ss -ltn").contains(":443 "));
     int successor = awaitHolderOtherThan(holder);
     cut.heal();
-    awaitCommand(successor, List.of(1, 2, 3));
+    awaitCommand(successor, ALL);
     return successor;
   }
 
@@ -167,15 +170,36 @@ class ServiceAddressIT {
     }
   }
 
+  /**
+   * Returns the holder once ZooKeeper is back. It need not be the host that took the address
+   * without ZooKeeper, because another host's last probe may still have found the address free.
+   */
+  private int awaitElectedHolder() {
+    return PATIENCE.awaitPresent(
+        "service.command on the only holder",
+        () -> {
+          List<Integer> holders = holders();
+          return holders.size() == 1 && lastCommand().equals(command(holders.get(0), ALL))
+              ? Optional.of(holders.get(0))
+              : Optional.empty();
+        });
+  }
+
   private void awaitCommand(int holder, List<Integer> serving) {
-    String expected =
-        hosts.address(holder)
-            + ": "
-            + String.join(" ", serving.stream().map(hosts::address).toList());
+    String expected = command(holder, serving);
+    PATIENCE.await("service.command for " + expected, () -> lastCommand().equals(expected));
+  }
+
+  private String command(int holder, List<Integer> serving) {
+    return hosts.address(holder)
+        + ": "
+        + String.join(" ", serving.stream().map(hosts::address).toList());
+  }
+
+  /** Returns what {@code service.command} last wrote; empty if it has not run. */
+  private String lastCommand() throws IOException {
     Path output = folder.resolve("command.out");
-    PATIENCE.await(
-        "service.command for " + expected,
-        () -> Files.exists(output) && Files.readString(output).strip().equals(expected));
+    return Files.exists(output) ? Files.readString(output).strip() : "";
   }
 
   private int awaitHolderOtherThan(int former) {
