@@ -278,7 +278,7 @@ class WritingIT extends SingleHost {
         .has(form + "[name=announce]:checked")
         .tap(form + "[name=announce]");
     useDocuments(form);
-    usePollAndClock(form);
+    usePollAndClock(form, true);
     usePolicy(form, "replyPolicy");
     send(form, "post");
     awaitPosted("/v1/groups/choir/posts", place);
@@ -288,9 +288,9 @@ class WritingIT extends SingleHost {
     String form = "[data-answer] ";
     useCommonControls(form, place);
     useDocuments(form);
-    usePollAndClock(form);
+    usePollAndClock(form, false);
     usePolicy(form, "quotePolicy");
-    send(form, "answer");
+    send(form, "answer", "everyWeeks", "lastDay", "daysAhead", "reminds");
     awaitPosted("/v1/users/anna/posts", place);
   }
 
@@ -345,7 +345,7 @@ class WritingIT extends SingleHost {
     ann.tap(form + "[aria-label*='letter.pdf'].quiet").lacks(form + ".document");
   }
 
-  private void usePollAndClock(String form) {
+  private void usePollAndClock(String form, boolean isInGroup) {
     String option = form + "[name=option]";
     ann.tap(form + "[data-action=poll]").fill(option, "Yes");
     ann.tap(form + "[data-action=add-option]").has(option, 3);
@@ -361,14 +361,31 @@ class WritingIT extends SingleHost {
     ann.until("phone.select(...arguments)", form + "[name=startTime]", "2040-05-05T10:00");
     ann.until("phone.select(...arguments)", form + "[name=endTime]", "2040-05-05T12:00");
     ann.until("phone.select(...arguments)", form + "[name=openUntil]", "2040-05-04T10:00");
+    ann.tap(form + "[name=severalPeople]").has(form + "[name=severalPeople]:checked");
+    if (isInGroup) {
+      useReminderAndRepeat(form);
+    } else {
+      ann.lacks(form + ":is([name=everyWeeks], [name=reminds])");
+    }
     ann.tap(form + "[data-action=sheet]").lacks(option);
     ann.tap(form + "[data-action=schedule]").has("dialog [name=publishTime]");
     ann.tap("dialog:has([name=publishTime]) [type=button]").lacks("[name=publishTime]");
   }
 
-  private void send(String form, String action) {
+  private void useReminderAndRepeat(String form) {
+    ann.tap(form + "[name=reminds]").has(form + "[name=reminds]:not(:checked)");
+    ann.until("phone.select(...arguments)", form + "[name=everyWeeks]", "2");
+    ann.until("phone.select(...arguments)", form + "[name=lastDay]", "2040-06-02");
+    ann.until("phone.select(...arguments)", form + "[name=daysAhead]", "3");
+    ann.shows(form + ".repeat-end", "3 dates");
+  }
+
+  /** Sends the form, and checks that the test has used each control that this place offers. */
+  private void send(String form, String action, String... notOffered) {
     ann.tap(form + "[data-action=%s]".formatted(action));
-    assertThat(ann.strings("unused()")).as("controls of %s that this test lacks", form).isEmpty();
+    assertThat(ann.strings("unused()"))
+        .as("controls of %s that this test lacks", form)
+        .isSubsetOf(notOffered);
   }
 
   private void awaitPosted(String list, String place) {
