@@ -180,19 +180,21 @@ class ScriptsIT {
         """
         all=$(mktemp -d)
         mkdir "$all/data"
+        # The checkout may be in a folder that only root can enter.
+        cp -rL '%1$s/scripts' '%1$s/target/parley/lib' "$all"
         cp -r '%2$s' "$all/conf"
         chmod -R go=rX "$all"
         chown nobody "$all/data"
         host=(--conf "$all/conf" --host 1 --data "$all/data")
-        trap '%1$s/%3$s "${host[@]}" >/dev/null; rm -rf "$all"' EXIT
+        trap '"$all/scripts/%3$s" "${host[@]}" >/dev/null; rm -rf "$all"' EXIT
         # Containers may lack the right to open ports below 1024.
-        setpriv --bounding-set=-net_bind_service %1$s/%4$s "${host[@]}" >/dev/null || exit
+        setpriv --bounding-set=-net_bind_service "$all/scripts/%4$s" "${host[@]}" >/dev/null || exit
         find "$all/data" ! -user nobody
-        %1$s/%3$s "${host[@]}" >/dev/null
+        "$all/scripts/%3$s" "${host[@]}" >/dev/null
         chown root "$all/data/host1/run"
-        %1$s/%4$s "${host[@]}" >/dev/null
+        "$all/scripts/%4$s" "${host[@]}" >/dev/null
         """
-            .formatted(RealHosts.home().resolve("scripts"), hosts.conf(), STOP, START);
+            .formatted(RealHosts.home(), hosts.conf(), STOP, START);
     CommandRun.Result result =
         CommandRun.start(List.of("bash", "-c", typed), folder)
             .await(SCRIPT_TIMEOUT.multipliedBy(2));
