@@ -86,8 +86,8 @@ class GroupCommandsTest extends ClusterCommandTest {
             "post dora --group= Hi",
             "post finn --group class5b --announce Hi",
             "post dora @class5b Hi",
-            "post dora Hi --group class5b",
-            "post dora Hi --group=class5b")) {
+            "post dora Hi --group clas5b",
+            "post gus Hi --group=class5b")) {
       CommandRun run = run(refused);
       assertThat(run.exitCode()).as(refused).isOne();
       assertThat(run.err()).as(refused).hasLineCount(1);
@@ -98,12 +98,16 @@ class GroupCommandsTest extends ClusterCommandTest {
             "group create dora chess finn",
             "group add dora class5b gus --closed",
             "group join gus class5b",
+            "post dora Hi --gruop class5b",
+            "post dora Hi --to finn",
             "post dora --group class5b --unlisted Hi")) {
       assertThat(run(wrong).exitCode()).as(wrong).isEqualTo(2);
     }
     assertThat(lines("timeline finn")).isEmpty();
-    lines("post dora Try --group NAME");
-    assertThat(cluster.texts("dora")).containsExactly("Try --group NAME");
+    assertThat(run("post dora Hi --group class5b --json").out())
+        .contains("\"text\":\"Hi\"", "\"group\":\"class5b\"");
+    lines("post dora -- Try --group NAME");
+    assertThat(lines("timeline --posts dora")).endsWith("dora: Try --group NAME");
     sitAt("elsewhere");
     assertThat(run("group create dora chess").err()).contains("parley account dora");
   }

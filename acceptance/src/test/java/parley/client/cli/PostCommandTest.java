@@ -39,7 +39,7 @@ class PostCommandTest extends ClusterCommandTest {
   }
 
   @Test
-  void optionsCountUpToTheFirstWordOfTheText() {
+  void optionsCountBeforeTheText() {
     assertThat(run("post alice --help").out()).contains("Usage: parley post");
     lines("post", "alice", "--server", servers, "hi");
     assertThat(pipe("a\nsay \"b\"\n", "post alice --json").out())
@@ -50,7 +50,7 @@ class PostCommandTest extends ClusterCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-5 °C", "-hello", "--", "- --json", "-x", "--no option", "-> there"})
+  @ValueSource(strings = {"-5 °C", "-hello", "--", "- and", "-x", "ls -l", "-> there"})
   void otherWordsWithADashAreText(String text) {
     lines("post alice --json " + (text.equals("--") ? "-- " : "") + text);
     assertThat(cluster.texts("alice")).containsExactly(text);
@@ -60,23 +60,25 @@ class PostCommandTest extends ClusterCommandTest {
   void behindTwoDashesEverythingIsText() {
     lines("post alice -- --help");
     lines("post -- alice -h");
-    assertThat(cluster.texts("alice")).containsExactly("--help", "-h");
+    lines("post alice try -- --no option");
+    assertThat(cluster.texts("alice")).containsExactly("--help", "-h", "try --no option");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--hepl", "-help", "\u2014help", "--sever", "--JSON"})
   void optionWithATypingMistakeIsNotPosted(String word) {
     run("post alice " + word + " hi").assertSays(2, "did you mean --", "put -- before it");
+    run("post alice hi " + word).assertSays(2, "did you mean --", "put -- before it");
     assertThat(cluster.texts("alice")).isEmpty();
   }
 
   @Test
-  void textBehindTheAuthorIsPostedAsTyped() throws IOException {
+  void textBehindTwoDashesIsPostedAsTyped() throws IOException {
     store.createUsers("@bob");
     String file = "@" + Files.writeString(folder.resolve("file"), "secret");
     List<String> text =
         List.of("use", "--json", "-h", "", "--create", file, "--", "\"for\"", "-", "post");
-    List<String> typed = new ArrayList<>(List.of("post", "alice"));
+    List<String> typed = new ArrayList<>(List.of("post", "alice", "--"));
     typed.addAll(text);
     lines(typed.toArray(String[]::new));
     lines("post @bob " + file);
@@ -87,7 +89,7 @@ class PostCommandTest extends ClusterCommandTest {
   @Test
   void missingAuthorIsNamedWithTheRemedyAndCreatedIfAsked() {
     run("post --create bob --picture cat.jpg hi").assertSays(1, "no user", "parley account bob");
-    run("post bob hello --create").assertSays(1, "'bob'", "parley post --create bob");
+    run("post bob hello").assertSays(1, "'bob'", "parley post --create bob");
     assertThat(cluster.users()).containsExactly("alice");
     lines("post --create bob hello");
     lines("post --create bob hello");

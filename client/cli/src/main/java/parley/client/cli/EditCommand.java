@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "Corrects a post. It keeps its index, replies and likes.",
       "Readers see that the post was edited. The hosts erase the old text. The post keeps all"
           + " parts that you don't name, also the warning, the pictures or the video.",
-      "Put options before the text, as for post."
+      "Put -- before words that begin with two dashes, as for post."
     },
     footer = {
       "",

@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
       "Sends and shows messages that only a few people can read.",
       "Everybody in a conversation needs a password: see parley account. The operators of the hosts"
           + " could read the messages, too.",
-      "With a text, sends it exactly once and prints its index. Put options before the text, as for"
-          + " post. 'parley remove USER INDEX' deletes a message.",
+      "With a text, sends it exactly once and prints its index. Put -- before words that begin with"
+          + " two dashes. 'parley remove USER INDEX' deletes a message.",
       "Without a text, lists the user's conversations. With --in, shows one, and marks it as read."
           + " The newest is last. Ctrl-C ends --live, with exit status 0."
     },
@@ -115,7 +115,7 @@ final class MessageCommand implements Callable<Integer> {
     require(!(sends && (live || leave)), "--live and --leave send no message");
     require(!leave || talk != null && !live, "--leave needs --in, and can't be used with --live");
     if (sends) {
-      require(people != null || talk != null, "put --to NAME or --in INDEX before the text");
+      require(people != null || talk != null, "a text needs --to NAME or --in INDEX");
       return send(typed);
     }
     try (ParleyClient client = cluster.connectAs(user)) {

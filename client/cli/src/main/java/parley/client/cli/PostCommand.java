@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
       "Posts one text, or each line of standard input.",
       "Posts in order and exactly once, and skips blank lines. Prints the index of each post once"
           + " most of the hosts have stored it. Exit status 0: everything was posted.",
-      "Put options before the text: everything after its first word is posted as typed. Put --"
-          + " before a text that begins with an option's name."
+      "Options can come before or after the text. Everything after a lone -- is text, so put it"
+          + " before words that begin with two dashes."
     },
     footer = {
       "",
@@ -143,7 +143,6 @@ final class PostCommand implements Callable<Integer> {
         ParleyClient.await(client.conversations(author).quotes(quoted, PageRequest.first(1)));
       }
       if (group == null && cluster.isSignedIn(author)) {
-        refuseLateGroupOption(client);
         group = groupOfParent(client).orElse(null);
       }
       if (group != null) {
@@ -185,22 +184,6 @@ final class PostCommand implements Callable<Integer> {
                       : "to create one, put --create before the name: parley post --create %1$s …"))
               .formatted(Printable.of(author)),
           e);
-    }
-  }
-
-  /** Options after the text's first word are text, so this mistake would publish a group's post. */
-  private void refuseLateGroupOption(ParleyClient client)
-      throws InterruptedException, ParleyException, UserError {
-    for (int i = 1; i < words.size(); i++) {
-      String word = words.get(i);
-      String option =
-          word.equals("--group") && i + 1 < words.size() ? word + "=" + words.get(i + 1) : word;
-      if (option.startsWith("--group=")
-          && ParleyClient.await(client.groups(author).exists(option.split("=", 2)[1]))) {
-        throw new UserError(
-            "nothing was posted: put --group before the text. To post these words for everybody,"
-                + " quote the whole text");
-      }
     }
   }
 

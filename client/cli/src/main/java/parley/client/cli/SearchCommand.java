@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "Ignores case and accents. Put a phrase in double quotes, inside the shell's quotes.",
       "Operators: from:USER, has:media, is:reply, and before:, after: or during:YYYY-MM-DD (UTC).",
       "With a hashtag, such as '#tea', searches all posts that have it.",
-      "Put -- before words that begin with an option's name."
+      "Put -- before words that begin with two dashes."
     },
     footer = {
       "",

@@ -14,33 +14,37 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Tells options from text that begins with a dash. A mistyped option must not be posted, and text
- * must not be refused. It inserts {@code --} between options and text, which picocli understands.
- * It also gives each option its value, so picocli need not guess whether a value is an option.
+ * Tells options from text that begins with a dash. Up to a lone {@code --}, an argument that begins
+ * with two dashes is an option or an error, wherever it stands: a misplaced or mistyped {@code
+ * --group} must not publish a post. Text such as {@code -5 degrees} is not refused.
+ *
+ * <p>It inserts {@code --} between options and text, which picocli understands. It also gives each
+ * option its value, so picocli need not guess whether a value is an option.
  */
 enum TypedArguments implements IParameterPreprocessor {
   /** No argument is text, except the values of options. */
-  NAMES(Integer.MAX_VALUE, false),
+  NAMES(Integer.MAX_VALUE),
 
-  /** A name, then text. Options count up to the first word of the text. */
-  NAME_AND_TEXT(1, true),
+  /** A name, then text. */
+  NAME_AND_TEXT(1),
 
   /** The same, with an index after the name. */
-  NAME_INDEX_AND_TEXT(2, true),
+  NAME_INDEX_AND_TEXT(2),
 
-  /** Words, with options anywhere between them. */
-  WORDS(0, false);
+  /** Words to search for. */
+  WORDS(0);
 
   private static final String END_OF_OPTIONS = "--";
   private static final Pattern DASHED = Pattern.compile("\\p{Pd}.+", Pattern.DOTALL);
   private static final Pattern SHORT_WITH_NUMBER = Pattern.compile("(-[a-z])\\d+");
 
-  private final int names;
-  private final boolean textEndsOptions;
+  /** People try a short option of one command with the others, too. */
+  private static final Pattern SHORT_OF_ANY_COMMAND = Pattern.compile("-i|-n\\d*");
 
-  TypedArguments(int names, boolean textEndsOptions) {
+  private final int names;
+
+  TypedArguments(int names) {
     this.names = names;
-    this.textEndsOptions = textEndsOptions;
   }
 
   @Override
@@ -57,6 +61,9 @@ enum TypedArguments implements IParameterPreprocessor {
       } else if (next.equals(END_OF_OPTIONS)) {
         optionsEnded = true;
       } else if (option(next, command).isPresent()) {
+        if (!text.isEmpty() && this != WORDS) {
+          refuseHelp(next, command);
+        }
         before.add(next);
         takeValue(next, typed, command).ifPresent(before::add);
       } else if (namesLeft > 0) {
@@ -65,7 +72,6 @@ enum TypedArguments implements IParameterPreprocessor {
       } else {
         requireText(next, command);
         text.add(next);
-        optionsEnded = textEndsOptions;
       }
     }
     if (!text.isEmpty()) {
@@ -89,12 +95,11 @@ enum TypedArguments implements IParameterPreprocessor {
     if (option == null || option.arity().max() == 0 || behind.isEmpty()) {
       return Optional.empty();
     }
-    if (option.arity().min() == 0
-        && (behind.peek().equals(END_OF_OPTIONS) || option(behind.peek(), command).isPresent())) {
+    if (option.arity().min() == 0 && isNoValue(behind.peek(), command)) {
       return Optional.of(option.fallbackValue());
     }
     String value = behind.pop();
-    if (option(value, command).isPresent()) {
+    if (isNoValue(value, command)) {
       throw new ParameterException(
           command.commandLine(),
           "%1$s needs a value, but the option %2$s follows; if that is the value: %1$s=%2$s"
@@ -103,17 +108,34 @@ enum TypedArguments implements IParameterPreprocessor {
     return Optional.of(value);
   }
 
+  private static boolean isNoValue(String word, CommandSpec command) {
+    return word.startsWith(END_OF_OPTIONS) || option(word, command).isPresent();
+  }
+
+  /** Help ends with status 0, so a script would believe that {@code try df -h} was posted. */
+  private static void refuseHelp(String word, CommandSpec command) {
+    if (option(word, command).filter(it -> it.usageHelp() || it.versionHelp()).isPresent()) {
+      throw noText("the option '%s' follows a text.".formatted(word), command);
+    }
+  }
+
   private static void requireText(String word, CommandSpec command) {
     if (!DASHED.matcher(word).matches()) {
       return;
     }
     List<String> names =
         command.optionsMap().keySet().stream().filter(name -> name.startsWith("--")).toList();
-    Optional<String> meant = Spelling.nearest(word, names);
+    Optional<String> meant = Spelling.nearest(word.split("=", 2)[0], names);
     if (meant.isPresent()) {
-      throw new ParameterException(
-          command.commandLine(),
-          "did you mean %s by '%s'? If it is text, put -- before it".formatted(meant.get(), word));
+      throw noText("did you mean %s by '%s'?".formatted(meant.get(), word), command);
     }
+    if (word.startsWith(END_OF_OPTIONS) || SHORT_OF_ANY_COMMAND.matcher(word).matches()) {
+      throw noText("unknown option '%s'.".formatted(word), command);
+    }
+  }
+
+  private static ParameterException noText(String problem, CommandSpec command) {
+    return new ParameterException(
+        command.commandLine(), problem + " If it is text, put -- before it");
   }
 }
