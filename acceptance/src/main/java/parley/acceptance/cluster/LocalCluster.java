@@ -1,5 +1,6 @@
 package parley.acceptance.cluster;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -216,12 +217,19 @@ public final class LocalCluster implements AutoCloseable {
         Files.readString(file).replaceAll("(?m)^(\\w+\\.memory\\.mb|jvm\\.compiler)=.*\\R", ""));
   }
 
-  /** Appends lines to {@code parley.conf}, for processes that are started from now on. */
+  /**
+   * Adds lines to {@code parley.conf}, in place of those with the same keys, for processes that are
+   * started from now on.
+   */
   public void addSettings(String... lines) throws IOException {
-    Files.writeString(
-        conf().resolve("parley.conf"),
-        "\n" + String.join("\n", lines) + "\n",
-        StandardOpenOption.APPEND);
+    Path file = conf().resolve("parley.conf");
+    String added = String.join("\n", lines);
+    String text = Files.readString(file);
+    for (String line : added.lines().filter(each -> each.contains("=")).toList()) {
+      String key = line.substring(0, line.indexOf('=') + 1);
+      text = text.replaceAll("(?m)^" + Pattern.quote(key) + ".*\\R?", "");
+    }
+    Files.writeString(file, text + "\n" + added + "\n");
   }
 
   /** Gives further options for Java to hosts that are started from now on, as operators do. */

@@ -86,7 +86,7 @@ class DailyBackupIT {
     requireOldBackupIsReported();
 
     hosts.stop();
-    configure("");
+    configure("backup.folder=none");
     Path fetched = folder.resolve("fetched");
     run(restic + " restore latest --target " + fetched);
     String backup =

@@ -40,7 +40,7 @@ class GrowIT {
         mkdir conf{1,2,3} data{1,2,3}
         cp '%1$s'/zk-conf/{zoo.cfg,parley.conf} conf2
         echo server.1=127.75.0.9:2888:3888 >conf1/zoo.cfg
-        echo pictures.disk.free.mb=1 >conf1/parley.conf
+        printf '%%s\\n' pictures.disk.free.mb=1 backup.folder=none >conf1/parley.conf
         chmod -R a+rX .
         chmod 640 conf1/parley.conf
         if ((EUID == 0)); then chown 65534:65534 data?; chgrp 65534 conf1/parley.conf; fi

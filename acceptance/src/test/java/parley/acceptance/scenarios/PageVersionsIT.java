@@ -89,6 +89,7 @@ class PageVersionsIT {
 
         host.stop(1).orThrow();
         host.install(1, RealHosts.home());
+        host.addSettings("backup.folder=none");
         host.start(1).orThrow();
 
         writeInline(member, "after");

@@ -476,7 +476,9 @@ class UpgradeIT {
     boolean lacksCompiler =
         release.equals(RealHosts.home()) && !commonSettings.contains("jvm.compiler=");
     String compiler = lacksCompiler ? "jvm.compiler=c1\n" : "";
-    Files.writeString(file, commonSettings + settings + push + compiler);
+    // Earlier releases would take this value for the name of a folder.
+    String backups = release.equals(RealHosts.home()) ? "backup.folder=none\n" : "";
+    Files.writeString(file, commonSettings + settings + push + compiler + backups);
     hosts.install(host, release);
     if (release.equals(RealHosts.home())) {
       startAndCount(host);

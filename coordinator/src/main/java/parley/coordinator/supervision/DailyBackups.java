@@ -1,5 +1,6 @@
 package parley.coordinator.supervision;
 
+import parley.common.host.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -189,7 +190,7 @@ public final class DailyBackups {
   private Optional<String> backUp(Runner runner) throws IOException, InterruptedException {
     long begunMs = clockMs.getAsLong();
     if (!Path.of(settings.folder()).isAbsolute()) {
-      Files.createDirectories(folder().getParent());
+      FileTrees.createPrivate(folder().getParent());
     }
     List<String> command =
         new ArrayList<>(List.of(script.toString(), "daily-backup", "--days=" + settings.days()));

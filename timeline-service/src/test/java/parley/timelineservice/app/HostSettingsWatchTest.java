@@ -1,5 +1,6 @@
 package parley.timelineservice.app;
 
+import parley.common.config.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -25,6 +26,7 @@ import parley.timelineservice.rpc.HostLists.Report;
 class HostSettingsWatchTest {
 
   private static final List<Integer> VOTERS = List.of(1, 2, 3);
+  private static final String OFF = "backup.folder=none";
   private static final String BACKUPS = "backup.folder=backups\nbackup.command=copy secret";
 
   @TempDir Path machines;
@@ -34,7 +36,7 @@ class HostSettingsWatchTest {
   @BeforeEach
   void startAll() throws Exception {
     for (int host = 1; host <= 4; host++) {
-      install(host, host == 2 ? BACKUPS : "");
+      install(host, host == 2 ? BACKUPS : OFF);
     }
     lookOnAll();
   }
@@ -44,10 +46,10 @@ class HostSettingsWatchTest {
     running.remove(2);
     assertThat(alerting()).as("a host that is down may return").isEmpty();
 
-    install(2, "");
+    install(2, OFF);
     assertThat(alerting()).containsExactly(1, 2, 3, 4);
-    start(1, "");
-    install(3, "");
+    start(1, OFF);
+    install(3, OFF);
     assertThat(alerting()).as("after a restart and a replacement").containsExactly(1, 2, 3, 4);
 
     known(3).confirmEndOfBackups(folders.get(3));
@@ -55,13 +57,13 @@ class HostSettingsWatchTest {
 
     start(3, BACKUPS);
     assertThat(alerting()).isEmpty();
-    start(3, "");
+    start(3, OFF);
     assertThat(alerting()).as("a confirmation counts once").containsExactly(1, 2, 3, 4);
   }
 
   @Test
   void backupsOnAnotherVoterEndTheAlertButAnObserverMakesNone() throws Exception {
-    start(2, "");
+    start(2, OFF);
     start(4, BACKUPS);
     assertThat(alerting()).containsExactly(1, 2, 3, 4);
 
@@ -72,9 +74,15 @@ class HostSettingsWatchTest {
   @Test
   void clusterThatNeverHadBackupsDoesNotAlert() throws Exception {
     for (int host = 1; host <= 4; host++) {
-      install(host, "");
+      install(host, OFF);
     }
     assertThat(alerting()).isEmpty();
+  }
+
+  @Test
+  void noneIsReportedAsOlderReleasesReadItAndShownAsTheFileHasIt() {
+    assertThat(known(1).byHost().get(1)).containsEntry("backup.folder", "");
+    assertThat(known(1).lostBy(3, Settings.defaults())).isEqualTo(Map.of("backup.folder", "none"));
   }
 
   @Test

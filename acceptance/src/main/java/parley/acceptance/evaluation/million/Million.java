@@ -23,6 +23,7 @@ import parley.acceptance.evaluation.million.generator.Population;
  * that fails or times out says so, and the others still run. For one thread.
  */
 public final class Million {
+  private static final String NO_BACKUPS = "backup.folder=none";
   private static final String C1 = "jvm.compiler=c1";
 
   /** In the order in which they run. DELETION to REJOIN leave their hosts busy for minutes. */
@@ -297,12 +298,14 @@ public final class Million {
   private void configure(LocalCluster hosts, MockMailServer mail, boolean isBrief)
       throws IOException {
     Path file = hosts.conf().resolve("parley.conf");
-    // Only a build that knows the setting has this line.
+    // Only a build that knows these values has their lines.
     String compiler = isBrief && Files.readString(file).contains(C1) ? C1 : "";
+    String backups = Files.readString(file).contains(NO_BACKUPS) ? NO_BACKUPS : "";
     Files.write(
         file,
         List.of(
             compiler,
+            backups,
             "timeline.memory.mb=" + Math.max(320, 256 + 3_840L * population.people() / 1_000_000),
             "frontend.memory.mb="
                 + Math.max(320, 80 * (StreamCosts.streams(population) / 1_000 + 1)),

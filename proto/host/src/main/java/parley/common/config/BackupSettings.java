@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The {@code backup.*} settings of {@code parley.conf}.
  *
- * @param folder backup.folder: absolute, or relative to the data folder; empty if backups are off
+ * @param folder backup.folder: absolute, or relative to the data folder; or {@link #OFF}
  * @param days backup.days: how many daily backups are kept
  * @param command backup.command: copies the backups off the machine, and may contain credentials
  * @param incrementSeconds backup.increment.seconds: the least time between increments; 0 for none
@@ -22,6 +22,12 @@ public record BackupSettings(
     int incrementSeconds,
     Secret destination,
     boolean checks) {
+  /** The folder that an empty {@code backup.folder} stands for. */
+  public static final String DEFAULT_FOLDER = "backups";
+
+  /** The value of {@code backup.folder} that turns backups off. */
+  public static final String OFF = "none";
+
   /** Matches a daily backup's name, such as {@code 000012-2030-01-31.backup}. */
   public static final Pattern FILE_NAME =
       Pattern.compile("(?<number>\\d{6,18})-(?<day>[-+\\d]+)\\.backup");
@@ -31,23 +37,24 @@ public record BackupSettings(
   static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
 
   static BackupSettings read(Settings.Keys keys, KeyValueFile file) throws ConfigException {
+    String folder = keys.text("backup.folder");
     BackupSettings settings =
         new BackupSettings(
-            keys.text("backup.folder"),
+            folder.isEmpty() ? DEFAULT_FOLDER : folder,
             keys.number("backup.days", 7, 1, 365),
             new Secret(keys.text("backup.command")),
             keys.number("backup.increment.seconds", 120, 0, 240),
             new Secret(keys.text("backup.destination")),
             keys.word("backup.check", "yes", "no").equals("yes"));
-    if (!settings.destination.isEmpty()
-        && !(settings.isOn() && DestinationAddress.isValid(settings.destination.text()))) {
+    if (!settings.destination.isEmpty() && !DestinationAddress.isValid(settings.destination.text())) {
       throw new ConfigException(
-          "%s: backup.destination needs backup.folder, and must be %s."
+          "%s: backup.destination must be %s."
               .formatted(file.path(), DestinationAddress.SYNTAX));
     }
-    if (!settings.isOn() && !settings.command.isEmpty()) {
+    if (!settings.isOn() && !(settings.command.isEmpty() && settings.destination.isEmpty())) {
       throw new ConfigException(
-          file.path() + ": backup.command has nothing to copy; set backup.folder too.");
+          "%s: backup.%s has nothing to copy; remove it, or backup.folder=none."
+              .formatted(file.path(), settings.command.isEmpty() ? "destination" : "command"));
     }
     if (settings.programs().stream()
         .flatMap(List::stream)
@@ -61,7 +68,7 @@ public record BackupSettings(
 
   /** Returns whether the host makes daily backups. */
   public boolean isOn() {
-    return !folder.isEmpty();
+    return !folder.equals(OFF);
   }
 
   /** Returns the folder with one host's backups. Several hosts may share {@code backup.folder}. */

@@ -1,5 +1,6 @@
 package parley.common.host;
 
+import parley.common.config.BackupSettings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -24,9 +25,9 @@ import parley.common.config.Settings;
  * <p>The hosts agree on whether backups are expected by a number that only grows:
  *
  * <ol>
- *   <li>A new cluster is in era 0, and expects no backups.
- *   <li>Host 2 gets {@code backup.folder}, which begins era 1. The others adopt it.
- *   <li>Host 2 is replaced by a machine without that setting. The backups {@link #haveBackupsEnded
+ *   <li>A new cluster with {@code backup.folder=none} is in era 0, and expects no backups.
+ *   <li>Host 2 gets a folder, which begins era 1. The others adopt it.
+ *   <li>Host 2 is replaced by a machine with {@code none}. The backups {@link #haveBackupsEnded
  *       have ended}.
  *   <li>An operator confirms that on any host, which begins era 2. The others adopt it.
  * </ol>
@@ -35,7 +36,8 @@ import parley.common.config.Settings;
  * lose their folders at once.
  *
  * @param backupEra odd while daily backups are expected
- * @param byHost the last settings that each host has reported
+ * @param byHost the last settings that each host has reported. Here, an empty {@code backup.folder}
+ *     means no backups, because hosts of all releases exchange these values
  */
 public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byHost) {
 
@@ -43,6 +45,7 @@ public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byH
   public static final HostSettings NONE = new HostSettings(0, Map.of());
 
   private static final String FILE = "host-settings.state";
+  private static final String FOLDER = "backup.folder";
   private static final String ERA = "backup.era";
 
   public HostSettings {
@@ -109,14 +112,16 @@ public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byH
   /** Returns this state after a host has reported its settings and its era. */
   public HostSettings with(Host host, Map<String, String> settings, long itsEra) {
     Map<Integer, Map<String, String>> next = new HashMap<>(byHost);
-    next.put(host.id(), Map.copyOf(settings));
+    Map<String, String> own = new HashMap<>(settings);
+    own.replace(FOLDER, BackupSettings.OFF, "");
+    next.put(host.id(), Map.copyOf(own));
     long era = Math.max(backupEra, itsEra);
-    return new HostSettings(!host.observes() && hasBackupFolder(settings) ? era | 1 : era, next);
+    return new HostSettings(!host.observes() && hasBackupFolder(own) ? era | 1 : era, next);
   }
 
   /** Returns the settings of a host that tells only whether it makes backups. */
   public static Map<String, String> ofOlderRelease(boolean makesBackups) {
-    return Map.of("backup.folder", makesBackups ? Settings.HIDDEN : "");
+    return Map.of(FOLDER, makesBackups ? Settings.HIDDEN : "");
   }
 
   /** Returns this state without the hosts that have left the cluster. */
@@ -144,12 +149,13 @@ public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byH
   }
 
   private static boolean hasBackupFolder(Map<String, String> settings) {
-    return !settings.getOrDefault("backup.folder", "").isEmpty();
+    return !settings.getOrDefault(FOLDER, "").isEmpty();
   }
 
   /** Returns a host's settings that other settings would change. Hidden values may all differ. */
   public Map<String, String> lostBy(int host, Settings next) {
     Map<String, String> lost = new TreeMap<>(byHost.getOrDefault(host, Map.of()));
+    lost.replace(FOLDER, "", BackupSettings.OFF);
     next.perHost()
         .forEach(
             (key, value) -> {

@@ -1,5 +1,7 @@
 package parley.common.host;
 
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -173,9 +175,10 @@ public record PictureFolder(Path path) {
     try (FileChannel channel =
         FileChannel.open(
             unfinished,
+            Set.of(
             StandardOpenOption.WRITE,
             StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
+            StandardOpenOption.TRUNCATE_EXISTING), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
       ByteBuffer rest = ByteBuffer.wrap(bytes);
       while (rest.hasRemaining()) {
         channel.write(rest);
@@ -221,7 +224,7 @@ public record PictureFolder(Path path) {
   private static void createFolder(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       createFolder(folder.getParent());
-      Files.createDirectories(folder);
+      FileTrees.createPrivate(folder);
       sync(folder.getParent());
     }
   }

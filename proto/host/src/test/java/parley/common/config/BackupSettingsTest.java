@@ -59,6 +59,27 @@ class BackupSettingsTest {
     assertThat(trial.webAddress()).isEmpty();
   }
 
+  private BackupSettings readLines(String lines) throws Exception {
+    Path file = Files.writeString(folder.resolve("parley.conf"), lines);
+    return Settings.read(KeyValueFile.read(file)).backup();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "backup.folder=", "backup.command=restic"})
+  void backupsAreOnWithoutAFolder(String lines) throws Exception {
+    BackupSettings settings = readLines(lines);
+    assertThat(settings.isOn()).isTrue();
+    assertThat(settings.folderOf(folder, 2)).isEqualTo(folder.resolve("backups/host2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup.command", "backup.destination"})
+  void noneTurnsBackupsOffAndLeavesNothingToCopy(String key) throws Exception {
+    assertThat(readLines("backup.folder=none").isOn()).isFalse();
+    assertThatThrownBy(() -> readLines("backup.folder=none\n" + key + "=/mnt/nas"))
+        .hasMessageContaining(key + " has nothing to copy");
+  }
+
   @Test
   void hostsTellEachOtherExactlyTheSettingsThatMayDiffer() throws Exception {
     Map<String, String> documented = new TreeMap<>();

@@ -266,7 +266,7 @@ class ClusterConfigTest {
       textBlock =
           """
           frontend.prot=1           | parley.conf: frontend.prot=1 is not a setting; remove the line or use one of: backup.check,
-          backup.command=restic     | parley.conf: backup.command has nothing to copy; set backup.folder too.
+          backup.destination=nas    | parley.conf: backup.destination must be an absolute path, or a restic repository such as sftp:USER@HOST:PATH, s3:URL or local:/PATH.
           backup.days=0             | parley.conf: backup.days=0 is out of range
           frontend.port=abc         | parley.conf: frontend.port=abc is not a whole number; give one from 1 to 65535.
           frontend.port=70000       | parley.conf: frontend.port=70000 is out of range; give a whole number from 1 to 65535.

@@ -1,5 +1,7 @@
 package parley.timelineservice.backup.file;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.Channels;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.BufferedReader;
@@ -60,7 +62,7 @@ public final class FileList implements SlotReceiver {
 
   /** Writes one name a line, with gzip's checksum. */
   public static void write(Path file, Set<String> names) throws IOException {
-    try (OutputStream bytes = Files.newOutputStream(file);
+    try (OutputStream bytes = Channels.newOutputStream(Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE), BackupFile.OWN));
         Writer out = new OutputStreamWriter(new GZIPOutputStream(bytes), StandardCharsets.UTF_8)) {
       for (String name : names) {
         out.write(name + "\n");

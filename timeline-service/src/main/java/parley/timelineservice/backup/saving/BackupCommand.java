@@ -1,5 +1,6 @@
 package parley.timelineservice.backup.saving;
 
+import parley.common.host.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -155,13 +156,13 @@ public final class BackupCommand implements Callable<Integer> {
     List<Integer> active = known.mayMakeBackups(config.voters());
     if (known.expectsBackups() && !active.isEmpty()) {
       throw new IOException(
-          "%s may still make daily backups, so nothing was confirmed; remove backup.folder there, restart, and wait until parley status says that the backups have ended"
+          "%s may still make daily backups, so nothing was confirmed; set backup.folder=none there, restart, and wait until parley status says that the backups have ended"
               .formatted(KeyProbe.names(active)));
     }
     known.confirmEndOfBackups(folder);
     spec.commandLine()
         .getOut()
-        .println("The cluster expects no daily backups until a voter gets backup.folder.");
+        .println("The cluster expects no daily backups until a voter makes them again.");
   }
 
   private void refuseMissingPictures(StatusReply status) throws IOException {
@@ -231,8 +232,12 @@ public final class BackupCommand implements Callable<Integer> {
       PictureFolder own,
       PrintWriter out)
       throws IOException {
-    Files.createDirectories(pictures); // A restore needs the folder even if it is empty.
+    FileTrees.createPrivate(pictures); // A restore needs the folder even if it is empty.
     PictureFolder saved = new PictureFolder(pictures);
+    // The operator's folder may hold other things, so only Parley's own parts of it are closed.
+    for (int part = 0; part < PictureFolder.PARTS; part++) {
+      BackupFolder.closeToOthers(pictures.resolve("%02x".formatted(part)), out);
+    }
     PictureCopy copy = new PictureCopy(own, saved);
     copy.run();
     LogSummary logSummary = write(backup, service, header, out);

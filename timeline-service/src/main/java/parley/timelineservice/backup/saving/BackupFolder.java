@@ -1,5 +1,6 @@
 package parley.timelineservice.backup.saving;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import com.google.common.collect.Iterables;
 import java.io.Closeable;
 import java.io.IOException;
@@ -97,6 +98,7 @@ public final class BackupFolder {
    */
   long add(LiveLog log, int days, PrintWriter out) throws IOException {
     create();
+    closeToOthers(path, out);
     deleteLeftovers();
     BackupHeader header = log.header();
     ResumableBackup backup = new ResumableBackup(disk, header);
@@ -222,6 +224,20 @@ public final class BackupFolder {
     if (!Files.isDirectory(pictures.path())) {
       FileTrees.createPrivate(pictures.path());
       disk.sync(path.getParent());
+    }
+  }
+
+  /**
+   * Lets only its owner enter a folder, if it exists. A backup is still made on a disk that has no
+   * permissions, such as some network shares.
+   */
+  static void closeToOthers(Path folder, PrintWriter out) {
+    try {
+      if (Files.isDirectory(folder)) {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+      }
+    } catch (IOException e) {
+      out.println("Warning: other users may be able to read the backup: " + FileProblem.words(e));
     }
   }
 

@@ -114,7 +114,7 @@ final class ResumableBackup {
   private void save(BackupCheckpoint.Builder checkpoint) throws IOException {
     last = checkpoint.build();
     try (OutputStream out =
-        Files.newOutputStream(checkpoints, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        Channels.newOutputStream(Files.newByteChannel(checkpoints, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), BackupFile.OWN))) {
       last.writeDelimitedTo(out);
     }
     disk.sync(checkpoints);

@@ -88,6 +88,22 @@ class BackupFolderTest {
   }
 
   @Test
+  void onlyTheOwnerReadsAnythingEvenInAFolderThatWasOpen() throws IOException {
+    Files.createDirectory(path);
+    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+    add("2030-01-01", CAT, DOG);
+
+    try (Stream<Path> all = Files.walk(path)) {
+      assertThat(all)
+          .contains(saved.file(name(CAT)))
+          .allSatisfy(
+              file ->
+                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                      .endsWith("------"));
+    }
+  }
+
+  @Test
   void backupKeepsAllFilesOfAClip() throws IOException {
     byte[] chunk = {3};
     host.write(name(chunk), chunk);

@@ -1,5 +1,6 @@
 package parley.client.cli.setup;
 
+import parley.common.config.BackupSettings;
 import static parley.common.config.SetupHost.HOST;
 import static parley.common.config.SetupHost.MARKER;
 
@@ -140,15 +141,9 @@ record SetupFiles(Path conf, Path data) {
             .formatted(others.strip(), MARKER, HOST.id(), HOST.at(PEER_PORT), ELECTION_PORT));
   }
 
-  /**
-   * Opens HTTPS to other machines, and turns daily backups on, from the next start on. An earlier
-   * backup would hold a community that is still open.
-   */
-  void makePublic(String domain) throws ConfigException, IOException {
-    String text = withHttps(domain, "all");
-    replace(
-        settings(),
-        config().settings().backup().isOn() ? text : with(text, "backup.folder", "backups"));
+  /** Opens HTTPS to other machines from the next start on. */
+  void makePublic(String domain) throws IOException {
+    replace(settings(), withHttps(domain, "all"));
   }
 
   /** Takes effect at the next start. */
@@ -159,7 +154,7 @@ record SetupFiles(Path conf, Path data) {
   /** Also turns backups on. */
   void setDestination(String place) throws ConfigException, IOException {
     if (!config().settings().backup().isOn()) {
-      set("backup.folder", "backups");
+      set("backup.folder", BackupSettings.DEFAULT_FOLDER);
     }
     set("backup.destination", place);
   }

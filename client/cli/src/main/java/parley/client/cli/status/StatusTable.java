@@ -79,7 +79,7 @@ final class StatusTable {
       lines.add(
           cluster.backups().isEmpty()
               ? "There is only one copy of the data. Keep backups on another machine: see"
-                  + " backup.folder in parley.conf, or parley backup."
+                  + " parley destination, or parley backup."
               : "There is only one copy of the data, and its backups are on the same host. To copy"
                   + " them elsewhere, run: sudo parley destination PLACE");
     }

@@ -192,7 +192,7 @@ class ChangeLeaderTest {
     assertThat(told)
         .filteredOn(line -> line.startsWith("  "))
         .containsExactly(
-            "  backup.folder=/mnt/nas   (here: backup.folder=)",
+            "  backup.folder=/mnt/nas   (here: backup.folder=backups)",
             "  timeline.memory.mb=4096   (here: timeline.memory.mb=0)");
   }
 

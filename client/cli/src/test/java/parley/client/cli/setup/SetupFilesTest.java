@@ -35,8 +35,7 @@ class SetupFilesTest {
   @Test
   void dailyBackupsAreOnAndAChosenFolderStays() throws Exception {
     assertThat(files.config().settings().backup().folder()).isEqualTo("backups");
-    Files.writeString(
-        files.settings(), Files.readString(files.settings()).replace("=backups", "=/mnt/usb"));
+    files.set("backup.folder", "/mnt/usb");
     files.makePublic("talk.test");
     assertThat(files.config().settings().backup().folder()).isEqualTo("/mnt/usb");
   }
