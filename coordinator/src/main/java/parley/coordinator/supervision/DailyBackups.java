@@ -1,6 +1,5 @@
 package parley.coordinator.supervision;
 
-import parley.common.host.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import parley.common.FileProblem;
 import parley.common.config.BackupSettings;
 import parley.common.host.BackupControl;
 import parley.common.host.BackupState;
+import parley.common.host.FileTrees;
 import parley.common.host.UpgradeBackup;
 import parley.common.terminal.Printable;
 import parley.coordinator.supervision.ClusterLock.Claim;

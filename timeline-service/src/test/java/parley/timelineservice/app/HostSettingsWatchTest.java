@@ -1,6 +1,5 @@
 package parley.timelineservice.app;
 
-import parley.common.config.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ClusterConfig;
+import parley.common.config.Settings;
 import parley.common.host.HostSettings;
 import parley.proto.store.BackupStatus;
 import parley.proto.store.StatusReply;

@@ -46,10 +46,10 @@ public record BackupSettings(
             keys.number("backup.increment.seconds", 120, 0, 240),
             new Secret(keys.text("backup.destination")),
             keys.word("backup.check", "yes", "no").equals("yes"));
-    if (!settings.destination.isEmpty() && !DestinationAddress.isValid(settings.destination.text())) {
+    if (!settings.destination.isEmpty()
+        && !DestinationAddress.isValid(settings.destination.text())) {
       throw new ConfigException(
-          "%s: backup.destination must be %s."
-              .formatted(file.path(), DestinationAddress.SYNTAX));
+          "%s: backup.destination must be %s.".formatted(file.path(), DestinationAddress.SYNTAX));
     }
     if (!settings.isOn() && !(settings.command.isEmpty() && settings.destination.isEmpty())) {
       throw new ConfigException(

@@ -1,6 +1,5 @@
 package parley.common.host;
 
-import parley.common.config.BackupSettings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import parley.common.config.BackupSettings;
 import parley.common.config.Host;
 import parley.common.config.Settings;
 

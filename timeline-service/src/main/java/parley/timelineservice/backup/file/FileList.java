@@ -1,7 +1,5 @@
 package parley.timelineservice.backup.file;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.Channels;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.BufferedReader;
@@ -11,9 +9,11 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -62,7 +62,15 @@ public final class FileList implements SlotReceiver {
 
   /** Writes one name a line, with gzip's checksum. */
   public static void write(Path file, Set<String> names) throws IOException {
-    try (OutputStream bytes = Channels.newOutputStream(Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE), BackupFile.OWN));
+    try (OutputStream bytes =
+            Channels.newOutputStream(
+                Files.newByteChannel(
+                    file,
+                    Set.of(
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE),
+                    BackupFile.OWN));
         Writer out = new OutputStreamWriter(new GZIPOutputStream(bytes), StandardCharsets.UTF_8)) {
       for (String name : names) {
         out.write(name + "\n");

@@ -1,9 +1,7 @@
 package parley.timelineservice.backup.saving;
 
-import parley.common.host.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.concurrent.Callable;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
+import parley.common.host.FileTrees;
 import parley.common.host.HostSettings;
 import parley.common.host.PictureFolder;
 import parley.common.host.RestoreReceipt;

@@ -1,12 +1,12 @@
 package parley.timelineservice.backup.saving;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import com.google.common.collect.Iterables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -114,7 +114,11 @@ final class ResumableBackup {
   private void save(BackupCheckpoint.Builder checkpoint) throws IOException {
     last = checkpoint.build();
     try (OutputStream out =
-        Channels.newOutputStream(Files.newByteChannel(checkpoints, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), BackupFile.OWN))) {
+        Channels.newOutputStream(
+            Files.newByteChannel(
+                checkpoints,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                BackupFile.OWN))) {
       last.writeDelimitedTo(out);
     }
     disk.sync(checkpoints);

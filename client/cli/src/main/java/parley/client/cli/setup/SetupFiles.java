@@ -1,6 +1,5 @@
 package parley.client.cli.setup;
 
-import parley.common.config.BackupSettings;
 import static parley.common.config.SetupHost.HOST;
 import static parley.common.config.SetupHost.MARKER;
 
@@ -14,6 +13,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.client.cli.shared.UserError;
+import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
