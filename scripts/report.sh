@@ -85,5 +85,6 @@ done
 "$home/scripts/parley" status --conf "$conf" --data "$data" >"$report/status.txt" 2>&1 || true
 "$home/scripts/parley" status --conf "$conf" --data "$data" --json >"$report/status.json" 2>&1 || true
 
+[[ ! -f $to ]] || chmod 600 "$to"
 (umask 077 && tar -czf "$to" -C "$work" parley-report)
 echo "$to"

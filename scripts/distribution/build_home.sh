@@ -61,7 +61,7 @@ if ! grep -qsxF "$input $(output_digest)" target/build.stamp "$stamp"; then
   echo "$input $(output_digest)" >"$stamp"
 fi
 
-# The copy omits these build scripts, and the state of hosts that have run in this checkout.
+# The copy omits these build scripts, and what hosts that have run in this checkout have written.
 rm -rf "$home"/{scripts,zk-conf,design}
 cp -r scripts zk-conf design README.md "$home"
-rm -rf "$home"/{scripts/distribution,zk-conf/state,zk-conf/local/state}
+rm -rf "$home"/{scripts/distribution,zk-conf/state,zk-conf/public.conf,zk-conf/local/{state,public.conf,cluster.p12}}

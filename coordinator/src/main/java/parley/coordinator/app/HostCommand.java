@@ -19,6 +19,7 @@ import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
 import parley.common.config.UnfinishedMove;
+import parley.common.host.PrivateFiles;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.KeyProbe;
@@ -93,6 +94,7 @@ public final class HostCommand {
     warnOfOtherKeys(config, host);
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
+    closeSecrets(config);
     try {
       config.publishPorts();
     } catch (IOException e) {
@@ -101,6 +103,14 @@ public final class HostCommand {
           "parley: other users' commands may use outdated ports: " + FileProblem.words(e));
     }
     Files.writeString(PLAN_OUTPUT, start.plan(host.address(), obstacles), StandardOpenOption.WRITE);
+  }
+
+  private static void closeSecrets(ClusterConfig config) throws StartFailure {
+    try {
+      PrivateFiles.closeSecrets(config);
+    } catch (IOException e) {
+      throw new StartFailure(StartFailure.FAILED, FileProblem.words(e));
+    }
   }
 
   /** The host starts all the same, because the other hosts may be the ones with a wrong key. */

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import parley.common.FileProblem;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
+import parley.common.host.PrivateFiles;
 
 /**
  * Prepares an operator's start of a host. It starts no process, because this JVM would then be the
@@ -39,7 +41,8 @@ public final class HostStart {
   }
 
   /**
-   * Creates the host's folders, and returns the plan for the start script.
+   * Creates the host's folders, closes them to other users, and returns the plan for the start
+   * script.
    *
    * <p>Each field of the plan ends with a NUL character. The first two are the run folder and the
    * address. Then each process has its obstacle or an empty field, the number of words in its
@@ -48,7 +51,7 @@ public final class HostStart {
    * @param address the host's address, for the script's report
    * @param obstacles why a process could not serve now, as a sentence for people. Such a process is
    *     left to the others of the host, which try again and again
-   * @throws StartFailure if a folder cannot be made or written
+   * @throws StartFailure if a folder cannot be made, written or closed
    */
   public String plan(String address, Map<ProcessKind, String> obstacles) throws StartFailure {
     try {
@@ -56,6 +59,11 @@ public final class HostStart {
       arguments.folder().create();
     } catch (IOException e) {
       throw failed("%s cannot be written (%s).".formatted(arguments.folder().path(), e));
+    }
+    try {
+      PrivateFiles.closeData(arguments.folder());
+    } catch (IOException e) {
+      throw failed(FileProblem.words(e));
     }
     for (ProcessKind kind : missing()) {
       if (!obstacles.containsKey(kind)) {
@@ -106,9 +114,10 @@ public final class HostStart {
     String owner = Files.getOwner(file).getName();
     String user = Files.getOwner(Path.of("/proc/self")).getName();
     if (!owner.equals(user)) {
+      Path top = file.equals(arguments.data()) ? file : arguments.folder().path();
       throw failed(
           "%s belongs to %s, and %s cannot write it; as root, type: chown -R %s %s"
-              .formatted(file, owner, user, user, arguments.folder().path()));
+              .formatted(file, owner, user, user, top));
     }
   }
 

@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -99,10 +100,18 @@ public final class ClusterConfig {
         : load(confDir);
   }
 
-  /** Writes the ports to {@code public.conf} for all users, if the folder has that file or link. */
+  /**
+   * Writes the ports to {@code public.conf} for all users, if the folder has that file or link, or
+   * if they cannot read {@code parley.conf}.
+   */
   public void publishPorts() throws IOException {
     Path published = folder.resolve(PUBLIC_SETTINGS);
-    if (Files.exists(published, LinkOption.NOFOLLOW_LINKS)) {
+    boolean isNeeded =
+        Files.exists(parleyConf())
+            && !Files.getPosixFilePermissions(parleyConf())
+                .contains(PosixFilePermission.OTHERS_READ);
+    if (Files.exists(published, LinkOption.NOFOLLOW_LINKS)
+        || (isNeeded && Files.isWritable(folder))) {
       Files.writeString(
           published,
           "# Written at each start. Edit parley.conf instead.\n" + settings.publicLines());

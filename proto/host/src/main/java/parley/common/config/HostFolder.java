@@ -13,6 +13,9 @@ import java.util.TreeSet;
  * machine may share the folder {@code DATA}.
  */
 public record HostFolder(Path path) {
+  /** The name of the database's file in {@link #timeline}. */
+  public static final String DATABASE = "timeline.mv.db";
+
   /** Returns the folder of a host in a data folder. Creates nothing. */
   public static HostFolder of(Path data, int hostId) {
     return new HostFolder(data.toAbsolutePath().normalize().resolve("host" + hostId));
@@ -52,7 +55,7 @@ public record HostFolder(Path path) {
    * tell.
    */
   public boolean lacksDatabase() {
-    return Files.notExists(timeline().resolve("timeline.mv.db"));
+    return Files.notExists(timeline().resolve(DATABASE));
   }
 
   /** Returns the folder in which the timeline service saves files that were deleted under it. */

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
+import parley.common.host.FileTrees;
 import parley.timelineservice.state.ApplyFailure;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.LocalFolder;
@@ -174,7 +175,7 @@ public final class DatabaseFile {
   public Connection openOrCreate(Contents initial) {
     requireUsablePath();
     try {
-      Files.createDirectories(folder);
+      FileTrees.createPrivate(folder);
       discardUnfinishedCopy();
       if (!files.names().contains(NAME + SUFFIX)) {
         if (BatchFile.size(files) > 0) {
@@ -214,7 +215,7 @@ public final class DatabaseFile {
   /** Creates the database and the {@link BatchFile} of a vacant folder, both or neither. */
   void createFromCopy(Contents contents) throws SQLException, IOException {
     requireUsablePath();
-    Files.createDirectories(folder);
+    FileTrees.createPrivate(folder);
     try {
       writeNew(
           NAME_COPY,
