@@ -41,6 +41,8 @@ public final class FormatFeatures {
           "a sign-up needs two options, only its author can move or end it, and there are no"
               + " calendars";
       case EntryCodec.SEASON_FORMAT -> "there are no series, and no answers for several people";
+      case EntryCodec.SAFE_DEFAULTS_FORMAT ->
+          "members and people with single sign-on can't wait for approval";
       case EntryCodec.QUOTE_FORMAT -> "you can post, but not quote";
       case EntryCodec.CLIP_FORMAT -> "there are no videos, sound files or lists of media";
       case EntryCodec.POLICY_FORMAT ->

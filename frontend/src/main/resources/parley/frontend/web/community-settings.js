@@ -5,6 +5,7 @@ import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
 import { logoSettings, noticeSettings } from './identity/settings.js';
 import { passwordOffer, withoutPassword } from './invitation/passwords.js';
+import { requireApproval, stayingFields } from './member/staying.js';
 import { call } from './net.js';
 import { retentionSection } from './retention/settings.js';
 import { tell } from './session.js';
@@ -119,7 +120,7 @@ export const warnings = () =>
 const ANYONE_READS = t('Anyone can sign up, and then read everything that members have written.');
 
 async function close(changes, joiners) {
-  const lockedOut = await withoutPassword();
+  const [lockedOut, staying] = await Promise.all([withoutPassword(), stayingFields()]);
   return ask(
     t('Close the community?'),
     [
@@ -131,12 +132,20 @@ async function close(changes, joiners) {
         ),
       ),
       (lockedOut.names.length > 0 || lockedOut.isPart) && passwordOffer(lockedOut, true),
+      ...staying,
       joiners === 'EVERYBODY' &&
         h('p', { class: 'caution' }, ANYONE_READS, ' ', t('Choose who can join to prevent that.')),
       ...warnings(),
     ],
     t('Close community'),
-    () => save(changes),
+    async (/** @type {{wait?: string}} */ { wait }) => {
+      await save(changes);
+      if (wait) {
+        await requireApproval();
+        await learnCommunity();
+        tell('outdated');
+      }
+    },
   );
 }
 

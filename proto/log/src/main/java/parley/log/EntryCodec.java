@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 36;
+  public static final int FORMAT = 37;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -161,6 +161,9 @@ public final class EntryCodec {
 
   /** The first format with series, waiting lists, answers for several people, and named steps. */
   public static final int SEASON_FORMAT = 36;
+
+  /** The first format in which members and people with single sign-on can wait for approval. */
+  public static final int SAFE_DEFAULTS_FORMAT = 37;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

@@ -205,6 +205,10 @@ export function explain(reason, metadata) {
     case 'ACCOUNT_NEEDS_PASSWORD':
     case 'MESSAGES_NEED_PASSWORD':
       return t('Your account needs a password for this. Ask an administrator.');
+    case 'PROOF_REQUIRED':
+      return t(
+        'This can’t be undone, and anyone can use an account without a password. Do it on the server itself, or ask the people who run it.',
+      );
     case 'INVITATION_REQUIRED':
       return t('Only people with a link can join. Ask an administrator for one.');
     case 'INVITATION_MISTYPED':

@@ -219,7 +219,7 @@ export function deletionEffect(users) {
 export async function removeAccount(user) {
   // Another administrator may have let the person in. Declining would then delete a member.
   const present = (await unlessGone(call('GET', path`/v1/users/${user.name}`))) ?? user;
-  const waits = present.standing === 'WAITING';
+  const waits = present.standing === 'WAITING' && !present.wasMember;
   const name = nameLabel(user.name);
   return ask(
     waits ? rich('Decline the request of {name}?', { name }) : rich('Delete the account of {name}?', { name }),

@@ -12,6 +12,7 @@ import { meet } from '../people.js';
  * @property {string} [standing]
  * @property {boolean} [membershipEnded]
  * @property {boolean} [deletionPending]
+ * @property {boolean} [wasMember]
  * @property {number} [postCount]
  * @property {boolean} [hasPassword]
  * @property {boolean} [hasSecondFactor]

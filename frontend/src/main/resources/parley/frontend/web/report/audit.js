@@ -56,6 +56,7 @@ const SENTENCES = {
       : rich('{by} suspended {user}', { by, user }),
   MAKE_ADMINISTRATOR: ({ by, user }) => rich('{by} made {user} an administrator', { by, user }),
   MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
+  REQUIRE_APPROVAL: ({ by, user }) => rich('{by} made {user} wait for approval', { by, user }),
   GRANT_STAFF: ({ by, user }) => rich('{by} added {user} to the staff', { by, user }),
   REVOKE_STAFF: ({ by, user }) => rich('{by} removed {user} from the staff', { by, user }),
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
