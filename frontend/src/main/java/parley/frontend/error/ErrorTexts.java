@@ -254,6 +254,10 @@ public final class ErrorTexts {
       case HOST_BUSY, RATE_LIMITED -> Text.of("The server is busy. Try again in a moment.");
       case TOO_MANY_WAITING_USERS ->
           Text.of("Many people are waiting already. Try again tomorrow.");
+      case CLUSTER_KEY_REQUIRED ->
+          Text.of(
+              "This server is public, and accepts no passwords until it has a cluster key. Ask the"
+                  + " person who runs it.");
       case DISK_FULL, MEMORY_FULL ->
           Text.of("The server has no room for this. Tell an administrator.");
       case USER_BLOCKED ->

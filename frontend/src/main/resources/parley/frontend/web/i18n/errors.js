@@ -304,6 +304,10 @@ export function explain(reason, metadata) {
       return t('Too many emails were requested. Try again later.');
     case 'MAIL_DISABLED':
       return t('This server sends no email. Ask an administrator.');
+    case 'CLUSTER_KEY_REQUIRED':
+      return t(
+        'This server is public, and accepts no passwords until it has a cluster key. Ask the person who runs it.',
+      );
     case 'PUSH_DISABLED':
       return t('This server sends no notifications at the moment. Ask an administrator.');
     case 'MEMBER_NOT_FOLLOWED':
