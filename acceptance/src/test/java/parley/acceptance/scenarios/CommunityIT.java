@@ -164,7 +164,7 @@ class CommunityIT extends SharedHosts {
     onHost(1, "backup", file);
     hosts.stop();
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
-      assertThat(onHost(host, "restore", file, "--yes"))
+      assertThat(onHost(host, "restore", file, "--yes", "--keep-sign-ins"))
           .containsPattern("closed, \\d+ members, [12] suspended");
     }
     hosts.start();

@@ -183,7 +183,7 @@ class ContainerIT {
     Podman.run(
         """
         podman run --rm --network host --volume parley1:/var/lib/parley localhost/parley \
-          parley restore --yes data/saved.backup
+          parley restore --yes --keep-sign-ins data/saved.backup
         """);
   }
 }

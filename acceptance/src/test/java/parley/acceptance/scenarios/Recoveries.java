@@ -68,6 +68,7 @@ interface Recoveries extends Scenario {
     hosts().start();
     PATIENCE.await("all hosts serve", hosts()::serving);
 
+    document.signInAgain();
     document.requireOnEveryHost();
     requireRestoreIsVisible();
     List<String> restored = postsBy("keeper", 2);

@@ -1,7 +1,6 @@
 package parley.timelineservice.app;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,6 +8,7 @@ import parley.common.FileProblem;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
 import parley.coordinator.supervision.StartFailure;
 import parley.log.CommunitySettings;
 import parley.timelineservice.paxos.DurableState;
@@ -25,8 +25,8 @@ final class FoundingGuard {
   private final HostFolder folder;
   private final ClosedMarker marker;
 
-  /** Starts as false even if the marker exists, so the settings of an empty log never delete it. */
-  private boolean closed;
+  /** Starts as none even if the marker exists, so the settings of an empty log never delete it. */
+  private Restriction recorded = Restriction.NONE;
 
   FoundingGuard(ClusterConfig config, int host, HostFolder folder) {
     this.config = config;
@@ -56,26 +56,21 @@ final class FoundingGuard {
     return stored;
   }
 
-  /** Takes the applied settings. Blocks on the disk only when the community closes or reopens. */
+  /** Takes the applied settings. Blocks on the disk only when the readers or joiners change. */
   void onSettings(CommunitySettings settings) {
-    boolean restricted =
-        settings.closed() || settings.joiners() != CommunitySettings.Joiners.ANYBODY;
-    if (restricted == closed) {
+    Restriction restriction = Restriction.of(settings);
+    if (restriction.equals(recorded)) {
       return;
     }
-    closed = restricted;
+    recorded = restriction;
     try {
-      if (closed) {
-        marker.create();
-      } else {
-        Files.deleteIfExists(marker.path());
-      }
+      marker.record(restriction);
     } catch (IOException e) {
       // A host with a read-only configuration must still serve.
       log.warn(
           "Cannot {} {}, which keeps a closed community from starting as an open one without its"
-              + " data disk: {}. Do it by hand; the file is empty",
-          closed ? "create" : "delete",
+              + " data disk, or after a restore: {}. Do it by hand; the file may be empty",
+          restriction.equals(Restriction.NONE) ? "delete" : "write",
           marker.path(),
           FileProblem.words(e));
     }

@@ -58,6 +58,7 @@ public final class BackupMain {
   public static CommandLine commandLine() {
     return new CommandLine(new BackupMain())
         .setExpandAtFiles(false)
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(new WrongUsage())
         .setExecutionExceptionHandler(BackupMain::failed);
   }

@@ -292,7 +292,7 @@ final class Membership {
       }
       if (!voters.stream().allMatch(h -> h.backup() == backup)) {
         return "not all hosts were restored from the same backup: do it on every one, with parley"
-            + " restore";
+            + " restore and the options that it has printed";
       }
     }
     List<String> missing = new ArrayList<>();

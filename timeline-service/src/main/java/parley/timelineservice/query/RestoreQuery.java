@@ -3,6 +3,7 @@ package parley.timelineservice.query;
 import java.util.Optional;
 import parley.common.host.RestoreReceipt;
 import parley.proto.store.RestoreStatus;
+import parley.proto.store.SignOutEverybody;
 import parley.timelineservice.state.settings.LastRestore;
 
 /** Describes the cluster's last restore. */
@@ -20,7 +21,17 @@ public final class RestoreQuery {
         .map(RestoreReceipt::header)
         .filter(backup -> backup.getCluster() != cluster && !logged.isOf(backup.getId()))
         .map(backup -> noting(backup.getId(), RestoreReceipt.momentMs(backup)).build())
-        .or(() -> of(logged));
+        .or(() -> of(logged))
+        .map(status -> receipt.map(own -> withSignOut(status, own)).orElse(status));
+  }
+
+  /** Shows the sign-out of the restore itself, which has no steps in the log, as finished. */
+  private static RestoreStatus withSignOut(RestoreStatus status, RestoreReceipt receipt) {
+    return receipt.signedOut()
+            && status.getNote().getBackup() == receipt.header().getId()
+            && !status.hasSignOut()
+        ? status.toBuilder().setSignOut(SignOutEverybody.newBuilder().setFinished(true)).build()
+        : status;
   }
 
   static Optional<RestoreStatus> of(LastRestore logged) {

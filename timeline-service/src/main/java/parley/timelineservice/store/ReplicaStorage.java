@@ -311,6 +311,14 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     broken = false;
   }
 
+  /**
+   * Gives a log that is being {@linkplain #restore restored} another id, before it gets slots that
+   * its backup lacks. The id is stored with these slots, by {@link #close} at the latest.
+   */
+  public void changeBackupId(long backup) {
+    database.changeBackupId(backup);
+  }
+
   /** Work with the storage's files. */
   public interface FileTask {
     void run() throws IOException;

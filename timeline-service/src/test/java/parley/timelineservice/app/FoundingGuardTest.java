@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
 import parley.common.config.SetupHost;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
@@ -59,6 +60,19 @@ class FoundingGuardTest {
     assertThat(emptyHostMayFound()).isTrue();
     running.onSettings(CommunitySettings.OPEN.with(false, Joiners.APPROVED));
     assertThat(emptyHostMayFound()).isFalse();
+  }
+
+  @Test
+  void markerFollowsEachRestrictionAndReplacesAnEmptyOne() throws Exception {
+    ClosedMarker marker = ClosedMarker.of(conf, 1);
+    marker.create();
+    FoundingGuard running = start();
+    for (Joiners joiners : Joiners.values()) {
+      for (boolean closed : List.of(true, false)) {
+        running.onSettings(CommunitySettings.OPEN.with(closed, joiners));
+        assertThat(marker.restriction()).isEqualTo(new Restriction(closed, joiners));
+      }
+    }
   }
 
   @Test

@@ -49,6 +49,7 @@ import parley.testing.Sampled;
 import parley.timelineservice.backup.file.BackupFile;
 import parley.timelineservice.backup.file.PictureCopy;
 import parley.timelineservice.backup.restoring.HostData;
+import parley.timelineservice.backup.restoring.RestoredAccess;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Epoch;
@@ -580,7 +581,7 @@ class BackupMainTest {
 
     StringWriter out = new StringWriter();
     new HostData(HostFolder.of(data, 1), false)
-        .replaceBy(new BackupFile(file), new PrintWriter(out, true));
+        .replaceBy(new BackupFile(file), RestoredAccess.UNCHANGED, new PrintWriter(out, true));
     Path aside = disk.resolve("timeline.before-1");
     assertThat(out.toString()).contains("The old data is in " + aside);
     assertThat(timeline(1).toRealPath()).isEqualTo(disk.resolve("timeline-1").toRealPath());

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
 import parley.testing.Release;
 import parley.testing.Sampled;
+import parley.timelineservice.backup.saving.BackedUpHost;
+import parley.timelineservice.state.community.Community;
 import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.StoreDescription;
@@ -33,6 +38,7 @@ class ReleasedOperationsTest {
         CommandRun.of(
             BackupMain.commandLine(),
             "restore",
+            "--keep-sign-ins",
             "--conf=" + folder,
             "--data=" + data,
             "--host=1",
@@ -48,6 +54,26 @@ class ReleasedOperationsTest {
     }
     assertThat(StoreDescription.ofSql(host.timeline()))
         .isEqualTo(ReleasedDataTest.expectedSql(release));
+  }
+
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  @Tag("exhaustive")
+  void backupIsRestoredWithoutAnybodysAccess(Release release) throws Exception {
+    ReleasedDataTest.unpack(release, folder);
+    Path machine = folder.resolve("machine");
+    CommandRun run =
+        BackedUpHost.restore(
+            machine, folder.resolve("backup"), "--readers=members", "--joiners=invited");
+    assertThat(run.exitCode()).as("%s", run).isZero();
+
+    Path timeline = HostFolder.of(machine.resolve("data"), 1).timeline();
+    try (ReplicaStorage storage = ReplicaStorage.open(timeline, () -> 0)) {
+      Community community = storage.timeline().community();
+      assertThat(Restriction.of(community.settings().values())).isEqualTo(Restriction.STRICTEST);
+      assertThat(IntStream.range(0, community.users().created()))
+          .noneMatch(user -> community.accounts().packed(user).hasTokens());
+    }
   }
 
   @ParameterizedTest

@@ -68,7 +68,7 @@ export function restoreNotice(restore) {
   ];
   return h(
     'details',
-    { class: 'caution', 'data-restore': true, open: !restore.signedOut },
+    { class: 'caution', 'data-restore': true, open: true },
     h('summary', {}, restoredText(restore.restoredTime)),
     h(
       'ul',

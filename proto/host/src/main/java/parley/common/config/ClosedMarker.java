@@ -2,12 +2,17 @@ package parley.common.config;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import parley.log.CommunitySettings.Joiners;
 
 /**
- * The empty file that records that a host belongs to a closed community. It is in the configuration
- * folder, because it must outlast the data disk. Any thread may call it.
+ * The file that records that a host belongs to a closed community, and its {@link Restriction}. It
+ * is in the configuration folder, because it must outlast the data disk. Any thread may call it.
  */
 public record ClosedMarker(Path path) {
 
@@ -29,6 +34,44 @@ public record ClosedMarker(Path path) {
     return Files.exists(path) && !SetupHost.matches(config);
   }
 
+  /**
+   * Returns what a restore must keep. If the file does not say it, as up to release 1.5, nobody
+   * gets in without an administrator.
+   */
+  public Restriction restriction() throws IOException {
+    if (Files.notExists(path)) {
+      return Restriction.NONE;
+    }
+    String text = text();
+    return Stream.of(Joiners.values())
+        .flatMap(who -> Stream.of(new Restriction(true, who), new Restriction(false, who)))
+        .filter(each -> !text.isEmpty() && each.options().equals(text))
+        .findAny()
+        .orElse(new Restriction(true, Joiners.APPROVED));
+  }
+
+  private String text() throws IOException {
+    return Files.readString(path, StandardCharsets.ISO_8859_1).strip();
+  }
+
+  /** Records a restriction durably. Without one, it deletes the file. */
+  public void record(Restriction restriction) throws IOException {
+    if (restriction.equals(Restriction.NONE)) {
+      Files.deleteIfExists(path);
+      return;
+    }
+    create();
+    if (!text().equals(restriction.options())) {
+      // Replaced, not overwritten, because the file may belong to root.
+      Path next = path.resolveSibling(path.getFileName() + ".new");
+      Files.deleteIfExists(next);
+      Files.writeString(
+          next, restriction.options() + "\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+      syncFolder();
+    }
+  }
+
   /** Creates the file durably, unless it exists. */
   public void create() throws IOException {
     if (Files.exists(path)) {
@@ -39,7 +82,11 @@ public record ClosedMarker(Path path) {
       Files.createDirectories(folder);
     }
     Files.createFile(path);
-    try (FileChannel names = FileChannel.open(folder)) {
+    syncFolder();
+  }
+
+  private void syncFolder() throws IOException {
+    try (FileChannel names = FileChannel.open(path.getParent())) {
       names.force(true);
     }
   }

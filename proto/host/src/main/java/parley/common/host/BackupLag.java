@@ -20,6 +20,9 @@ public record BackupLag(BackupProgress progress) {
 
   public static final String PRUNING = "pruning";
 
+  /** The topic of the warning that increments keep failing. */
+  public static final String INCREMENTS = "increments";
+
   /** Three times the promised delay, so that a retry or a restart raises no alarm. */
   private static final Duration INCREMENT_LAG_MAX = Duration.ofMinutes(15);
 

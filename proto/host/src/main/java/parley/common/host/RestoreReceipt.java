@@ -17,10 +17,17 @@ import parley.proto.store.BackupHeader;
  * predecessor as another history.
  *
  * @param header of the backup, or of the last increment, with the last slot that was restored
+ * @param signedOut whether the restore has ended all tokens
  */
-public record RestoreReceipt(BackupHeader header) {
+public record RestoreReceipt(BackupHeader header, boolean signedOut) {
   private static final String FILE = "restored";
+  private static final String SIGNED_OUT_FILE = "restored.signed-out";
   private static final int ANCESTORS_MAX = 32;
+
+  /** Creates the receipt of a restore that has kept the tokens. */
+  public RestoreReceipt(BackupHeader header) {
+    this(header, false);
+  }
 
   /**
    * Reads the receipt of a timeline folder. Empty if no release after 1.3 has restored it.
@@ -30,7 +37,9 @@ public record RestoreReceipt(BackupHeader header) {
   public static Optional<RestoreReceipt> read(Path timeline) throws IOException {
     try {
       return Optional.of(
-          new RestoreReceipt(BackupHeader.parseFrom(Files.readAllBytes(timeline.resolve(FILE)))));
+          new RestoreReceipt(
+              BackupHeader.parseFrom(Files.readAllBytes(timeline.resolve(FILE))),
+              Files.exists(timeline.resolve(SIGNED_OUT_FILE))));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -38,6 +47,9 @@ public record RestoreReceipt(BackupHeader header) {
 
   /** Stores the receipt durably in a timeline folder. */
   public void write(Path timeline) throws IOException {
+    if (signedOut) {
+      AtomicFiles.write(timeline.resolve(SIGNED_OUT_FILE), new byte[0]);
+    }
     AtomicFiles.write(timeline.resolve(FILE), header.toByteArray());
   }
 

@@ -33,6 +33,7 @@ import parley.timelineservice.backup.file.LogSummary;
 import parley.timelineservice.backup.options.HostOptions;
 import parley.timelineservice.backup.options.StateOptions;
 import parley.timelineservice.backup.restoring.HostData;
+import parley.timelineservice.backup.restoring.RestoredAccess;
 import parley.timelineservice.backup.saving.BackupFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -277,7 +278,9 @@ public final class DestinationDataCommand {
     BackupChain chain = state.choose(folder, out());
     out().printf("Restoring %s in a temporary folder.%n", chain);
     HostFolder host = new HostFolder(work.resolve("host"));
-    LogSummary summary = chain.requireConsistent(new HostData(host).replaceBy(chain, out()));
+    LogSummary summary =
+        chain.requireConsistent(
+            new HostData(host).replaceBy(chain, RestoredAccess.UNCHANGED, out()).summary());
     FileTrees.delete(host.path());
     summary.lost().report(out());
     PictureFolder pictures = BackupFolder.picturesOf(folder);

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import parley.common.config.Restriction;
 import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
@@ -23,10 +24,16 @@ import parley.timelineservice.state.community.Community;
  * What a log holds. It does not keep the state, because a restore needs the heap for its own.
  *
  * @param pictures the SHA-256 of each picture that was not removed
+ * @param restriction that of the community at the end of the log
  * @param text the summary for people
  */
 public record LogSummary(
-    BackupHeader header, long lastSlot, Set<ByteString> pictures, LostValues lost, String text) {
+    BackupHeader header,
+    long lastSlot,
+    Set<ByteString> pictures,
+    LostValues lost,
+    Restriction restriction,
+    String text) {
   /** Applies a log in memory, and so also notices anything that no replica could apply. */
   public static final class Builder implements SlotReceiver {
     private final StateMachine timeline;
@@ -74,7 +81,13 @@ public record LogSummary(
     }
 
     public LogSummary build(BackupHeader header) {
-      return new LogSummary(header, timeline.appliedSlot(), pictures, lost(), text());
+      return new LogSummary(
+          header,
+          timeline.appliedSlot(),
+          pictures,
+          lost(),
+          Restriction.of(timeline.community().settings().values()),
+          text());
     }
 
     private String text() {
@@ -117,6 +130,7 @@ public record LogSummary(
             .filter(file -> names.contains(Picture.name(file)))
             .collect(Collectors.toSet()),
         lost,
+        restriction,
         text);
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
 import parley.common.host.RestoreReceipt;
 import parley.proto.store.BackupHeader;
 import parley.timelineservice.backup.file.Backup;
@@ -95,20 +96,28 @@ public final class HostData {
   }
 
   /**
+   * The result of a restore.
+   *
+   * @param access has a restriction only if the backup was more open
+   */
+  public record Restored(LogSummary summary, RestoredAccess access) {}
+
+  /**
    * Replaces the data, once the whole backup is replayed. If this was broken off anywhere, it can
    * be called again.
    */
-  public LogSummary replaceBy(Backup backup, PrintWriter out) throws IOException {
+  public Restored replaceBy(Backup backup, RestoredAccess access, PrintWriter out)
+      throws IOException {
     Path next = beside(".unfinished");
     delete(next);
     LogSummary summary;
+    Restored restored;
     try {
-      summary = replay(backup, next);
+      restored = replay(backup, access, next);
+      summary = restored.summary();
       if (backup instanceof BackupChain && !summary.pictures().isEmpty()) {
         summary = summary.retaining(remainingFiles(next));
       }
-      new RestoreReceipt(summary.header().toBuilder().setLastSlot(summary.lastSlot()).build())
-          .write(next);
     } catch (IOException | RuntimeException e) {
       delete(next);
       throw e;
@@ -131,18 +140,23 @@ public final class HostData {
     if (replaced) {
       out.printf("The old data is in %s now; delete it when you no longer need it.%n", aside);
     }
-    return summary;
+    return new Restored(summary, restored.access());
   }
 
-  private LogSummary replay(Backup backup, Path target) throws IOException {
+  private Restored replay(Backup backup, RestoredAccess access, Path target) throws IOException {
     SecureRandom random = new SecureRandom();
     try (ReplicaStorage storage =
         ReplicaStorage.restore(
             target, host.acknowledged(), backup.header().getId(), () -> random.nextLong() | 1)) {
       Replay replay = new Replay(storage);
       BackupHeader header = backup.read(replay);
+      new RestoreReceipt(
+              header.toBuilder().setLastSlot(storage.timeline().appliedSlot()).build(),
+              !access.keepsSignIns())
+          .write(target);
+      Restriction added = access.appendTo(replay, storage, header);
       replay.finish();
-      return replay.summary(header);
+      return new Restored(replay.summary(header), new RestoredAccess(access.keepsSignIns(), added));
     } catch (StorageFailure e) {
       throw e; // The disk's fault, not the backup's.
     } catch (RuntimeException e) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
 import parley.common.host.PictureFolder;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupHeader;
@@ -56,6 +57,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec;
   @Mixin private HostOptions options;
+  @Mixin private AccessOptions access;
 
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
@@ -94,8 +96,8 @@ public final class RecoverCommand implements Callable<Integer> {
             "Copy %s to one voter, and restore it with --pictures.%n", host.folder().pictures());
       }
       out.printf(
-          "Now restore %s on every voter. Then move %s away, and start all hosts.%n",
-          file, host.folder().timeline());
+          "Now restore %s%s on every voter. Then move %s away, and start all hosts.%n",
+          file, access.with(Restriction.NONE, false).options(), host.folder().timeline());
       return 0;
     }
     if (!given.isStream()) {
@@ -115,7 +117,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private void recover(
       BackupFile backup, BackupFile given, HostArguments host, HostData data, PrintWriter out)
       throws IOException {
-    LogSummary logSummary = save(host, false, backup, out);
+    save(host, false, backup, out);
     if (given.isStream()) {
       backup.copyTo(given);
     }
@@ -126,15 +128,15 @@ public final class RecoverCommand implements Callable<Integer> {
             ? "Begin a new cluster without these commands?"
             : "What the lost hosts acknowledged without host %d is missing there. Begin a new cluster with it?"
                 .formatted(host.hostId()));
-    data.replaceBy(backup, out);
+    HostData.Restored restored = data.replaceBy(backup, access.on(host, false), out);
+    out.printf("Host %d begins a new cluster with %s.%n", host.hostId(), restored.summary());
+    AccessOptions.report(restored.access(), out);
     out.printf(
-        "Host %d begins a new cluster with %s.%nNow restore %s on every other host, then start them"
-            + " all.%n",
-        host.hostId(), logSummary, file);
+        "Now restore %s%s on every other host, then start them all.%n",
+        file, restored.access().options());
   }
 
-  private LogSummary save(
-      HostArguments arguments, boolean observes, BackupFile backup, PrintWriter out)
+  private void save(HostArguments arguments, boolean observes, BackupFile backup, PrintWriter out)
       throws IOException {
     int host = arguments.hostId();
     HostFolder folder = arguments.folder();
@@ -180,7 +182,6 @@ public final class RecoverCommand implements Callable<Integer> {
             "Missing here: %s. Posts will show the descriptions instead.%n",
             LogSummary.count(missing, "picture"));
       }
-      return logSummary;
     }
   }
 

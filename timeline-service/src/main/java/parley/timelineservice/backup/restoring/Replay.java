@@ -2,6 +2,8 @@ package parley.timelineservice.backup.restoring;
 
 import java.util.ArrayList;
 import java.util.List;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
@@ -12,6 +14,7 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.store.ReplicaStorage;
 
 /** Writes a copied log into a data folder and applies it, as a replica does (R9). */
@@ -19,6 +22,7 @@ public final class Replay implements SlotReceiver {
 
   private final ReplicaStorage storage;
   private final LogSummary.Builder summary;
+  private Epoch lastEpoch = new Epoch(1, 1, 0);
   private List<AppliedSlot> effects = new ArrayList<>();
 
   /** Continues after the slots that the storage holds. */
@@ -30,7 +34,28 @@ public final class Replay implements SlotReceiver {
   /** Stores further committed slots, then applies them. */
   @Override
   public void onSlots(LogSlots slots) {
-    List<AcceptedBatch> rows = slots.getSlotsList().stream().map(Replay::row).toList();
+    store(slots.getSlotsList().stream().map(Replay::row).toList());
+  }
+
+  /**
+   * Adds a slot of its own after the copied ones.
+   *
+   * @throws IllegalStateException if the state machine refuses one of its commands
+   */
+  AppliedSlot append(List<Entry> entries) {
+    StateMachine timeline = storage.timeline();
+    long commands = entries.stream().filter(entry -> entry.sequence() > 0).count();
+    long expectedIndex = timeline.appliedIndex() + commands;
+    Batch batch = new Batch(entries.size(), EntryCodec.encode(entries, timeline.format()));
+    store(List.of(new AcceptedBatch(timeline.appliedSlot() + 1, lastEpoch, batch)));
+    if (timeline.appliedIndex() != expectedIndex) {
+      throw new IllegalStateException(
+          "its state refuses the command " + entries.get(0).command().commandCase());
+    }
+    return effects.get(0);
+  }
+
+  private void store(List<AcceptedBatch> rows) {
     List<Write> writes = new ArrayList<>();
     rows.forEach(row -> writes.add(new Write.Copied(row.slot(), row.epoch(), row.batch())));
     write(writes);
@@ -55,6 +80,7 @@ public final class Replay implements SlotReceiver {
     AppliedSlot applied = summary.apply(row.slot(), row.batch().bytes(), row.epoch().isRestored());
     storage.reads().applied(applied, row.batch());
     effects.add(applied);
+    lastEpoch = row.epoch();
   }
 
   /** Converts a slot. Its epoch comes in the form for people, without the incarnation. */

@@ -4,15 +4,21 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import parley.common.FileProblem;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
+import parley.common.config.Restriction;
+import parley.common.host.BackupCopy;
 import parley.common.host.PictureFolder;
+import parley.common.terminal.Printable;
 import parley.coordinator.supervision.HostArguments;
 import parley.timelineservice.backup.file.Backup;
 import parley.timelineservice.backup.file.BackupChain;
 import parley.timelineservice.backup.file.BackupFile;
+import parley.timelineservice.backup.file.FullBackup;
 import parley.timelineservice.backup.file.LogSummary;
 import parley.timelineservice.backup.file.PictureCopy;
 import parley.timelineservice.backup.options.HostOptions;
@@ -36,15 +42,18 @@ import picocli.CommandLine.Parameters;
       "Makes this host's data of a backup. The host is stopped, and what it held before is moved"
           + " aside, not deleted.",
       "From a host's backup folder, it restores the newest state with its increments and pictures.",
-      "Do this on every host, with the same file, then start them all: when they have found each"
-          + " other, a new history begins. Cursors and page tokens of the old one are refused in"
-          + " it."
+      "A closed community stays closed. All sign-ins, tokens and webhooks end, unless a single host"
+          + " restores the newest state of its own backup folder or of a destination.",
+      "Do this on every host, with the same file and options, then start them all: when they have"
+          + " found each other, a new history begins. Cursors and page tokens of the old one are"
+          + " refused in it."
     })
 public final class RestoreCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandSpec spec;
   @Mixin private HostOptions options;
   @Mixin private StateOptions state;
+  @Mixin private AccessOptions access;
 
   @Option(
       names = "--to-file",
@@ -89,7 +98,8 @@ public final class RestoreCommand implements Callable<Integer> {
               .formatted(pictures));
     }
     HostArguments host = options.stoppedHost();
-    if (ClusterConfig.load(host.conf()).host(host.hostId()).observes()) {
+    ClusterConfig config = ClusterConfig.load(host.conf());
+    if (config.host(host.hostId()).observes()) {
       throw new IOException(
           "host %d is an observer: restore the backup on the voters, and start this host without data, so that it copies theirs"
               .formatted(host.hostId()));
@@ -99,18 +109,26 @@ public final class RestoreCommand implements Callable<Integer> {
       BackupChain chain = state.choose(file, spec.commandLine().getOut());
       spec.commandLine().getOut().printf("Restoring %s.%n", chain);
       pictures = pictures == null ? BackupFolder.picturesOf(file).path() : pictures;
-      restore(chain, host, data);
+      // Several hosts must decide alike, and only one of them can see where the state comes from.
+      boolean isNewest =
+          config.voters().size() == 1
+              && new ContinuousCopy(host, config.settings().backup()).endsWith(chain);
+      restore(
+          chain,
+          afterLaterStates(access.on(host, isNewest), chain, spec.commandLine().getOut()),
+          host,
+          data);
       return 0;
     }
     BackupFile given = new BackupFile(file);
     if (!given.isStream()) {
-      restore(given, host, data);
+      restore(given, access.on(host, false), host, data);
       return 0;
     }
     // The backup is read twice, first to see whether it is whole. A stream does not allow that.
     BackupFile copy = new BackupFile(data.beside(".backup"));
     try {
-      restore(given.copyTo(copy), host, data);
+      restore(given.copyTo(copy), access.on(host, false), host, data);
     } finally {
       copy.delete();
     }
@@ -121,14 +139,50 @@ public final class RestoreCommand implements Callable<Integer> {
     PrintWriter out = target.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     BackupChain chain = state.choose(file, out);
     out.printf("Writing %s.%n", chain);
+    RestoredAccess wanted = afterLaterStates(access.with(Restriction.NONE, false), chain, out);
     LogSummary summary = chain.writeTo(target);
     out.printf(
-        "%s: %s%nRestore it on every host, and on one with --pictures %s%n",
-        toFile, summary, BackupFolder.picturesOf(file).path());
+        "%s: %s%nRestore it on every host%s, and on one with --pictures %s%n",
+        toFile, summary, withOptions(wanted), BackupFolder.picturesOf(file).path());
+    if (!wanted.keepsSignIns()) {
+      out.println("That ends all sign-ins, tokens and webhooks, unless you add --keep-sign-ins.");
+    }
     summary.lost().report(out);
   }
 
-  private void restore(Backup backup, HostArguments host, HostData data)
+  private static String withOptions(RestoredAccess access) {
+    return access.options().isEmpty() ? "" : " with" + access.options();
+  }
+
+  /** Adds the restriction of the folder's newest state, which a new machine has no marker of. */
+  private RestoredAccess afterLaterStates(
+      RestoredAccess wanted, BackupChain chosen, PrintWriter out) throws IOException {
+    if (wanted.restriction().equals(Restriction.STRICTEST)) {
+      return wanted;
+    }
+    Optional<String> history = Optional.of(BackupCopy.historyName(chosen.header().getCluster()));
+    FullBackup last =
+        FullBackup.newestFirst(file).stream()
+            .filter(backup -> backup.history().equals(history))
+            .findFirst()
+            .orElse(chosen.full());
+    try {
+      BackupChain newest = BackupChain.of(last, Long.MAX_VALUE);
+      return newest.header().getLastSlot() <= chosen.header().getLastSlot()
+          ? wanted
+          : new RestoredAccess(
+              wanted.keepsSignIns(), wanted.restriction().and(newest.replay().restriction()));
+    } catch (IOException e) {
+      // A state before the damage may be just what the operator wants.
+      out.println(
+          "Warning: if the community was closed later, add --readers members. Its newest state"
+              + " cannot be read: "
+              + Printable.of(FileProblem.words(e)));
+      return wanted;
+    }
+  }
+
+  private void restore(Backup backup, RestoredAccess wanted, HostArguments host, HostData data)
       throws IOException, ConfigException {
     PrintWriter out = spec.commandLine().getOut();
     if (data.exists() && !yes) {
@@ -141,7 +195,8 @@ public final class RestoreCommand implements Callable<Integer> {
     } else if (backup instanceof BackupFile) {
       backup.scan();
     }
-    LogSummary logSummary = data.replaceBy(backup, out);
+    HostData.Restored restored = data.replaceBy(backup, wanted, out);
+    LogSummary logSummary = restored.summary();
     if (pictures != null) {
       restorePictures(new PictureFolder(pictures), host.folder(), logSummary, out);
     } else {
@@ -149,11 +204,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     out.printf("Host %d holds %s.%n", host.hostId(), logSummary);
     logSummary.lost().report(out);
-    if (backup instanceof BackupChain) {
-      out.println(
-          "Later suspensions, deletions and sign-outs are undone. Administrators find what to"
-              + " repeat under Community.");
-    }
+    AccessOptions.report(restored.access(), out);
     if (forSetup) {
       return;
     }
@@ -161,9 +212,10 @@ public final class RestoreCommand implements Callable<Integer> {
         ClusterConfig.load(host.conf()).voters().size() == 1
             ? "Now start it."
             : backup instanceof BackupChain
-                ? "The other hosts need the same state: repeat this command with --to-file FILE,"
-                    + " restore that file on each, then start them all."
-                : "Restore the same file on every other host, then start them all.");
+                ? "The other hosts need the same state: repeat this command with --to-file FILE, restore that file on each%s, then start them all."
+                    .formatted(withOptions(restored.access()))
+                : "Restore the same file on every other host%s, then start them all."
+                    .formatted(withOptions(restored.access())));
   }
 
   private static void reportLeftOut(HostArguments host, LogSummary logSummary, PrintWriter out) {

@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.FileProblem;
 import parley.common.host.BackupControl;
+import parley.common.host.BackupLag;
 import parley.common.host.BackupState;
 import parley.proto.store.BackupBase;
 import parley.proto.store.BackupHeader;
@@ -74,7 +75,7 @@ public final class IncrementWriter {
       }
       noteCommand();
       failures = 0;
-      progress.warn("increments", "");
+      progress.warn(BackupLag.INCREMENTS, "");
     } catch (IOException | RuntimeException e) {
       onFailure(e, monotonicMs);
     }
@@ -142,7 +143,7 @@ public final class IncrementWriter {
     dueMs = monotonicMs + RETRY_MS;
     if (++failures > ATTEMPTS_WITH_PICTURES) {
       dueMs += intervalMs;
-      progress.warn("increments", "increments fail: " + reason);
+      progress.warn(BackupLag.INCREMENTS, "increments fail: " + reason);
     }
   }
 }

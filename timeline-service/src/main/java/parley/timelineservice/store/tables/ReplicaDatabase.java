@@ -299,6 +299,19 @@ public final class ReplicaDatabase implements AutoCloseable {
     }
   }
 
+  /** Changes the id of the restored log, which the next call of {@link #write} stores. */
+  public synchronized void changeBackupId(long backup) {
+    stored =
+        new ReplicaRow(
+            stored.incarnation(),
+            stored.lostData(),
+            backup,
+            stored.hardState(),
+            stored.progress(),
+            stored.flushedRecord(),
+            stored.entriesEnd());
+  }
+
   private void writeChecksums(ReplicaRow row) throws SQLException {
     Checksums.of(connection, row, founders, eraser.unfinished(), stateHash).write(connection);
   }

@@ -114,11 +114,17 @@ final class MachineRestore {
   }
 
   /** Restores the data. The fetched backups become the host's own, and expire as usual. */
-  void restore() throws IOException, InterruptedException, UserError, ConfigException {
+  void restore(boolean keepsSignIns)
+      throws IOException, InterruptedException, UserError, ConfigException {
     HostUser user = new HostUser(files.data());
     Path backups = fetched.resolve("backups");
     Path restored = fetched.resolve("restored");
     if (files.folder().lacksDatabase() || Files.notExists(restored)) {
+      // A copy that was chosen by its ID may have a successor, which only the destination has.
+      List<String> signIns =
+          keepsSignIns
+              ? List.of("--keep-sign-ins")
+              : state.hasHistory() ? List.of("--end-sign-ins") : List.of();
       state.setHistory(BackupCopy.read(fetched).orElseThrow().history());
       List<String> command =
           new ArrayList<>(
@@ -131,6 +137,7 @@ final class MachineRestore {
                   "--host=1",
                   backups.toString()));
       command.addAll(state.arguments());
+      command.addAll(signIns);
       if (!destination.runParley(user, command)) {
         throw new UserError("the restore failed; correct the problem above, and try again");
       }

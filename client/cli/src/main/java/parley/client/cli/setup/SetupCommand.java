@@ -73,6 +73,13 @@ public final class SetupCommand implements Callable<Integer> {
   private String restoreFrom;
 
   @Option(
+      names = "--keep-sign-ins",
+      description =
+          "With --restore: keeps sign-ins, tokens and webhooks even if the state is not the"
+              + " newest.")
+  private boolean keepsSignIns;
+
+  @Option(
       names = "--trial",
       description =
           "With --restore and another --domain: serves a copy that writes nothing to the"
@@ -95,8 +102,8 @@ public final class SetupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     dialog = new Dialog(spec.commandLine().getErr());
-    if (restoreFrom == null && !state.arguments().isEmpty()) {
-      throw wrongUsage("--until, --history and --partial need --restore");
+    if (restoreFrom == null && (keepsSignIns || !state.arguments().isEmpty())) {
+      throw wrongUsage("--keep-sign-ins, --until, --history and --partial need --restore");
     } else if (isTrial && (restoreFrom == null || domain == null)) {
       throw wrongUsage("--trial needs --restore, and a name of its own in --domain");
     } else if (restoreFrom != null
@@ -186,7 +193,7 @@ public final class SetupCommand implements Callable<Integer> {
     if (linkPreviews != null) {
       files.setLinkPreviews(linkPreviews);
     }
-    restore.restore();
+    restore.restore(keepsSignIns);
     tell("Starting Parley…");
     host.startAndAwait(timeout, this::tell);
     host.awaitHttps(timeout);

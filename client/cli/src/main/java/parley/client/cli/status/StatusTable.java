@@ -136,7 +136,7 @@ final class StatusTable {
             .orElse("an earlier state");
     String next = "The web UI's Community page lists what to repeat.";
     if (restore.signedOut()) {
-      next = "Everybody has been signed out.";
+      next = "Everybody has been signed out. " + next;
     } else if (restore.signingOut()) {
       next = "Everybody is being signed out.";
     }
