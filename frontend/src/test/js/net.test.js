@@ -266,3 +266,45 @@ test('a deletion is not retried after its dialog has closed', async () => {
   await browser.advance(FIRST_PAUSE_MS);
   await ended;
 });
+
+/** Opens a page into which its host has written these settings. */
+async function openWith(dataset, hosts = HOSTS) {
+  const browser = new Browser();
+  browser.stored['parley.hosts'] = JSON.stringify(hosts);
+  const tab = browser.open();
+  Object.assign(tab.window.document.documentElement.dataset, dataset);
+  return { browser, net: await tab.load('net.js') };
+}
+
+test('an exposed page sends no stored token, password or code', async () => {
+  const { browser, net } = await openWith({ takesPasswords: 'false', takesPlaintext: 'false' });
+  for (const [address, options] of [
+    ['/v1/tokens', { body: { password: 'secret' } }],
+    ['/v1/users/ann/password', { body: { newPassword: 'secret' } }],
+    ['/v1/community?invitation=secret', {}],
+    ['/v1/users/ann/tokens', { bearer: 'secret' }],
+  ]) {
+    await assert.rejects(net.call('POST', address, options), { reason: 'INSECURE_CONNECTION' });
+  }
+  await browser.assertSilent();
+  net.call('POST', '/v1/users', { body: { name: 'bob', password: '' } });
+  await settle();
+  assert.equal(browser.take().headers.Authorization, undefined);
+});
+
+for (const [takesPlaintext, expected] of [
+  ['false', ['http://127.0.0.2:8055', 'https://three.test']],
+  ['true', ['http://two.test', 'http://127.0.0.2:8055', 'https://three.test']],
+]) {
+  test(`a page with a token fails over to ${expected} if takesPlaintext is ${takesPlaintext}`, async () => {
+    const others = ['http://two.test', 'http://127.0.0.2:8055', 'https://three.test'];
+    const { browser, net } = await openWith({ takesPasswords: 'true', takesPlaintext }, others);
+    const known = () => Array.from({ length: net.hostCount() - 1 }, (_, i) => net.fileAddress('', i + 1));
+    assert.deepEqual(known(), expected);
+    const learning = net.cluster();
+    await settle();
+    await browser.take().answer({ hosts: others.map(webAddress => ({ webAddress })) });
+    await learning;
+    assert.deepEqual(known().sort(), [...expected].sort());
+  });
+}

@@ -3,9 +3,10 @@ import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
 
 /** Opens a tab at Home, and takes the requests of the boot script. */
-async function boot(browser = new Browser()) {
+async function boot(browser = new Browser(), dataset = {}) {
   const tab = browser.open();
   const { window } = tab;
+  Object.assign(window.document.documentElement.dataset, dataset);
   window.document.body.className = 'starting';
   window.document.body.innerHTML =
     '<main></main><template id="reading-modules"></template><template id="load-failure"><p>failed</p></template>';
@@ -23,6 +24,14 @@ test('the modules of the first view share a prefetched response', async () => {
   assert.equal((await early).name, 'Oak');
   assert.equal((await net.call('GET', '/v1/community')).name, 'Oak');
   await browser.assertSilent();
+});
+
+test('an exposed page prefetches without the stored token', async () => {
+  const { community, others } = await boot(new Browser(), { takesPasswords: 'false' });
+  assert.deepEqual(
+    [community, ...others].filter(request => request.headers.Authorization),
+    [],
+  );
 });
 
 test('a visitor requests only the community', async () => {

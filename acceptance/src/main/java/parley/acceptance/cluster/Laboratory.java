@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.client.v1.ClientOptions;
 
 /**
  * Three hosts and one for their clients, each a network namespace, joined by a bridge in the
@@ -18,6 +19,12 @@ import org.slf4j.LoggerFactory;
  * JVM. After signal 9, the next laboratory removes them. For one thread.
  */
 public final class Laboratory implements AutoCloseable {
+  /** The setting for hosts whose clients send passwords and tokens across the bridge. */
+  public static final String PLAINTEXT_HOSTS = "web.plaintext=yes";
+
+  /** The options for such clients. */
+  public static final ClientOptions PLAINTEXT_CLIENT = ClientOptions.DEFAULT.withPlaintext();
+
   private static final Logger LOG = LoggerFactory.getLogger(Laboratory.class);
   // In good order an experiment stops its hosts, which takes its time.
   private static final int END_WITHIN_S = 90;

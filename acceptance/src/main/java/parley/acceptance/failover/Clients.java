@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
@@ -81,7 +82,8 @@ final class Clients implements AutoCloseable {
   /** Returns the clients by name. */
   Map<String, Client> start(LocalCluster hosts) throws IOException, InterruptedException {
     Map<String, Client> clients = new LinkedHashMap<>();
-    try (ParleyClient parley = ParleyClient.connect(hosts.frontends())) {
+    try (ParleyClient parley =
+        ParleyClient.connect(hosts.frontends(), Laboratory.PLAINTEXT_CLIENT)) {
       // The timeouts are those of Mastodon for Android, and of Tusky.
       clients.put("OkHttp 3.14", okHttp("okhttp3", token(parley, "ann"), 60, 60));
       clients.put("OkHttp 4.12", okHttp("okhttp4", token(parley, "bob"), 10, 30));

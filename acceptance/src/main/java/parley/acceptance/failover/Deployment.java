@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.Fault.Kind;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.ProgressWait;
@@ -77,6 +78,8 @@ final class Deployment implements AutoCloseable {
         launcher.createCertificate()
             + (setup == Setup.ADDRESS ? "service.address=" + serviceAddress() + "\n" : "");
     Files.writeString(hosts.conf().resolve("parley.conf"), settings, StandardOpenOption.APPEND);
+    // Only the accounts are created in plaintext.
+    hosts.addSettings(Laboratory.PLAINTEXT_HOSTS);
     hosts.start();
     hosts.awaitServing();
     clients = launcher.start(hosts);

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ServiceProcess;
 import parley.client.v1.ClientOptions;
@@ -109,7 +110,7 @@ public final class FuzzRun {
     String password = "a secret of " + name;
     try (ParleyClient operator =
         ParleyClient.connect(
-            hosts.frontend(1).toString(), ClientOptions.DEFAULT.withOperatorKey(key))) {
+            hosts.frontend(1).toString(), Laboratory.PLAINTEXT_CLIENT.withOperatorKey(key))) {
       ParleyClient.await(operator.accounts().create(name, password));
       if (role == Role.ADMINISTRATORS) {
         ParleyClient.await(
@@ -133,7 +134,8 @@ public final class FuzzRun {
 
   /** Creates an account. Without a password, hostile clients could use the name. */
   private String signUp(String name, String password) throws IOException, InterruptedException {
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(1).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(1).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       ParleyClient.await(client.accounts().create(name, password));
       return ParleyClient.await(client.accounts().signIn(name, password, "here"));
     } catch (ParleyException e) {
@@ -143,7 +145,7 @@ public final class FuzzRun {
 
   /** Posts as a well-behaved user on a new connection, and returns the index. */
   private long post(String author, String token, int host, long last) throws InterruptedException {
-    ClientOptions options = ClientOptions.DEFAULT.withToken(token);
+    ClientOptions options = Laboratory.PLAINTEXT_CLIENT.withToken(token);
     try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString(), options)) {
       long index =
           client.outbox(author).post("still here").committed().get(PATIENCE_S, TimeUnit.SECONDS);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.client.v1.ParleyClient;
@@ -49,7 +50,8 @@ public final class ClipUser {
   public ClipUser(LocalCluster hosts, String name) throws IOException, InterruptedException {
     this.hosts = hosts;
     this.name = name;
-    try (ParleyClient client = ParleyClient.connect(hosts.frontends())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontends(), Laboratory.PLAINTEXT_CLIENT)) {
       ParleyClient.await(client.accounts().create(name, PASSWORD));
       token = ParleyClient.await(client.accounts().signIn(name, PASSWORD, "camera"));
     } catch (ParleyException e) {

@@ -12,9 +12,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
-import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 
@@ -44,7 +44,8 @@ public final class StreamLoad implements AutoCloseable {
     Frontends frontends = Frontends.separate(hosts);
     Poster author;
     List<Login> members = new ArrayList<>();
-    try (ParleyClient client = ParleyClient.connect(hosts.frontends())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontends(), Laboratory.PLAINTEXT_CLIENT)) {
       author = new Poster(frontends, signUp(client, AUTHOR), 1);
       for (int n = 0; n < MEMBERS; n++) {
         Login member = signUp(client, "online_reader" + n);
@@ -73,7 +74,8 @@ public final class StreamLoad implements AutoCloseable {
   private static void followAuthor(LocalCluster hosts, Login member)
       throws ParleyException, InterruptedException {
     try (ParleyClient client =
-        ParleyClient.connect(hosts.frontends(), ClientOptions.DEFAULT.withToken(member.token()))) {
+        ParleyClient.connect(
+            hosts.frontends(), Laboratory.PLAINTEXT_CLIENT.withToken(member.token()))) {
       ParleyClient.await(client.follow(member.name(), AUTHOR));
     }
   }

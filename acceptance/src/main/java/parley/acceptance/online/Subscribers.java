@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.ServerAddress;
-import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.Subscription;
 
@@ -46,7 +46,8 @@ public final class Subscribers implements Audience {
   private Subscription subscribe(Login member) {
     int number = clients.size();
     ParleyClient client =
-        ParleyClient.connect(hosts.frontends(), ClientOptions.DEFAULT.withToken(member.token()));
+        ParleyClient.connect(
+            hosts.frontends(), Laboratory.PLAINTEXT_CLIENT.withToken(member.token()));
     clients.add(client);
     subscriptions.add(
         client.watch(member.name(), Optional.empty(), post -> log.received(number, post.text())));

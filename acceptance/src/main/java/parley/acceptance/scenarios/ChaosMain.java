@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import parley.acceptance.cluster.Equipment;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.Progress;
@@ -109,7 +110,7 @@ final class ChaosMain implements Callable<Integer> {
         if (hosts.wires().isEmpty()) {
           progress.say("left out: interfaces that go down, as loopback addresses have none");
         }
-        hosts.addSettings("web.plaintext=yes", BackupChains.SETTINGS);
+        hosts.addSettings(Laboratory.PLAINTEXT_HOSTS, BackupChains.SETTINGS);
         start(hosts);
         OptionalInt host = spared == null ? OptionalInt.empty() : OptionalInt.of(spared);
         good = new Campaign(hosts, chosen, host, history, progress).run(time);

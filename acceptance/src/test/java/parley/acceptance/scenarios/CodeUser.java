@@ -4,8 +4,8 @@ import static parley.client.v1.ParleyClient.await;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
-import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.SecondFactors;
@@ -22,7 +22,8 @@ record CodeUser(
 
   /** Creates a user with only a password, and returns a token. */
   static String signUp(LocalCluster hosts, int host, String name) throws Exception {
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(host).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       await(client.accounts().create(name, PASSWORD));
       return await(client.accounts().signIn(name, PASSWORD, "test"));
     }
@@ -45,7 +46,7 @@ record CodeUser(
 
   ParleyClient connect(int host) {
     return ParleyClient.connect(
-        hosts.frontend(host).toString(), ClientOptions.DEFAULT.withToken(token));
+        hosts.frontend(host).toString(), Laboratory.PLAINTEXT_CLIENT.withToken(token));
   }
 
   String nextCode() throws Exception {
@@ -54,7 +55,8 @@ record CodeUser(
 
   /** Signs in without the token, and returns the {@link #outcome}. */
   String signIn(int host, String code) throws InterruptedException {
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(host).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       return outcome(client.accounts().signIn(name, PASSWORD, "test", code));
     }
   }

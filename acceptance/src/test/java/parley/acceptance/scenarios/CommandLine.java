@@ -210,9 +210,8 @@ interface CommandLine extends Scenario {
 
   /** A command to the frontends of all hosts, for a shell. */
   default String parley(String arguments) {
-    // Behind the command's name: what stands behind the name of who posts is text.
     return RealHosts.home().resolve("scripts/parley")
         + " "
-        + arguments.replaceFirst(" |$", " --server " + hosts().frontends() + " ");
+        + arguments.replaceFirst(" |$", " --plaintext --server " + hosts().frontends() + " ");
   }
 }

@@ -78,7 +78,7 @@ interface OneTimeCodes extends Scenario {
 
   private Typist account(String options, Path machine, Path folder) throws IOException {
     String command =
-        "env XDG_CONFIG_HOME=%s %s account typist --server %s %s"
+        "env XDG_CONFIG_HOME=%s %s account typist --plaintext --server %s %s"
             .formatted(
                 machine, RealHosts.home().resolve("scripts/parley"), hosts().frontends(), options);
     return Typist.start(command, folder, PATIENCE);

@@ -10,6 +10,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.Fault.Kind;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.v1.Accounts.SignIn;
 import parley.client.v1.ClientOptions;
@@ -104,7 +105,7 @@ interface OwnNames extends Scenario {
   }
 
   private ParleyClient connect(int host, String token) {
-    ClientOptions options = ClientOptions.DEFAULT;
+    ClientOptions options = Laboratory.PLAINTEXT_CLIENT;
     return ParleyClient.connect(
         hosts().frontend(host).toString(), token.isEmpty() ? options : options.withToken(token));
   }

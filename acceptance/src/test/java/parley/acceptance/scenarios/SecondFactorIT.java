@@ -30,6 +30,7 @@ import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.Fault.Kind;
 import parley.acceptance.cluster.InLaboratory;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.RealHosts;
@@ -182,6 +183,7 @@ class SecondFactorIT implements Scenario {
 
   private void create(Path release, Equipment equipment) throws Exception {
     hosts = LocalCluster.create(release, Network.ofThisProcess(), equipment);
+    hosts.addSettings(Laboratory.PLAINTEXT_HOSTS);
   }
 
   private void setWebAddress(String address) throws IOException {
@@ -231,14 +233,16 @@ class SecondFactorIT implements Scenario {
 
   private String challenge(int host) throws Exception {
     var request = CreatePasskeyChallengeRequest.getDefaultInstance();
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(host).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       return await(client.call(ParleyGrpc.getCreatePasskeyChallengeMethod(), request)).getJson();
     }
   }
 
   private String signIn(int host, String passkey) throws InterruptedException {
     var request = SignInRequest.newBuilder().setPasskey(passkey).build();
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(host).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(host).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       return outcome(client.call(ParleyGrpc.getSignInMethod(), request));
     }
   }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
 import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.InLaboratory;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProcessCounter;
@@ -40,6 +41,9 @@ abstract class SharedHosts implements Scenario {
     hosts = LocalCluster.create(RealHosts.home(), Network.ofThisProcess(), equipment);
     pushService = new FakePushService();
     hosts.addSettings("push.local=" + pushService.origin());
+    if (hosts.wires().isPresent()) {
+      hosts.addSettings(Laboratory.PLAINTEXT_HOSTS);
+    }
     hosts.start();
   }
 

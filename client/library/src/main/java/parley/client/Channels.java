@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.stub.MetadataUtils;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,7 @@ public final class Channels {
   private static NettyChannelBuilder builder(ServerAddress address, Trust trust) {
     return NettyChannelBuilder.forTarget(
             HostNameResolver.target(address.toString()), trust.credentials())
+        .intercept(trust.letsSecretsOut() ? List.of() : List.of(new PlaintextGuard(address)))
         .eventLoopGroup(network())
         .channelType(NioSocketChannel.class)
         // A fixed window turns off the pings with which gRPC measures the bandwidth.

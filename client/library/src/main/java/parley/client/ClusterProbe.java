@@ -245,6 +245,15 @@ public final class ClusterProbe implements AutoCloseable {
         });
     Map<ServerAddress, Answer<T>> answers = new LinkedHashMap<>();
     calls.forEach((address, answer) -> answers.put(address, answer.join()));
+    // A host that may not get a token in plaintext still tells strangers whether it serves.
+    List<ServerAddress> refused =
+        asked.stream()
+            .filter(it -> answers.get(it).status().getCode() == Status.Code.PERMISSION_DENIED)
+            .filter(it -> !authorization.apply(it).isEmpty())
+            .toList();
+    if (!refused.isEmpty()) {
+      answers.putAll(ask(refused, within, frontend -> "", question));
+    }
     return answers;
   }
 

@@ -29,8 +29,11 @@ import javax.net.ssl.X509TrustManager;
  */
 public final class Trust {
 
-  /** Accepts any server, in plaintext. */
+  /** Accepts any server, in plaintext. Passwords and tokens go only to this machine. */
   public static final Trust ANYBODY = new Trust(InsecureChannelCredentials.create());
+
+  /** Accepts any server, and also sends passwords and tokens to it in plaintext. */
+  public static final Trust THE_NETWORK = new Trust(InsecureChannelCredentials.create());
 
   private static final int FRONTEND_PORT = 3055;
   private static final int TLS_PORT = 3057;
@@ -116,6 +119,11 @@ public final class Trust {
   /** Tells whether channels are encrypted. */
   public boolean hasTls() {
     return manager.isPresent();
+  }
+
+  /** Tells whether passwords and tokens may go to other machines. */
+  boolean letsSecretsOut() {
+    return hasTls() || this == THE_NETWORK;
   }
 
   /** Returns the default port of frontends for such clients. */

@@ -171,6 +171,9 @@ final class ClientConnection extends ChannelDuplexHandler {
       return;
     }
     countsStreams = true;
+    if (isGrpc(own)) {
+      ClientScheme.addTo(http2.decoder());
+    }
     hold((long) STREAM_BYTES * http2.connection().numActiveStreams());
     http2
         .connection()

@@ -3,6 +3,7 @@ package parley.frontend.app;
 import com.google.common.collect.Maps;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Gate;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.OpenCalls;
+import parley.frontend.call.PlaintextRule;
 import parley.frontend.call.PostBudget;
 import parley.frontend.call.ThisHost;
 import parley.frontend.call.TokenRenewal;
@@ -228,7 +230,10 @@ public final class Frontend implements AutoCloseable {
     Connections connections = new Connections(loop, links.presence());
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services, parley::postDefaults), parley.definition());
-    grpc = new GrpcServices(host, connections, definitions, media.conversions().service());
+    PlaintextRule plaintext = new PlaintextRule(settings.webPlaintext(), settings.webProxies());
+    List<ServerServiceDefinition> guarded =
+        definitions.stream().map(each -> ServerInterceptors.intercept(each, plaintext)).toList();
+    grpc = new GrpcServices(host, connections, guarded, media.conversions().service());
     web =
         pages().isEmpty() ? Optional.empty() : Optional.of(newWeb(connections, definitions, media));
 

@@ -44,8 +44,8 @@ public record Tls(
     List<String> warnings = new ArrayList<>();
     if (clients.isEmpty() && settings.webPlaintext()) {
       warnings.add(
-          "Passwords and posts cross the network readable by others: set up HTTPS, unless you"
-              + " trust the network.");
+          "Passwords, tokens and posts cross the network readable by others: set up HTTPS, unless"
+              + " you trust the network.");
     } else if (clients.isEmpty() && settings.webProxies().isEmpty()) {
       warnings.add(
           "People on other machines can't sign in, unless a proxy on this host adds HTTPS: set up"

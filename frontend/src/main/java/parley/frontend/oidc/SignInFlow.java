@@ -87,7 +87,7 @@ final class SignInFlow {
     try {
       community =
           call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance());
-      if (!request.isSecret() && !parts.web.takesPlaintext()) {
+      if (!parts.web.takesSecrets(request)) {
         return pages().failure(Failure.INSECURE);
       }
       return community.getSignOnProvider().isEmpty()

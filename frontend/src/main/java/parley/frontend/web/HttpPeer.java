@@ -18,14 +18,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import parley.common.Secrets;
 import parley.frontend.call.Connections;
 
 /**
  * The other end of an HTTP connection: a client, or a proxy with clients of its own.
  *
  * <p>Only this class decides by which scheme a client has come. Its addresses have that scheme, and
- * only a safe one lets it send a password. It also finds the client's IP address, by which limits
- * count.
+ * only a safe one lets it send a password or a token. It also finds the client's IP address, by
+ * which limits count.
  */
 final class HttpPeer {
   private static final String HTTP = "http";
@@ -86,14 +87,11 @@ final class HttpPeer {
     boolean isHttps = schemes.isEmpty() ? hasTls : ENCRYPTED.contains(schemes.get(0));
     boolean isEncrypted = isHttps && ENCRYPTED.containsAll(schemes);
     boolean isLocal = isNear && OF_PROXIES.stream().noneMatch(request::contains);
-    return new HttpCaller(
-        clientAttributes(request),
-        thread,
-        thread,
-        isHttps ? HTTPS : HTTP,
-        host,
-        isEncrypted || isNear,
-        isLocal);
+    Attributes client = clientAttributes(request);
+    // A proxy on this machine may say that it serves another machine in plaintext.
+    boolean isSecret =
+        isEncrypted || isNear && (schemes.isEmpty() || Secrets.staysOnThisMachine(client));
+    return new HttpCaller(client, thread, thread, isHttps ? HTTPS : HTTP, host, isSecret, isLocal);
   }
 
   /**

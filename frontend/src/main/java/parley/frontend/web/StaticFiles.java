@@ -58,7 +58,7 @@ final class StaticFiles {
   /**
    * A file for one kind of reader.
    *
-   * @param takesPasswords whether these readers may send passwords
+   * @param takesPasswords whether these readers may send passwords and tokens
    */
   private record Version(String path, boolean takesPasswords, Language language) {}
 
@@ -118,8 +118,7 @@ final class StaticFiles {
   }
 
   private Optional<Content> content(String path, Request request) {
-    boolean takesPasswords =
-        path.endsWith(".html") && (settings.takesPlaintext() || request.isSecret());
+    boolean takesPasswords = path.endsWith(".html") && settings.takesSecrets(request);
     Language language = path.equals(PAGE) ? request.language() : Language.ENGLISH;
     return Optional.ofNullable(
         files.get().computeIfAbsent(new Version(path, takesPasswords, language), this::read));
@@ -151,6 +150,7 @@ final class StaticFiles {
         .replace("{nameBytesMax}", Integer.toString(settings.nameBytesMax()))
         .replace("{textBytesMax}", Integer.toString(settings.textBytesMax()))
         .replace("{pictureTypes}", String.join(",", PictureFormats.MEDIA_TYPES))
+        .replace("{takesPlaintext}", Boolean.toString(settings.takesPlaintext()))
         .replace("{takesPasswords}", Boolean.toString(version.takesPasswords))
         .getBytes(StandardCharsets.UTF_8);
   }

@@ -32,6 +32,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.frontend.call.Arrival;
 import parley.frontend.call.Connections;
+import parley.frontend.call.PlaintextRule;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 import parley.frontend.loop.Congestion;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
@@ -98,6 +101,13 @@ public final class Web implements AutoCloseable {
   private static final Pattern INTERFACES =
       Pattern.compile("/(?:v1|api|oauth|oidc|\\.well-known)/.*", Pattern.DOTALL);
 
+  /**
+   * These paths have a secret, ask for one or return one, and not always through a call that {@link
+   * PlaintextRule} sees. Single sign-on shows its own refusal.
+   */
+  private static final Pattern SECRET_PATHS =
+      Pattern.compile("/(?:hooks|oauth|mail/unsubscribe)/.*|/api/v1/apps/?", Pattern.DOTALL);
+
   private final Connections connections;
   private final InProcessServer services;
   private final WebSettings settings;
@@ -151,7 +161,7 @@ public final class Web implements AutoCloseable {
     this.receivedIndex = receivedIndex;
     this.connections = connections;
     this.streams = new StreamQueue(this::answer, congestion);
-    this.services = new InProcessServer(services, settings.takesPlaintext());
+    this.services = new InProcessServer(services, settings.plaintextRule());
     this.settings = settings;
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
@@ -329,7 +339,10 @@ public final class Web implements AutoCloseable {
   CompletionStage<Response> answer(Request request) {
     CompletionStage<Response> answer;
     try {
-      answer = router.answer(request);
+      answer =
+          settings.takesSecrets(request) || !hasSecret(request)
+              ? router.answer(request)
+              : done(refusePlaintext(request));
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedStage(e);
     }
@@ -337,6 +350,24 @@ public final class Web implements AutoCloseable {
         .thenApply(found -> Compression.apply(request, marked(request, found)))
         .exceptionally(Errors::answer)
         .thenApply(found -> isLost(request, found) ? files.missing("index.html", request) : found);
+  }
+
+  /** A preflight passes, because a browser would otherwise hide the refusal from the script. */
+  private static boolean hasSecret(Request request) {
+    return !request.method().equals("OPTIONS")
+        && (request.authorization().isPresent() || SECRET_PATHS.matcher(request.path()).matches());
+  }
+
+  private static Response refusePlaintext(Request request) {
+    if (!acceptsPage(request)) {
+      return Errors.answer(PlaintextRule.REFUSAL.toGrpc());
+    }
+    Language language = request.language();
+    Text why =
+        Text.of(
+            "This connection is not encrypted. Ask the operator to set up HTTPS, or to set"
+                + " web.plaintext=yes for a trusted network.");
+    return PlainPage.of(language, why, "", "<p>" + why.html(language) + "</p>").withStatus(403);
   }
 
   /** {@link StaticFiles} has marked its pages before it compressed them. */
@@ -352,12 +383,15 @@ public final class Web implements AutoCloseable {
 
   /** Returns whether a person has opened an address that the page does not have. */
   private static boolean isLost(Request request, Response answer) {
-    String accepted = request.header("accept").orElse("");
     return (answer.status() == 404 || answer.status() == 400)
         && request.method().equals("GET")
-        && accepted.contains("text/html")
-        && !accepted.contains("json")
+        && acceptsPage(request)
         && !INTERFACES.matcher(request.path()).matches();
+  }
+
+  private static boolean acceptsPage(Request request) {
+    String accepted = request.header("accept").orElse("");
+    return accepted.contains("text/html") && !accepted.contains("json");
   }
 
   private Response readiness() {

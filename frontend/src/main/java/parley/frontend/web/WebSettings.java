@@ -3,13 +3,14 @@ package parley.frontend.web;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.regex.Matcher;
+import parley.frontend.call.PlaintextRule;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 
 /**
  * An operator's settings for HTTP.
  *
- * @param takesPlaintext whether clients may send passwords unencrypted over the network
+ * @param takesPlaintext whether clients may send passwords and tokens unencrypted over the network
  * @param proxies the other machines whose {@code X-Forwarded-*} headers count
  * @param nameBytesMax the longest user name, in bytes of UTF-8
  * @param textBytesMax the longest text of a post, in bytes of UTF-8
@@ -21,6 +22,15 @@ public record WebSettings(
     int nameBytesMax,
     int textBytesMax,
     boolean isTrial) {
+  /** Returns whether a request's client may send and receive passwords and tokens. */
+  public boolean takesSecrets(Request request) {
+    return plaintextRule().permits(request.isSecret());
+  }
+
+  PlaintextRule plaintextRule() {
+    return new PlaintextRule(takesPlaintext, proxies);
+  }
+
   /** Adds the notice of a trial to a page. */
   String mark(String html, Language language) {
     Text notice = Text.of("This is a trial copy. Nothing here reaches the real community.");

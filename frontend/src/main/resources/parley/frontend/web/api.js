@@ -1,5 +1,6 @@
 /** Lists the calls of the HTTP interface, from its own description, and lets people try them. */
 import { field, form, h } from './dom.js';
+import { refuseExposedSecrets } from './net.js';
 import { token } from './session.js';
 
 const SHOWN_MAX = 200_000;
@@ -115,6 +116,7 @@ function trial(operation, method, path, credentials) {
   const stop = h('button', { type: 'button', hidden: true, onclick: () => running.abort() }, 'Stop');
   const element = form(fields, 'Send', async values => {
     const { address, type, body: sent } = request(operation, path, values);
+    refuseExposedSecrets(address, values, credentials.value);
     running = new AbortController();
     stop.hidden = false;
     shown.hidden = false;

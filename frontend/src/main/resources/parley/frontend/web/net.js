@@ -12,7 +12,7 @@ import { EventStreamParser } from './live/event-stream.js';
 import { isUrl } from './shell/url.js';
 import { dropPrefetched, prefetched } from './startup/prefetched.js';
 import { recall, remember } from './storage.js';
-import { hasEnded, me, tell, token } from './session.js';
+import { hasEnded, isExposed, me, tell, token } from './session.js';
 
 const ANSWER_MS = 8_000;
 /**
@@ -30,8 +30,11 @@ const INPUT_EVENTS = ['pointerdown', 'keydown'];
 /** After this time, a host that has taken a crowd of streams answers quickly again. */
 const SETTLING_MS = 20_000;
 
+/** The fields of requests that give access to an account or the community, as in `Secrets.java`. */
+const SECRET_FIELD = /^(password|oldPassword|newPassword|ticket|passkey|secret|code|invitation)$/;
+
 /** The addresses of frontends. The first one is in use. */
-let bases = [...new Set([location.origin, ...(recall('hosts') ?? [])])];
+let bases = [...new Set([location.origin, ...(recall('hosts') ?? []).filter(mayFailOverTo)])];
 /** The number of hosts. They may share one address, and then the browser chooses among them. */
 let hosts = bases.length;
 let failures = 0; // since the last answer of a host
@@ -41,6 +44,33 @@ let failures = 0; // since the last answer of a host
  * themselves), reconnecting, cut (no host answers).
  */
 export const connection = { state: 'connecting' };
+
+/**
+ * Returns whether another host may get what this page sends. A page on a host's own machine has passwords and tokens
+ * even without HTTPS, and must not carry them to another machine.
+ *
+ * @param {string} base
+ */
+function mayFailOverTo(base) {
+  const isProtected = /^(https:|http:\/\/(localhost|127(\.\d+){3}|\[::1\])(:|$))/.test(base);
+  return isProtected || isExposed() || document.documentElement.dataset.takesPlaintext !== 'false';
+}
+
+/**
+ * Throws what the host would answer, before a secret leaves on a connection that exposes it.
+ *
+ * @param {string} address
+ * @param {object} [body]
+ * @param {string} [bearer]
+ */
+export function refuseExposedSecrets(address, body, bearer) {
+  if (isExposed()) {
+    const fields = [...new URLSearchParams(address.split('?')[1]), ...Object.entries(body ?? {})];
+    if (bearer || fields.some(([name, value]) => value && SECRET_FIELD.test(name))) {
+      throw new Refused(403, { reason: 'INSECURE_CONNECTION' });
+    }
+  }
+}
 
 /** Returns whether posts must wait until a host can be reached. */
 export const isCut = () => connection.state === 'reconnecting' || connection.state === 'cut';
@@ -201,6 +231,7 @@ export async function call(
   path,
   { body, key, bearer, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
 ) {
+  refuseExposedSecrets(path, body, bearer);
   const end = Date.now() + patience;
   if (method !== 'GET') {
     dropPrefetched();
@@ -381,7 +412,7 @@ export async function cluster() {
     // Browsers refuse some names that machines can resolve, such as web.1.
     if (host.webAddress && isUrl(address)) {
       const base = new URL(address).origin;
-      if (location.protocol === 'http:' || base.startsWith('https:')) {
+      if ((location.protocol === 'http:' || base.startsWith('https:')) && mayFailOverTo(base)) {
         learnt.push(base);
       }
     }

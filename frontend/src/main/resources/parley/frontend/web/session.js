@@ -20,8 +20,11 @@ let session = recall('session');
 /** Returns the name of the signed-in user, or undefined. */
 export const me = () => session?.name;
 
-/** Returns the access token. Users without a password have none. */
-export const token = () => session?.token;
+/** Returns whether others can read this page's connection, and the operator does not accept that. The host has written it into the page. */
+export const isExposed = () => document.documentElement.dataset.takesPasswords === 'false';
+
+/** Returns the access token, unless the connection would expose it. Users without a password have none. */
+export const token = () => (isExposed() ? undefined : session?.token);
 
 /** Returns whether the user has signed up in this browser, and has not been welcomed yet. */
 export const isNewcomer = () => Boolean(me() && recall(`newcomer.${me()}`));

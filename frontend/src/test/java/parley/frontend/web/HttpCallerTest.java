@@ -97,6 +97,15 @@ class HttpCallerTest {
     assertThat(((InetSocketAddress) found).getAddress()).isEqualTo(InetAddress.getByName(client));
   }
 
+  @ParameterizedTest
+  @CsvSource({"http, 198.51.100.7, false", "https, 198.51.100.7, true", "http, 127.0.0.1, true"})
+  void aProxyOnThisMachineDoesNotProtectAnotherMachinesPlaintext(
+      String scheme, String client, boolean isSecret) throws Exception {
+    HttpHeaders headers =
+        new DefaultHttpHeaders().add("x-forwarded-proto", scheme).add("x-forwarded-for", client);
+    assertThat(peer("127.0.0.1", false).caller(headers).isSecret()).isEqualTo(isSecret);
+  }
+
   private static HttpPeer peer(String from, boolean tls) throws Exception {
     EmbeddedChannel channel =
         new EmbeddedChannel() {

@@ -10,8 +10,10 @@ import io.grpc.stub.StreamObserver;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import parley.frontend.call.PlaintextRule;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
@@ -43,7 +45,8 @@ class InProcessServerTest {
     HttpCaller httpCaller =
         new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", isSecret, false);
     try (InProcessServer server =
-        new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
+        new InProcessServer(
+            List.of(service.bindService()), new PlaintextRule(takesPlaintext, Set.of()))) {
       return ParleyGrpc.newBlockingStub(
               ClientInterceptors.intercept(
                   server.channel(),

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.acceptance.cluster.Equipment;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.Progress;
@@ -132,6 +133,9 @@ public final class Online {
       kept.copyTo(hosts);
       hosts.useInstallationDefaults();
       hosts.addSettings("timeline.memory.mb=1024", "frontend.memory.mb=1280");
+      if (hosts.wires().isPresent()) {
+        hosts.addSettings(Laboratory.PLAINTEXT_HOSTS);
+      }
       Optional<Https> https = row.hasHttps() ? Optional.of(Https.enable(hosts)) : Optional.empty();
       try {
         progress.say("starting the hosts in %s", hosts.conf().getParent());

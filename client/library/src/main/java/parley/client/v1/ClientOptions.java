@@ -19,7 +19,10 @@ public record ClientOptions(
 
   private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
-  /** Suits most programs: 30 seconds for a call, 10,000 posts, plaintext. */
+  /**
+   * Suits most programs: 30 seconds for a call, 10,000 posts, plaintext. Calls with a password or
+   * token fail with the reason {@code INSECURE_CONNECTION}, unless a frontend is on this machine.
+   */
   public static final ClientOptions DEFAULT =
       new ClientOptions(Duration.ofSeconds(30), 10_000, "", Trust.ANYBODY);
 
@@ -91,6 +94,14 @@ public record ClientOptions(
    */
   public ClientOptions withTls(Path authorities) throws IOException {
     return withTrust(Trust.in(authorities));
+  }
+
+  /**
+   * Returns the same options without TLS, and with passwords and tokens for other machines. Anyone
+   * on the network can read these. The hosts must allow it too, with {@code web.plaintext=yes}.
+   */
+  public ClientOptions withPlaintext() {
+    return withTrust(Trust.THE_NETWORK);
   }
 
   /** Returns the same options with another way to accept frontends. */

@@ -21,13 +21,16 @@ import parley.common.Backoff;
  * Keeps one connection to a frontend that serves. All calls, outboxes and subscriptions of a client
  * share it.
  *
- * <p>The connector leaves a frontend in three cases:
+ * <p>The connector leaves a frontend in four cases:
  *
  * <ol>
  *   <li>The connection breaks. The connector notices this at once.
  *   <li>The frontend hangs or is cut off. If nothing has arrived for 0.7 s, the connector asks for
  *       the frontend's health, and waits 1.3 s for the answer. See {@link AdaptiveTimeouts}.
  *   <li>The frontend reports that it has no primary, and another frontend serves.
+ *   <li>A password or token may not go to the frontend's machine, and another frontend is on this
+ *       one. The connector then uses only this machine's frontends. So a host's own programs can
+ *       list all hosts.
  * </ol>
  *
  * <p>Owned by the loop.
@@ -51,6 +54,11 @@ final class Connector {
   private final ClientOptions options;
   private final Set<Consumer<FrontendConnection>> users = new LinkedHashSet<>();
   private List<ServerAddress> known = List.of();
+  private final OwnFrontends ownFrontends;
+
+  /** Unless it is empty, the connector tries only these frontends. */
+  private List<ServerAddress> confined = List.of();
+
   private Optional<FrontendConnection> current = Optional.empty();
   private Optional<FrontendRace> search = Optional.empty();
   private Future<?> nextLook = NOTHING;
@@ -86,6 +94,7 @@ final class Connector {
     this.options = options;
     this.events = events;
     this.mistakes = mistakes;
+    this.ownFrontends = new OwnFrontends(loop, () -> known);
   }
 
   /**
@@ -195,13 +204,14 @@ final class Connector {
    */
   private List<ServerAddress> order() {
     Optional<ServerAddress> used = current.map(FrontendConnection::frontend);
+    List<ServerAddress> usable = confined.isEmpty() ? known : confined;
     List<ServerAddress> order = new ArrayList<>();
-    for (ServerAddress frontend : known) {
+    for (ServerAddress frontend : usable) {
       if (!used.equals(Optional.of(frontend)) && !lostLast.equals(Optional.of(frontend))) {
         order.add(frontend);
       }
     }
-    lostLast.filter(known::contains).filter(lost -> !used.equals(lostLast)).ifPresent(order::add);
+    lostLast.filter(usable::contains).filter(lost -> !used.equals(lostLast)).ifPresent(order::add);
     return order;
   }
 
@@ -268,6 +278,8 @@ final class Connector {
 
   private void use(FrontendConnection frontendConnection) {
     frontendConnection.attachHeaders(options);
+    frontendConnection.intercept(
+        ownFrontends.redirecting(frontendConnection.frontend(), this::confine));
     current = Optional.of(frontendConnection);
     lookLater();
     frontendConnection.watch(health -> onHealth(frontendConnection, health));
@@ -282,6 +294,22 @@ final class Connector {
         user.accept(frontendConnection);
       }
     }
+  }
+
+  /** Moves to a frontend on this machine. Nothing has failed, so listeners hear of no loss. */
+  private void confine(List<ServerAddress> own) {
+    if (closed || confined.equals(own)) {
+      return;
+    }
+    confined = own;
+    stopSearching();
+    current.ifPresent(FrontendConnection::close);
+    current = Optional.empty();
+    connectedBefore = false;
+    problem = "passwords and tokens in plaintext may go only to " + own.get(0);
+    nextLook.cancel(false);
+    nextLook = loop.schedule(PATIENCE_MS, this::tellWhatItWaitsFor);
+    searchAfter(0);
   }
 
   private void lookLater() {

@@ -1,6 +1,7 @@
 package parley.client.v1;
 
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -96,6 +97,11 @@ final class FrontendConnection {
       calls =
           ClientInterceptors.intercept(calls, MetadataUtils.newAttachHeadersInterceptor(features));
     }
+  }
+
+  /** Passes all later calls through an interceptor. */
+  void intercept(ClientInterceptor interceptor) {
+    calls = ClientInterceptors.intercept(calls, interceptor);
   }
 
   /**

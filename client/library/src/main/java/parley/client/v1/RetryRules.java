@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import parley.client.PlaintextGuard;
 import parley.client.WrongPort;
 import parley.client.v1.ParleyException.Kind;
 import parley.common.StatusWords;
@@ -88,7 +89,7 @@ final class RetryRules {
     return permanent(failure)
         .or(
             () ->
-                repeat == Repeat.NEVER
+                repeat == Repeat.NEVER && !PlaintextGuard.hasWithheld(status)
                     ? Optional.of(unclear(words(status), failure))
                     : Optional.empty());
   }

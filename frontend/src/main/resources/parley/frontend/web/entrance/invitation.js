@@ -65,6 +65,9 @@ function newPasswordForm(name, invitation, done) {
 
 /** @param {{code: string, go: import('./parts.js').Go}} parameters */
 export async function inviteView({ code, go }) {
+  if (!takesPasswords) {
+    return entrance(isRequestedLink() ? t('Choose a new password') : t('You’re invited'), unencrypted(USE_HTTPS)); // the code is as secret as a password
+  }
   const [{ invitation, invitationMistyped, invitationUsed }] = await Promise.all([
     call('GET', `/v1/community${query({ invitation: code })}`),
     communityKnown(),
@@ -94,7 +97,7 @@ export async function inviteView({ code, go }) {
     });
     return entrance(title, notice(words), signOutButton());
   }
-  if (forUser && takesPasswords && location.hash === '#setup') {
+  if (forUser && location.hash === '#setup') {
     return entrance(
       t('Choose your password'),
       h('p', { class: 'muted' }, t('Step {number} of {total}', { number: 1, total: 4 })),
@@ -104,9 +107,8 @@ export async function inviteView({ code, go }) {
   if (forUser) {
     return entrance(
       title,
-      takesPasswords
-        ? [notice(t('This signs you out on all other devices.')), newPasswordForm(forUser, code, () => leave('/'))]
-        : unencrypted(USE_HTTPS),
+      notice(t('This signs you out on all other devices.')),
+      newPasswordForm(forUser, code, () => leave('/')),
     );
   }
   const welcome = async () => {
@@ -131,11 +133,7 @@ export async function inviteView({ code, go }) {
     ),
     !waits && signOnButton(groups.length ? location.pathname : '/'),
     groups.length > 0 && orSignIn(code),
-    waits
-      ? form([], t('Join'), joinWithoutWaiting)
-      : groups.length && !takesPasswords
-        ? unencrypted(USE_HTTPS)
-        : signupForm(code, welcome, takesPasswords && invitation.emailAddress),
+    waits ? form([], t('Join'), joinWithoutWaiting) : signupForm(code, welcome, invitation.emailAddress),
     !groups.length && orSignIn(),
   );
   view.element.classList.add('invited');

@@ -71,6 +71,9 @@ function onError({ target }) {
 
 addEventListener('error', onError, true);
 const session = stored('session') ?? {};
+if (document.documentElement.dataset.takesPasswords === 'false') {
+  delete session.token; // as in session.js
+}
 const bodies = new Map(firstPaths(session).map(path => [path, prefetch(path, session.token)]));
 Reflect.set(globalThis, 'parleyPrefetch', { token: session.token, bodies });
 if (session.name) {

@@ -46,12 +46,21 @@ public final class TargetOption {
   /** Null until the first call of {@link #target}. */
   private String target;
 
-  /** Returns the option that makes another command talk to the same cluster, after a space. */
+  /** Returns the options that make another command talk to the same cluster, after a space. */
   public static String typed(CommandLine.ParseResult parsed) {
-    return Stream.of("--server", "--conf", "--data")
+    return first(parsed, "--server", "--conf", "--data")
+        + first(parsed, "--tls-ca", "--tls", "--plaintext");
+  }
+
+  private static String first(CommandLine.ParseResult parsed, String... names) {
+    return Stream.of(names)
         .filter(parsed::hasMatchedOption)
         .findFirst()
-        .map(name -> " " + name + " " + parsed.matchedOption(name).stringValues().get(0))
+        .map(
+            name ->
+                parsed.matchedOption(name).arity().max() == 0
+                    ? " " + name
+                    : " " + name + " " + parsed.matchedOption(name).stringValues().get(0))
         .orElse("");
   }
 

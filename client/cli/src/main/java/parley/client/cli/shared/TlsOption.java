@@ -25,6 +25,13 @@ public final class TlsOption {
       description = "Use TLS, and trust the certificate authorities in this file (PEM or DER).")
   private Trust authorities;
 
+  @Option(
+      names = "--plaintext",
+      description =
+          "Without TLS, send passwords and tokens to other machines, where anyone on the network"
+              + " can read them. The hosts need web.plaintext=yes.")
+  private boolean plaintext;
+
   /** Tells whether the command uses TLS. */
   boolean isGiven() {
     return tls || authorities != null;
@@ -40,7 +47,10 @@ public final class TlsOption {
     if (authorities != null) {
       return authorities;
     }
-    return tls ? Trust.ofThisMachine() : Trust.ANYBODY;
+    if (tls) {
+      return Trust.ofThisMachine();
+    }
+    return plaintext ? Trust.THE_NETWORK : Trust.ANYBODY;
   }
 
   /** Reads the file. */
