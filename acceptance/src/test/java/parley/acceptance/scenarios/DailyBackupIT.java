@@ -100,7 +100,6 @@ class DailyBackupIT {
           .contains("Left out: 1 file");
     }
     start();
-    document.signInAgain();
     awaitStatus("no host has 1 file");
     run("cp -rn %s %s".formatted(fetched.resolve("pictures"), home(1)));
     for (int host : HOSTS) {
@@ -143,7 +142,6 @@ class DailyBackupIT {
       onHost(host, "restore", host == 1 ? fetched.toString() : file);
     }
     start();
-    document.signInAgain();
     document.requireOnEveryHost();
   }
 

@@ -19,12 +19,16 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.RealHosts;
 import parley.common.host.BackupLag;
 import parley.proto.store.BackupProgress;
 
@@ -39,7 +43,20 @@ class LostMachineIT {
   private static final ProgressWait PATIENCE =
       new ProgressWait(TIMEOUT).lookingEvery(Duration.ofSeconds(1));
 
+  /** The temporary folder may be in memory, where Parley accepts no destination. */
+  static final class OnDisk implements TempDirFactory {
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test)
+        throws IOException {
+      return Files.createTempDirectory(RealHosts.home().resolve("target"), "nas");
+    }
+  }
+
   @TempDir Path folder;
+
+  @TempDir(factory = OnDisk.class)
+  Path nas;
+
   private Network network;
   private Pebble authority;
 
@@ -57,7 +74,7 @@ class LostMachineIT {
       String setup =
           "parley setup --administrator alice --domain " + DOMAIN + " --destination " + PLACE;
       assertThat(old.fail(setup)).contains("own disk");
-      onLaboratory("mount", "-t", "tmpfs", "-o", "mode=755", "nas", old.file("mnt").toString());
+      mountDisk(old);
       String paper = old.run(setup + " 2>&1");
       assertThat(paper).contains("sudo parley setup --restore " + PLACE);
       String password = paper.replaceFirst("(?s).*Password of the repository: (\\S+).*", "$1");
@@ -115,7 +132,7 @@ class LostMachineIT {
       authority.start(86_400);
       DebianMachine real = machine(1);
       real.run("sed -i /^backup.increment.seconds=/s/120/2/ /etc/parley/parley.conf");
-      onLaboratory("mount", "-t", "tmpfs", "-o", "mode=755", "nas", real.file("mnt").toString());
+      mountDisk(real);
       String setup = "RESTIC_PASSWORD=kettle parley setup ";
       real.run(
           setup + "--administrator alice --domain %s --destination %s".formatted(DOMAIN, PLACE));
@@ -266,6 +283,12 @@ class LostMachineIT {
             .formatted(900 + host));
     onLaboratory("mount", "--bind", first.file("mnt").toString(), next.file("mnt").toString());
     return next;
+  }
+
+  /** A machine's own disk is in memory, so any real disk is another one. */
+  private void mountDisk(DebianMachine machine) throws Exception {
+    onLaboratory("chmod", "755", nas.toString());
+    onLaboratory("mount", "--bind", nas.toString(), machine.file("mnt").toString());
   }
 
   private void onLaboratory(String... command) throws Exception {

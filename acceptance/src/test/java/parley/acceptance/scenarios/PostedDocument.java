@@ -34,7 +34,7 @@ final class PostedDocument {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final byte[] content = new byte[8_000_000];
   private final LocalCluster hosts;
-  private String token;
+  private final String token;
   private final String index;
 
   /** Uploads and posts through host 1. */
@@ -61,13 +61,12 @@ final class PostedDocument {
     }
   }
 
-  /** Checks that a restore has ended the author's token, and gets another. */
-  void signInAgain() throws Exception {
+  /** Checks that a restore has ended the author's token. */
+  void requireSignedOut() throws Exception {
     for (int host : List.of(1, 2, 3)) {
-      assertThat(download(host).statusCode()).isEqualTo(401);
-    }
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(1).toString())) {
-      token = ParleyClient.await(client.accounts().signIn(AUTHOR, Apps.PASSWORD, "test"));
+      HttpRequest asked =
+          request(host, "/v1/users/" + AUTHOR).header("authorization", "Bearer " + token).build();
+      assertThat(http.send(asked, BodyHandlers.discarding()).statusCode()).isEqualTo(401);
     }
   }
 

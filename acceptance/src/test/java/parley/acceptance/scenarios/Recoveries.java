@@ -68,7 +68,7 @@ interface Recoveries extends Scenario {
     hosts().start();
     PATIENCE.await("all hosts serve", hosts()::serving);
 
-    document.signInAgain();
+    document.requireSignedOut();
     document.requireOnEveryHost();
     requireRestoreIsVisible();
     List<String> restored = postsBy("keeper", 2);

@@ -62,6 +62,11 @@ class SetupIT {
           .contains("Permission denied");
       assertThat(machine.run(AS_USER + "parley status --timeout 30"))
           .contains("primary", "only one copy");
+      assertThat(machine.run("parley check --timeout 30 || true"))
+          .contains("PARLEY WARNING", "holds the data and all its backups");
+      machine.run("parley destination --none");
+      assertThat(machine.run("parley check --timeout 30 || true"))
+          .doesNotContain("all its backups");
       for (int port : List.of(2181, 2888, 3888, 3056, 4055, 8055)) {
         assertThat(machine.accepts(port)).as("port %d", port).isFalse();
       }

@@ -167,6 +167,10 @@ public final class DailyBackups {
       Closeable lock = control.lock();
       try (lock) {
         failure = runCommand(runner);
+        if (failure.isEmpty()) {
+          // Before the next increment, which would otherwise count as copied.
+          save(state.with(state.madeMs(), state.madeMs(), ""));
+        }
       }
       if (isGone(state.file())) {
         save(state.withFile("")); // The command moves the backups away.

@@ -59,6 +59,7 @@ public final class ClusterWatch {
   private int asked;
   private View last;
   private long lastNanos;
+  private long askedNanos;
 
   /**
    * The state of one host.
@@ -89,6 +90,7 @@ public final class ClusterWatch {
    * @param events the newest event first
    * @param lastChange why the present primary leads, and since when; null if there is no primary
    * @param own the state of this frontend's host, as the frontend sees it
+   * @param askedNanos when the hosts were asked, by the loop's clock
    */
   public record View(
       List<Host> hosts,
@@ -97,7 +99,8 @@ public final class ClusterWatch {
       double postsPerSecond,
       List<Event> events,
       Event lastChange,
-      OwnHost.View own) {}
+      OwnHost.View own,
+      long askedNanos) {}
 
   /**
    * @param posts returns how many posts this frontend has received since its start
@@ -144,6 +147,7 @@ public final class ClusterWatch {
     }
     askers.add(asker);
     if (asked == 0) {
+      askedNanos = loop.nanoTime();
       asked = 1 + replicas.hosts().size();
       replicas
           .hosts()
@@ -209,7 +213,8 @@ public final class ClusterWatch {
             postsPerSecond(),
             List.copyOf(events),
             lastChange(),
-            own);
+            own,
+            askedNanos);
     lastNanos = loop.nanoTime();
     replies.clear();
     List<Consumer<View>> waiting = List.copyOf(askers);

@@ -61,7 +61,13 @@ public record ClusterMethods(
     boolean hasNoSecrets =
         !access.knowsSettings() && view.hosts().stream().noneMatch(ClusterWatch.Host::answers);
     if (hasNoSecrets || access.mayRead(call.caller())) {
-      call.reply(message(view));
+      // An older view cannot vouch for a write that the caller has just seen acknowledged.
+      if (view.askedNanos() - call.startedNanos() < 0
+          && view.hosts().stream().anyMatch(host -> hasCopiedAll(host.reply().getBackups()))) {
+        call.after(LOOK_MS, () -> watch.ask(next -> call.guard(() -> answer(call, next))));
+      } else {
+        call.reply(message(view));
+      }
     } else if (access.knowsSettings() || loop.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
       call.reply(forStrangers(message(view)));
     } else {
@@ -115,7 +121,7 @@ public record ClusterMethods(
       StatusReply reply = host.reply();
       cluster.setLogFormat(Math.max(cluster.getLogFormat(), reply.getStatus().getFormat()));
       if (reply.hasBackups()) {
-        added.setBackups(backups(reply.getBackups()));
+        added.setBackups(backups(reply.getBackups(), isCurrent(host, view)));
       }
       added
           .setId(host.id())
@@ -163,10 +169,22 @@ public record ClusterMethods(
     return restore.build();
   }
 
-  private static Cluster.Backups backups(BackupStatus backups) {
+  private static boolean hasCopiedAll(BackupStatus backups) {
+    return backups.hasUncopiedSeconds() && backups.getUncopiedSeconds() == 0;
+  }
+
+  /** Without a primary's answer, nothing shows that a host has all acknowledged changes. */
+  private static boolean isCurrent(ClusterWatch.Host host, ClusterWatch.View view) {
+    return host.lag() == 0
+        && (view.hosts().stream().allMatch(ClusterWatch.Host::answers)
+            || view.hosts().stream().anyMatch(each -> each.reply().getStatus().getServing()));
+  }
+
+  /** A host that is not current cannot have copied the newest changes, whatever it believes. */
+  private static Cluster.Backups backups(BackupStatus backups, boolean isCurrent) {
     Cluster.Backups.Builder message = Cluster.Backups.newBuilder();
     if (backups.hasUncopiedSeconds()) {
-      message.setUncopiedSeconds(backups.getUncopiedSeconds());
+      message.setUncopiedSeconds(Math.max(isCurrent ? 0 : 1, backups.getUncopiedSeconds()));
     }
     return message
         .setDays(backups.getDays())

@@ -3,10 +3,12 @@ package parley.frontend.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Simulation.runUntil;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
 import parley.proto.store.BackupStatus;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
@@ -90,6 +92,28 @@ class ClusterMethodsTest {
       assertThat(ask(cluster.parleyClient(1)).getHostsList())
           .hasSize(3)
           .allMatch(host -> host.getWebAddress().isEmpty());
+    }
+  }
+
+  @Test
+  void allChangesAreCopiedOnlyByAFreshAnswerOfAHostThatIsCurrent() {
+    try (FakeCluster cluster = new FakeCluster()) {
+      BackupStatus.Builder backups = BackupStatus.newBuilder().setHasDestination(true);
+      cluster.store().setBackups(2, backups.setUncopiedSeconds(0).build());
+      ParleyClient client = cluster.parleyClient(2);
+      Cluster copied = runUntil(() -> ask(client), answer -> !roles(answer).contains(""));
+      assertThat(copied.getHosts(1).getBackups().getUncopiedSeconds()).isZero();
+
+      cluster.store().setBackups(2, backups.setUncopiedSeconds(7).build());
+      Simulation.advance(Duration.ofMillis(1));
+      assertThat(ask(client).getHosts(1).getBackups().getUncopiedSeconds()).isEqualTo(7);
+
+      cluster.store().setBackups(2, backups.setUncopiedSeconds(0).build());
+      cluster.store().stop(1);
+      Cluster unknown = runUntil(() -> ask(client), answer -> roles(answer).get(0).isEmpty());
+      assertThat(unknown.getHosts(1).getBackups().getUncopiedSeconds())
+          .as("while the primary does not answer")
+          .isOne();
     }
   }
 

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import parley.common.FileProblem;
 import parley.common.host.BackupControl;
 import parley.common.host.BackupLag;
@@ -44,6 +46,7 @@ import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.query.RestoreQuery;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaMetrics;
+import parley.timelineservice.state.reads.IdleSlots;
 import parley.timelineservice.state.reads.TimelineReads;
 
 /**
@@ -52,6 +55,8 @@ import parley.timelineservice.state.reads.TimelineReads;
  * loop.
  */
 final class StoreService extends QueryService implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(StoreService.class);
 
   /** The version that the build has written into the jar. */
   private static final String VERSION = StoreService.class.getPackage().getImplementationVersion();
@@ -259,6 +264,8 @@ final class StoreService extends QueryService implements AutoCloseable {
     access.unfinishedKeyChange().get().ifPresent(status::addWarnings);
     // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
     String obstacle = access.keyMismatch().get().orElse(now.obstacle());
+    // First, so that the backups' lag covers at least the index that the reply names.
+    status.setStatus(publisher.present());
     addBackups(status);
     addRestore(status);
     addHostSettings(status);
@@ -266,7 +273,6 @@ final class StoreService extends QueryService implements AutoCloseable {
       status.setMetrics(metrics.text());
     }
     return status
-        .setStatus(publisher.present())
         .setRole(now.role())
         .setPromised(now.promised())
         .setUsers(reads.community().users().present())
@@ -319,10 +325,25 @@ final class StoreService extends QueryService implements AutoCloseable {
               });
       if (status.hasBackups()) {
         BackupLag.read(settings.data())
-            .addTo(status, nowMs, new BackupControl(settings.data()).hasDrillFailed());
+            .addTo(
+                status,
+                nowMs,
+                new BackupControl(settings.data()),
+                settings.addresses().size() == 1,
+                this::hasAllChanges);
       }
     } catch (IOException e) {
       status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));
+    }
+  }
+
+  /** A damaged batch has a warning of its own, and must not cost the operator the status. */
+  private boolean hasAllChanges(long savedSlot) {
+    try {
+      return new IdleSlots(reads).hasAllChanges(savedSlot);
+    } catch (RuntimeException e) {
+      log.debug("The log after slot {} cannot be read, so it counts as not copied", savedSlot, e);
+      return false;
     }
   }
 

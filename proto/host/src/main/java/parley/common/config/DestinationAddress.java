@@ -114,6 +114,11 @@ public record DestinationAddress(String place, Map<String, String> credentials) 
         .map(Path::of);
   }
 
+  /** Returns what a prepared destination on this machine holds while its disk is mounted. */
+  public Optional<Path> localMarker() {
+    return localPath().map(path -> path.resolve(isEncrypted() ? "keys" : MARKER_FILE));
+  }
+
   /** Returns the server as an argument of ssh, if the destination uses SFTP. */
   public Optional<String> sshServer() {
     Matcher parts = PLACE.matcher(place);

@@ -21,6 +21,7 @@ public record BackupControl(Path host) {
   private static final Duration LOCK_WAIT = Duration.ofMinutes(10);
   private static final long POLL_MS = 50;
   private static final String DRILL_FAILED = "backup.drill-failed";
+  private static final String ONE_COPY_CONFIRMED = "backup.one-copy-confirmed";
   private static final String CHECK_REQUESTED = "backup.check-requested";
 
   /**
@@ -104,7 +105,22 @@ public record BackupControl(Path host) {
     }
   }
 
-  /** Root may run a drill, but a host does not start with a file that its user cannot write. */
+  /** Records whether the operator accepts that no copy of the backups leaves the machine. */
+  public void setOneCopyConfirmed(boolean isConfirmed) throws IOException {
+    if (isConfirmed) {
+      createMarker(ONE_COPY_CONFIRMED);
+    } else {
+      Files.deleteIfExists(host.resolve(ONE_COPY_CONFIRMED));
+    }
+  }
+
+  public boolean isOneCopyConfirmed() {
+    return Files.exists(host.resolve(ONE_COPY_CONFIRMED));
+  }
+
+  /**
+   * Root may run these commands, but a host does not start with a file that its user cannot write.
+   */
   private void createMarker(String name) throws IOException {
     Path unfinished = Files.write(host.resolve(name + ".new"), new byte[0]);
     Files.setOwner(unfinished, Files.getOwner(host));

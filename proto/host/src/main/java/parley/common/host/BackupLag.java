@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import parley.proto.store.BackupProgress;
 import parley.proto.store.StatusReply;
@@ -22,6 +24,9 @@ public record BackupLag(BackupProgress progress) {
 
   /** The topic of the warning that increments keep failing. */
   public static final String INCREMENTS = "increments";
+
+  /** The topic that says where a destination is that would be lost with the machine. */
+  public static final String OWN_STORAGE = "own storage";
 
   /** Three times the promised delay, so that a retry or a restart raises no alarm. */
   private static final Duration INCREMENT_LAG_MAX = Duration.ofMinutes(15);
@@ -51,8 +56,20 @@ public record BackupLag(BackupProgress progress) {
     return progress.getCopyName();
   }
 
-  /** Completes a status that has the daily backups. Takes this host's time. */
-  public void addTo(StatusReply.Builder status, long nowMs, boolean hasDrillFailed) {
+  /**
+   * Completes a status that has the daily backups.
+   *
+   * @param nowMs by this host's clock
+   * @param isOnlyHost whether no other host has the data
+   * @param hasAllChanges tells whether the log has no change after a slot. The progress alone is
+   *     older than the last acknowledged write
+   */
+  public void addTo(
+      StatusReply.Builder status,
+      long nowMs,
+      BackupControl control,
+      boolean isOnlyHost,
+      LongPredicate hasAllChanges) {
     boolean isContinuous = progress.getIncrementSeconds() > 0;
     Duration unsaved = age(nowMs, progress.getUnsavedMs());
     Duration uncopied =
@@ -64,19 +81,35 @@ public record BackupLag(BackupProgress progress) {
             .setHasDestination(progress.getHasDestination())
             .setNotice(progress.getNotice())
             .setCopyFaulty(progress.containsWarnings(CHECK) || progress.containsWarnings(PRUNING));
-    if (hasDrillFailed && progress.getHasDestination()) {
+    if (control.hasDrillFailed() && progress.getHasDestination()) {
       backups.setCopyFaulty(true);
       status.addWarnings("the last drill has failed; run parley drill to see why");
     }
+    Map<String, String> warnings = new TreeMap<>(progress.getWarningsMap());
+    String ownStorage = warnings.remove(OWN_STORAGE);
     boolean hasLog = progress.getSavedSlot() > 0 || progress.getUnsavedMs() != 0;
     if (hasLog && (backups.getHasDestination() || backups.getHasCommand())) {
       Duration limit =
           isContinuous && backups.getHasDestination() ? INCREMENT_LAG_MAX : BackupState.AGE_MAX;
-      backups
-          .setUncopiedSeconds(uncopied.toSeconds())
-          .setCopyOverdue(uncopied.compareTo(limit) > 0);
+      backups.setCopyOverdue(uncopied.compareTo(limit) > 0);
+      if (ownStorage == null) {
+        boolean isAllCopied =
+            progress.getUnsavedMs() == 0
+                && progress.getWaitingMs() == 0
+                && progress.getCopyingMs() == 0
+                && hasAllChanges.test(progress.getSavedSlot());
+        // Only 0 says that all changes have left the machine.
+        backups.setUncopiedSeconds(isAllCopied ? 0 : Math.max(1, uncopied.toSeconds()));
+      }
     }
-    status.addAllWarnings(new TreeMap<>(progress.getWarningsMap()).values());
+    boolean leaves = backups.getHasCommand() || (backups.getHasDestination() && ownStorage == null);
+    if (isOnlyHost && !leaves && !control.isOneCopyConfirmed()) {
+      status.addWarnings(
+          "this machine holds the data and all its backups%s; copy them elsewhere with parley destination PLACE, or accept the risk with parley destination --none"
+              .formatted(
+                  ownStorage == null ? "" : ", because backup.destination is " + ownStorage));
+    }
+    status.addAllWarnings(warnings.values());
     // A command may hold the folder for hours, and the first backup may take as long.
     if (isContinuous
         && backups.getExists()

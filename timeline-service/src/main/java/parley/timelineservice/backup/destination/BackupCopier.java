@@ -1,8 +1,10 @@
 package parley.timelineservice.backup.destination;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,9 @@ import parley.common.config.BackupSettings;
 import parley.common.config.DestinationAddress;
 import parley.common.host.BackupControl;
 import parley.common.host.BackupCopy;
+import parley.common.host.BackupLag;
 import parley.common.host.BackupState;
+import parley.common.host.OwnStorage;
 import parley.common.terminal.Printable;
 import parley.coordinator.supervision.ClusterLock;
 import parley.coordinator.supervision.HelperProcess;
@@ -47,6 +51,7 @@ public final class BackupCopier {
   private final LocalLog hostLog;
   private final BackupFolder folder;
   private final Optional<CopyKeeper> keeper;
+  private final Optional<Path> localMarker;
   private final ProgressTracker progress;
   private final BackupControl control;
 
@@ -63,11 +68,13 @@ public final class BackupCopier {
       LocalLog hostLog,
       BackupFolder folder,
       Optional<CopyKeeper> keeper,
+      Optional<Path> localMarker,
       ProgressTracker progress) {
     this.host = host;
     this.hostLog = hostLog;
     this.folder = folder;
     this.keeper = keeper;
+    this.localMarker = localMarker;
     this.progress = progress;
     control = new BackupControl(host.folder().path());
   }
@@ -100,7 +107,13 @@ public final class BackupCopier {
               process.config().hosts().size() == 1 ? atOnce(cache) : inTurn(tenth));
       keeper = Optional.of(new CopyKeeper(destination, progress, localMs, settings.checks()));
     }
-    return new BackupCopier(host, hostLog, folder, keeper, progress);
+    return new BackupCopier(
+        host,
+        hostLog,
+        folder,
+        keeper,
+        new DestinationAddress(settings.destination().text(), Map.of()).localMarker(),
+        progress);
   }
 
   static Destination.Runner atOnce(Path cache) {
@@ -157,6 +170,7 @@ public final class BackupCopier {
     if (!reviews && !uploads && keeper.filter(it -> it.isCheckDue(monotonicMs)).isEmpty()) {
       return;
     }
+    noteOwnStorage();
     progress.onCopyBegun();
     FolderSource source = FolderSource.of(hostLog, host, base, daily);
     if (!source.rule().isInLog().test(source.rule().own())) {
@@ -179,6 +193,14 @@ public final class BackupCopier {
         && keeper.get().check(source, monotonicMs)) {
       control.setDrillFailed(false);
     }
+  }
+
+  /** A copy on this machine's own storage has not left it, however the destination was set. */
+  private void noteOwnStorage() throws IOException {
+    Optional<Path> mounted = localMarker.filter(Files::exists);
+    Optional<OwnStorage> own =
+        mounted.isEmpty() ? Optional.empty() : OwnStorage.of(mounted.get(), host.data());
+    progress.warn(BackupLag.OWN_STORAGE, own.map(OwnStorage::where).orElse(""));
   }
 
   private void warnOfForeign(FolderSource source, List<BackupCopy> copies) {

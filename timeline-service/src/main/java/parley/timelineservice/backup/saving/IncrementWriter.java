@@ -14,6 +14,7 @@ import parley.common.host.BackupState;
 import parley.proto.store.BackupBase;
 import parley.proto.store.BackupHeader;
 import parley.timelineservice.replica.ReplicaStatus;
+import parley.timelineservice.state.reads.IdleSlots;
 
 /**
  * Decides when a host writes an increment, or needs a full backup first. While nothing changes, it
@@ -87,7 +88,7 @@ public final class IncrementWriter {
 
   private void noteChanges(ReplicaStatus status, long localMs) {
     if (progress.get().getUnsavedMs() == 0) {
-      idleSlot = source.idleUpTo(idleSlot, status.appliedSlot());
+      idleSlot = new IdleSlots(source.reads()).idleUpTo(idleSlot, status.appliedSlot());
       if (idleSlot < status.appliedSlot()) {
         progress.onChange(localMs);
       }

@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import parley.common.config.HostFolder;
-import parley.log.Command;
-import parley.log.Entry;
-import parley.log.EntryCodec;
 import parley.proto.store.BackupHeader;
 import parley.timelineservice.backup.file.SlotReceiver;
 import parley.timelineservice.replica.ReplicaStatus;
@@ -26,7 +23,6 @@ public record LocalLog(
     HostFolder host)
     implements LiveLog {
   private static final int HELD_BYTES_MAX = 4 << 20;
-  private static final int SCAN_BYTES = 16 << 10;
 
   /** Needs no primary: what a host has applied is worth saving, most of all without the others. */
   @Override
@@ -56,28 +52,5 @@ public record LocalLog(
       throw new IOException("the host is still catching up with the others");
     }
     copy.flush();
-  }
-
-  /**
-   * Returns the last slot, from {@code afterSlot} to {@code upToSlot}, before the first change.
-   * Even an idle community logs restarts, and the ticks of the retention clock.
-   */
-  long idleUpTo(long afterSlot, long upToSlot) {
-    long idle = afterSlot;
-    for (long before = -1; before < idle && idle < upToSlot; ) {
-      before = idle;
-      for (TimelineReads.Slot slot : reads.slots(idle + 1, SCAN_BYTES)) {
-        if (!EntryCodec.decode(slot.entries()).stream()
-            .map(Entry::command)
-            .allMatch(
-                command ->
-                    command instanceof Command.Register
-                        || command instanceof Command.SetRetentionClock)) {
-          return idle;
-        }
-        idle = slot.slot();
-      }
-    }
-    return idle;
   }
 }

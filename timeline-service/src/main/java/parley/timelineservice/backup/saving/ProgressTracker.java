@@ -1,6 +1,9 @@
 package parley.timelineservice.backup.saving;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,18 +34,24 @@ public final class ProgressTracker {
     this.store = store;
   }
 
-  /** Continues from a host's folder. Only a failed check is not found again within minutes. */
+  /**
+   * Continues from a host's folder. Most warnings are found again within minutes. A failed check is
+   * not, and the kind of the destination must be known at once.
+   */
   public ProgressTracker(HostFolder folder, BackupSettings settings) {
     this(stored(folder), next -> new BackupLag(next).write(folder.path()));
     boolean hasDestination = !settings.destination().isEmpty();
-    String check = hasDestination ? progress.getWarningsOrDefault(BackupLag.CHECK, "") : "";
+    Map<String, String> lasting = new HashMap<>(progress.getWarningsMap());
+    lasting
+        .keySet()
+        .retainAll(hasDestination ? Set.of(BackupLag.CHECK, BackupLag.OWN_STORAGE) : Set.of());
     update(
         next ->
             next.clearWarnings()
+                .putAllWarnings(lasting)
                 .clearNotice()
                 .setIncrementSeconds(settings.incrementSeconds())
                 .setHasDestination(hasDestination));
-    warn(BackupLag.CHECK, check);
     if (settings.keepsOnlyLastSnapshot()) {
       warn(
           "command",

@@ -35,6 +35,10 @@ abstract class DestinationContract {
   @TempDir Path root;
   @AutoClose BackedUpHost host;
   Destination destination;
+
+  /** Empty makes the folder count as another machine's. */
+  private Optional<Path> localMarker = Optional.empty();
+
   private final Map<BackedUpHost, BackupCopier> copiers = new HashMap<>();
 
   /** Returns the destination in this folder. */
@@ -74,6 +78,7 @@ abstract class DestinationContract {
                     from.backups(),
                     Optional.of(
                         new CopyKeeper(destination, from.progress, () -> from.nowMs, false)),
+                    localMarker,
                     from.progress))
         .poll(from.cluster, from.nowMs);
   }
@@ -283,6 +288,37 @@ abstract class DestinationContract {
       assertThat(destination.copies()).hasSize(1);
       assertThat(restored.report().getBackups().getNotice()).isEmpty();
     }
+  }
+
+  @Test
+  void allChangesHaveLeftOnlyWhenTheLastAcknowledgedOneHas() throws Exception {
+    assertThat(host.report().getBackups().hasUncopiedSeconds()).isTrue();
+    assertThat(host.report().getBackups().getUncopiedSeconds()).isZero();
+    host.replica.commit(new Command.SetRetentionClock(0, 0xA, false, false, 0, 0));
+    assertThat(host.report().getBackups().getUncopiedSeconds()).as("a tick").isZero();
+
+    host.post("just acknowledged");
+    assertThat(host.report().getBackups().getUncopiedSeconds()).as("not seen yet").isOne();
+    host.poll();
+    assertThat(host.report().getBackups().getUncopiedSeconds()).as("only saved").isOne();
+    copy(host);
+    assertThat(host.report().getBackups().getUncopiedSeconds()).isZero();
+  }
+
+  @Test
+  void nothingLeavesForADestinationOnTheOwnDisk() throws Exception {
+    localMarker = Optional.of(place());
+    copiers.clear();
+    copy(host);
+    host.restart();
+
+    assertThat(host.report().getBackups().hasUncopiedSeconds()).isFalse();
+    assertThat(host.report().getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("backup.destination is on this machine's own disk", "--none");
+    host.control.setOneCopyConfirmed(true);
+    assertThat(host.report().getWarningsList()).isEmpty();
   }
 
   @Test

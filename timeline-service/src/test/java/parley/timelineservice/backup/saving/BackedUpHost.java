@@ -27,6 +27,7 @@ import parley.timelineservice.backup.file.BackupDisk;
 import parley.timelineservice.backup.file.FullBackup;
 import parley.timelineservice.backup.file.SlotReceiver;
 import parley.timelineservice.replica.ReplicaStatus;
+import parley.timelineservice.state.reads.IdleSlots;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.testing.CommandRun;
 
@@ -208,7 +209,8 @@ public final class BackedUpHost implements BackupDisk, AutoCloseable {
   public StatusReply report() throws IOException {
     StatusReply.Builder status = StatusReply.newBuilder();
     status.getBackupsBuilder().setExists(true);
-    BackupLag.read(control.host()).addTo(status, nowMs, control.hasDrillFailed());
+    BackupLag.read(control.host())
+        .addTo(status, nowMs, control, true, new IdleSlots(replica.reads)::hasAllChanges);
     return status.build();
   }
 

@@ -21,6 +21,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
 import parley.common.host.AtomicFiles;
 import parley.common.host.FileTrees;
+import parley.common.host.OwnStorage;
 import parley.common.terminal.Terminals;
 
 /** Gives the host's user access to a destination, and runs the steps that use it. */
@@ -87,11 +88,12 @@ final class DestinationAccess {
         || existing.toRealPath().startsWith(files.conf())) {
       throw new UserError(
           "%s is in Parley's own folders; name one on another disk".formatted(folder));
-    } else if (!allowsSameDisk
-        && List.of(disk(files.data()), disk(Path.of("/"))).contains(disk(existing))) {
+    }
+    Optional<OwnStorage> own = OwnStorage.of(existing, files.data());
+    if (own.isPresent() && !allowsSameDisk) {
       throw new UserError(
-          "%s is on this machine's own disk, and would be lost with it; mount another disk there, or run parley destination with --same-disk"
-              .formatted(folder));
+          "%s is %s, and would be lost with it; mount another disk there, or run parley destination with --same-disk"
+              .formatted(folder, own.get().where()));
     }
     String[] names = FileTrees.createPrivate(folder).toFile().list();
     try {
@@ -104,22 +106,12 @@ final class DestinationAccess {
     }
   }
 
-  private static Object disk(Path path) throws IOException {
-    return Files.getAttribute(path, "unix:dev");
-  }
-
   /**
    * Returns the id that the host's user had on the machine that wrote a local destination, if it
    * differs.
    */
   private Optional<Object> formerOwner() throws IOException {
-    Optional<Path> marker =
-        address
-            .localPath()
-            .map(
-                path ->
-                    path.resolve(address.isEncrypted() ? "keys" : DestinationAddress.MARKER_FILE))
-            .filter(Files::exists);
+    Optional<Path> marker = address.localMarker().filter(Files::exists);
     if (marker.isEmpty() || !HostUser.isRoot()) {
       return Optional.empty();
     }

@@ -1,6 +1,8 @@
 package parley.client.cli.setup;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +13,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.DestinationAddress;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
+import parley.common.host.BackupControl;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,8 +48,14 @@ public final class DestinationCommand implements Callable<Integer> {
 
   @Option(
       names = "--same-disk",
-      description = "Accepts a folder on the disk of the system or the data.")
+      description = "Accepts a folder on the disk of the system or the data, or in memory.")
   private boolean sameDisk;
+
+  @Option(
+      names = "--none",
+      description =
+          "Confirms that this single host is meant to have no destination, which ends the warning.")
+  private boolean confirmsNone;
 
   @Option(
       names = "--remove",
@@ -63,6 +72,10 @@ public final class DestinationCommand implements Callable<Integer> {
       throw new CommandLine.ParameterException(
           spec.commandLine(), "--remove uses the host's own destination; omit PLACE");
     }
+    if (confirmsNone && (removed != null || !place.isEmpty())) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "--none adds and deletes nothing; omit PLACE and --remove");
+    }
     Dialog dialog = new Dialog(spec.commandLine().getErr());
     try {
       SetupFiles files = SetupFiles.of(folders.conf(), folders.data(), "destination");
@@ -70,6 +83,8 @@ public final class DestinationCommand implements Callable<Integer> {
       if (own.observes()) {
         throw new UserError(
             "host %d is an observer, which makes no backups; use a voter".formatted(own.id()));
+      } else if (confirmsNone) {
+        confirmNone(HostFolder.of(files.data(), own.id()), dialog);
       } else if (place.isEmpty()) {
         listOrRemove(files, own.id(), dialog);
       } else {
@@ -81,12 +96,27 @@ public final class DestinationCommand implements Callable<Integer> {
     }
   }
 
+  private static void confirmNone(HostFolder host, Dialog dialog) throws IOException, UserError {
+    if (!Files.isDirectory(host.path())) {
+      throw new UserError("no host has run in %s; pass the host's --data".formatted(host.path()));
+    }
+    new BackupControl(host.path()).setOneCopyConfirmed(true);
+    dialog.tell(
+        "Parley no longer warns of a missing destination. Without a copy elsewhere, all accounts"
+            + " and posts are lost with this machine.");
+  }
+
   private void add(SetupFiles files, int id, Dialog dialog)
       throws ConfigException, IOException, InterruptedException, UserError {
     DestinationAccess destination = new DestinationAccess(folders.home(), files, place, dialog);
     BackupSettings before = files.config().settings().backup();
     destination.prepare(sameDisk);
     destination.configure();
+    Path hostFolder = HostFolder.of(files.data(), id).path();
+    if (Files.isDirectory(hostFolder)) {
+      // Otherwise an old confirmation would hide the later loss of this destination.
+      new BackupControl(hostFolder).setOneCopyConfirmed(sameDisk);
+    }
     destination.printPaper(files.config().settings().httpsName());
     if (!before.destination().isEmpty() && !before.destination().text().equals(place)) {
       dialog.tell("The copy at the former destination never expires. Delete it after the drill.");

@@ -268,7 +268,8 @@ public final class SetupCommand implements Callable<Integer> {
         tell(
             "This machine has the only copy of the data: if its disk is lost, all accounts, posts"
                 + " and backups are lost. To keep a copy elsewhere, run: sudo parley destination"
-                + " PLACE");
+                + " PLACE. Until then, or until you confirm it with sudo parley destination --none,"
+                + " parley check reports a problem.");
       }
       tell(
           "Parley is ready, and only invited people can join. Open this link to choose the password for %s. It works once, for one day:"
