@@ -50,7 +50,7 @@ class HelpTest {
 
   private static List<String> clusterOptions(String command) {
     CommandSpec spec = Parley.commandLine(command).getSubcommands().get(command).getCommandSpec();
-    return Stream.of("--server", "--conf", "--data", "--tls", "--tls-ca")
+    return Stream.of("--server", "--conf", "--data", "--tls", "--tls-ca", "--plaintext")
         .map(name -> Objects.requireNonNull(spec.findOption(name), name))
         .map(option -> option.paramLabel() + List.of(option.description()))
         .toList();
