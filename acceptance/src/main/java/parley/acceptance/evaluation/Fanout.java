@@ -71,16 +71,21 @@ record Fanout(List<Integer> authorsAt, List<Integer> followersAt, int posts, lon
   /** Posts everything; all followers must get the same, and each author's posts once, in order. */
   PauseMeter run(String name, IntFunction<ServerAddress> frontends)
       throws IOException, InterruptedException {
-    return run(name, frontends, load -> {}, Judge::judgeByFirstReader).delays();
+    return run(name, frontends, load -> {}, () -> {}, Judge::judgeByFirstReader).delays();
   }
 
   /**
    * The same, with something happening halfway.
    *
    * @param name a name that no other user of the service has
+   * @param awaitRecovery runs after the last post is sent, and before the followers leave
    */
   Outcome run(
-      String name, IntFunction<ServerAddress> frontends, Halfway halfway, Judgement judgement)
+      String name,
+      IntFunction<ServerAddress> frontends,
+      Halfway halfway,
+      Runnable awaitRecovery,
+      Judgement judgement)
       throws IOException, InterruptedException {
     Path history = Files.createTempFile("parley-history-", ".gz");
     int all = authorsAt.size() * posts;
@@ -88,6 +93,7 @@ record Fanout(List<Integer> authorsAt, List<Integer> followersAt, int posts, lon
       await(load, all / 2);
       halfway.run(load);
       await(load, all);
+      awaitRecovery.run();
       List<String> stalls = load.finish(PATIENCE);
       Findings findings = judgement.judge(history);
       if (!stalls.isEmpty() || !findings.verdict().isClean()) {

@@ -109,6 +109,7 @@ final class Kills {
                     hosts.kill(hosts.running(victim.processKind, host));
                   }
                 },
+                hosts::awaitServing,
                 judge::judge);
     return new Run(outcome.delays(), killedAt[0], outcome.findings().notStored());
   }

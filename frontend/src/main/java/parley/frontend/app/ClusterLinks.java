@@ -1,5 +1,6 @@
 package parley.frontend.app;
 
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
 import parley.common.config.Settings;
@@ -9,6 +10,7 @@ import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.EventDecoder;
 import parley.frontend.replicas.OlderPosts;
+import parley.frontend.replicas.PostJournal;
 import parley.frontend.replicas.PrimaryLink;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.ReplicaChannels;
@@ -26,6 +28,7 @@ record ClusterLinks(
     ReadIndex reads,
     ReplicaReader reader,
     CommandProducer producer,
+    PostJournal journal,
     LocalPresence presence,
     PrimaryLink primary) {
   private static final int RETRY_MS = 250;
@@ -36,14 +39,21 @@ record ClusterLinks(
       int host,
       ReplicaChannels channels,
       Settings settings,
+      ByteBuffer journalFile,
       Consumer<String> onFenced) {
     long producerId = new SecureRandom().longs().filter(id -> id != 0).findFirst().orElseThrow();
     int silentMs = settings.primarySilentMs();
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     EventDecoder decoder = new EventDecoder(new HomeTimelineMessages());
     AppliedTimeline timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));
+    PostJournal journal = new PostJournal(journalFile, producerId);
     CommandProducer producer =
-        new CommandProducer(producerId, settings.batchBytesMax(), replicas::logFormat, loop::after);
+        new CommandProducer(
+            producerId,
+            settings.batchBytesMax(),
+            replicas::logFormat,
+            loop::after,
+            journal::onIssued);
     TimelineTail tail = new TimelineTail(loop, replicas, decoder, timeline);
     LocalPresence presence = new LocalPresence();
     ReadIndex reads = new ReadIndex(timeline);
@@ -51,9 +61,11 @@ record ClusterLinks(
     timeline.fanout().fetchBoostedPostsFrom(new OlderPosts(reader));
 
     PrimaryLink primary =
-        new PrimaryLink(loop, replicas, producerId, silentMs, producer, reads, presence, onFenced);
+        new PrimaryLink(
+            loop, replicas, producerId, silentMs, producer, journal, reads, presence, onFenced);
     loop.every(RETRY_MS, channels::retryBroken);
-    return new ClusterLinks(replicas, timeline, tail, reads, reader, producer, presence, primary);
+    return new ClusterLinks(
+        replicas, timeline, tail, reads, reader, producer, journal, presence, primary);
   }
 
   void start(FrontendLoop loop) {

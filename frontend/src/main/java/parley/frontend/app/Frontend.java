@@ -214,7 +214,9 @@ public final class Frontend implements AutoCloseable {
     loop =
         new FrontendLoop(
             environment.platform(), MAILBOX_TASKS + limits.connectionsMax(), listener::onBroken);
-    links = ClusterLinks.create(loop, host, environment.replicas(), settings, listener::onFenced);
+    links =
+        ClusterLinks.create(
+            loop, host, environment.replicas(), settings, files.journal(), listener::onFenced);
     serviceSockets =
         new ServiceSockets(settings.service().address(), tls.ports(), loop, environment.replicas());
     Availability availability = newAvailability(voters);
@@ -229,7 +231,9 @@ public final class Frontend implements AutoCloseable {
     parley = newParleyService(media);
     Connections connections = new Connections(loop, links.presence());
     List<ServerServiceDefinition> definitions =
-        List.of(MessengerService.define(loop, services, parley::postDefaults), parley.definition());
+        List.of(
+            MessengerService.define(loop, services, links.journal(), parley::postDefaults),
+            parley.definition());
     PlaintextRule plaintext = new PlaintextRule(settings.webPlaintext(), settings.webProxies());
     List<ServerServiceDefinition> guarded =
         definitions.stream().map(each -> ServerInterceptors.intercept(each, plaintext)).toList();

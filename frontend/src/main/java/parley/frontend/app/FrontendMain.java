@@ -112,15 +112,18 @@ public final class FrontendMain {
         });
   }
 
-  /** Commits the clients' commands that only this process holds. They would be lost with it. */
+  /** Commits the clients' commands that only this process holds, so that none has to wait. */
   private static void drain(Frontend frontend) {
     try {
       frontend.drain().get(DRAIN_S, TimeUnit.SECONDS);
       LOG.info("All connections have ended, and everything that came over them is committed.");
     } catch (TimeoutException e) {
-      LOG.warn("There was no primary for {} s: what it has not committed is lost.", DRAIN_S);
+      LOG.warn(
+          "There was no primary for {} s. Uncommitted hw2 posts wait for this frontend's next"
+              + " start. Other clients have no answer, and may retry.",
+          DRAIN_S);
     } catch (InterruptedException | ExecutionException e) {
-      LOG.error("What clients have sent last may be lost", e);
+      LOG.error("The last commands of clients may not be committed", e);
     }
   }
 
@@ -170,7 +173,8 @@ public final class FrontendMain {
           new HostFiles(
               new PictureFolder(process.folder().pictures()),
               process.folder().uploads(),
-              converter),
+              converter,
+              HostFiles.mapJournal(process.folder().postJournal())),
           operatorKey(process.folder(), host.at(settings.frontendPort())),
           tls,
           new HostView(

@@ -33,7 +33,8 @@ final class ServingState {
     if (links.hasPrimary()) {
       availability.onServing();
     }
-    if (!serving && links.canRead() && links.primary().isOpen()) {
+    // Clients that return to this host then find the posts of its last frontend.
+    if (!serving && links.hasPrimary() && !links.journal().hasInherited()) {
       setServing(true);
       listener.onServing();
     } else if (serving && links.primary().brokenMs() > BROKEN_MS_MAX) {

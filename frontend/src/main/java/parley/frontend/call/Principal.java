@@ -18,6 +18,25 @@ public sealed interface Principal {
   /** A caller with the host's operator key, which may do everything in any name. */
   Principal OPERATOR = new Operator();
 
+  /**
+   * Returns a caller that can send an entry again with the same proof. It is fit only for writes,
+   * because only the log checks whether that proof still holds.
+   */
+  static Principal behind(Entry entry) {
+    long token = entry.precondition().token();
+    if (token == 0) {
+      return entry.authenticated() ? OPERATOR : ANYBODY;
+    }
+    return new SignedIn(
+        entry.sender(),
+        ByteString.EMPTY,
+        new TokenLease(token, Long.MAX_VALUE),
+        TokenRights.WHOLE,
+        Standing.MEMBER,
+        false,
+        SecondFactorStatus.EXEMPT);
+  }
+
   /** Returns whether the caller has authenticated as this user, or may do all that the user may. */
   boolean mayActAs(String user);
 

@@ -3,14 +3,12 @@ package parley.frontend.hw2;
 import io.grpc.Status;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
-import parley.frontend.call.Write;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.Subscriber;
@@ -19,14 +17,11 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
 import parley.frontend.presence.UserPresence;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
-import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
-import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.hw2.Message;
 import parley.proto.store.HistoryReply;
@@ -48,26 +43,18 @@ import parley.proto.store.HistoryRequest;
  * </pre>
  *
  * <p>A client that half-closes early still gets the history, but no live posts. Posts that were
- * taken are committed, however the stream ends. Owned by the loop.
+ * taken are committed, however the stream or this process ends. Owned by the loop.
  */
 final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   private static final String FIRST_TEXT = "Set Stream";
   private static final String USER_NAME = "user name";
 
-  /** If the defaults cannot be read, the posts that were taken must not become more public. */
-  private static final More UNLISTED =
-      new More(More.NONE.message().toBuilder().setUnlisted(true).build());
-
   private final FrontendServices services;
   private final StreamCall<Message, byte[]> client;
-  private final CommandLane commands;
-  private final Function<String, Query<More>> postDefaults;
+  private final JournaledPosts.Lane posts;
 
   private State state = State.AWAITING_NAME;
   private String name;
-
-  /** What the user's defaults add to each post, as of the opening. */
-  private More defaults = More.NONE;
 
   /** Whether the user is known to exist. This can be known before the primary confirms it. */
   private boolean mayPost;
@@ -81,9 +68,6 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   /** How many messages the client may still send. */
   private int requested;
 
-  /** How many posts were taken and not committed. */
-  private int underWay;
-
   private enum State {
     AWAITING_NAME,
     FINDING_USER,
@@ -94,15 +78,10 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
     CLOSED
   }
 
-  Chat(
-      FrontendServices services,
-      Function<String, Query<More>> postDefaults,
-      StreamCall<Message, byte[]> client) {
+  Chat(FrontendServices services, JournaledPosts journaled, StreamCall<Message, byte[]> client) {
     this.services = services;
     this.client = client;
-    this.postDefaults = postDefaults;
-    this.commands = services.writer().send(Write.of().by(client.caller()), client, this::onResult);
-    commands.pause();
+    this.posts = journaled.open(client.caller(), client, this::onResult);
     services.budget().addStream();
     request(1);
   }
@@ -244,7 +223,6 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   }
 
   private void onResult(CommandResult result) {
-    underWay--;
     services.budget().release((Command.Post) result.command());
     if (result.is(Outcome.INVALID_USER)) {
       onUnknownUser();
@@ -269,27 +247,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
     become(State.FINDING_USER);
     // A user who is online here exists, and may post even while there is no primary.
     mayPost = services.presence().isHeld(name);
-    readDefaults();
+    posts.readDefaults(name);
     services.access().find(name, this, this::onKnown, this::onUnknownUser);
-  }
-
-  /** The read may outlast the stream, because the posts that were taken wait for it. */
-  private void readDefaults() {
-    Requester posts =
-        Requester.of(
-            () -> isPending() || underWay > 0,
-            why -> {
-              abort(why);
-              onDefaults(UNLISTED);
-            });
-    Runnable read =
-        () -> services.ask(client.reader(), postDefaults.apply(name), posts, this::onDefaults);
-    services.reads().whenCurrent(posts, read);
-  }
-
-  private void onDefaults(More found) {
-    defaults = found;
-    commands.resume(post -> ((Command.Post) post).with(found));
   }
 
   private void onPost(Message message) {
@@ -307,10 +266,9 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
             message.getTimestamp().getSeconds(),
             message.getTimestamp().getNanos(),
             message.hasTimestamp());
-    underWay++;
     services.budget().take(post);
     services.fairRateLimit().takePost(name, client.address());
-    commands.add(post.with(defaults));
+    posts.add(post);
   }
 
   private void onOnline(UserPresence counted) {
@@ -365,8 +323,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   }
 
   private void maybeRequest() {
-    if (mayPost) {
-      client.inTurn(name, () -> request(services.budget().grant(underWay, requested)));
+    if (mayPost && !posts.isBlocked()) {
+      client.inTurn(name, () -> request(services.budget().grant(posts.underWay(), requested)));
     }
   }
 
@@ -378,7 +336,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   }
 
   private void maybeLeave() {
-    if (state == State.LIVE && client.isHalfClosed() && underWay == 0) {
+    if (state == State.LIVE && client.isHalfClosed() && posts.underWay() == 0) {
       become(State.LEAVING);
       services.presence().leave(presence, () -> end(Status.OK));
     }

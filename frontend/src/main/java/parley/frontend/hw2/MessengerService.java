@@ -6,6 +6,7 @@ import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.PostJournal;
 import parley.frontend.replicas.Query;
 import parley.log.More;
 import parley.log.TokenScope;
@@ -17,8 +18,12 @@ public final class MessengerService {
 
   /** Returns the service for the server. */
   public static ServerServiceDefinition define(
-      FrontendLoop loop, FrontendServices services, Function<String, Query<More>> postDefaults) {
+      FrontendLoop loop,
+      FrontendServices services,
+      PostJournal journal,
+      Function<String, Query<More>> postDefaults) {
     UnaryMethods unaryMethods = new UnaryMethods(services);
+    JournaledPosts posts = new JournaledPosts(services, journal, postDefaults);
     return new ServiceBuilder(MessengerServerGrpc.getServiceDescriptor(), loop, services)
             .patient()
             .withoutSignIn()
@@ -35,7 +40,7 @@ public final class MessengerService {
             .stream(
                 MessengerServerGrpc.getChatMethod(),
                 new EncodedMarshaller(),
-                call -> new Chat(services, postDefaults, call))
+                call -> new Chat(services, posts, call))
             .build();
   }
 }

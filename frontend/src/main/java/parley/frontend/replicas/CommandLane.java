@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.error.Requester;
 import parley.log.Command;
@@ -43,6 +44,7 @@ public final class CommandLane {
   private boolean isPaused;
 
   private Requester owner = Requester.essential();
+  private LongConsumer sequences = sequence -> {};
 
   /** Says what the log learns about the caller behind a lane. */
   public interface Sender {
@@ -87,6 +89,16 @@ public final class CommandLane {
   public CommandLane ownedBy(Requester requester) {
     owner = requester;
     return this;
+  }
+
+  /** Sets who learns each command's sequence, in the lane's order and before it is sent. */
+  public void onSequence(LongConsumer listener) {
+    sequences = listener;
+  }
+
+  /** Returns the entry that a command of this lane would become. */
+  public Entry entry(long producerId, long sequence, Command command) {
+    return sender.entry(producerId, sequence, command);
   }
 
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
@@ -224,12 +236,13 @@ public final class CommandLane {
 
   /** Returns the entry for the next command, which stays in the lane. */
   Entry peek(long producerId, long sequence) {
-    return sender.entry(producerId, sequence, ready.peek());
+    return entry(producerId, sequence, ready.peek());
   }
 
-  /** Removes the next command, for the submission that begins at this sequence. */
-  Command poll(long firstSequence) {
+  /** Removes the next command, for the submission that begins at {@code firstSequence}. */
+  Command poll(long firstSequence, long sequence) {
     lastSubmission = firstSequence;
+    sequences.accept(sequence);
     return ready.poll();
   }
 }

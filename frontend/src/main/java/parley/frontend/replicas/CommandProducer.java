@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.Command;
@@ -57,6 +58,7 @@ public final class CommandProducer {
   private final int submissionBytesMax;
   private final IntSupplier logFormat;
   private final Delay delay;
+  private final LongConsumer onIssued;
   private final ArrayDeque<CommandLane> lanes = new ArrayDeque<>();
   private final ArrayDeque<Submission> unanswered = new ArrayDeque<>();
 
@@ -95,13 +97,19 @@ public final class CommandProducer {
    * @param producerId the id of this frontend process
    * @param submissionBytesMax the limit for an encoded submission; one command always fits
    * @param logFormat see {@link Replicas#logFormat}
+   * @param onIssued takes the last sequence of each new submission, before that is sent
    */
   public CommandProducer(
-      long producerId, int submissionBytesMax, IntSupplier logFormat, Delay delay) {
+      long producerId,
+      int submissionBytesMax,
+      IntSupplier logFormat,
+      Delay delay,
+      LongConsumer onIssued) {
     this.producerId = producerId;
     this.submissionBytesMax = submissionBytesMax;
     this.logFormat = logFormat;
     this.delay = delay;
+    this.onIssued = onIssued;
   }
 
   /**
@@ -152,6 +160,7 @@ public final class CommandProducer {
       nextSequence += submission.count();
       inFlight += submission.count();
       unanswered.add(submission);
+      onIssued.accept(submission.lastSequence());
       if (!send(submission)) {
         return;
       }
@@ -172,7 +181,7 @@ public final class CommandProducer {
       }
       entries.write(encoded, 0, encoded.length);
       senders.add(lane);
-      commands.add(lane.poll(nextSequence));
+      commands.add(lane.poll(nextSequence, entry.sequence()));
       lanes.poll();
       if (!lane.isEmpty()) {
         lanes.add(lane);

@@ -55,6 +55,7 @@ public final class PrimaryLink {
   private final long producerId;
   private final long silentNanos;
   private final CommandProducer producer;
+  private final PostJournal journal;
   private final ReadIndex reads;
   private final LocalPresence presence;
   private final Consumer<String> onFenced;
@@ -85,6 +86,7 @@ public final class PrimaryLink {
       long producerId,
       int silentMs,
       CommandProducer producer,
+      PostJournal journal,
       ReadIndex reads,
       LocalPresence presence,
       Consumer<String> onFenced) {
@@ -94,6 +96,7 @@ public final class PrimaryLink {
     this.producerId = producerId;
     this.silentNanos = TimeUnit.MILLISECONDS.toNanos(silentMs);
     this.producer = producer;
+    this.journal = journal;
     this.reads = reads;
     this.presence = presence;
     this.onFenced = onFenced;
@@ -245,6 +248,7 @@ public final class PrimaryLink {
     }
     if (message.getProducerId() == producerId) {
       registered = true;
+      journal.takeOver(replaces, message.getLastSequencesMap());
       connectStream.use();
     } else if (registered || message.getProducerId() == replaces) {
       // The log did not let this producer replace the current one. So this one was itself replaced
@@ -315,7 +319,8 @@ public final class PrimaryLink {
                         .setComplete(to == names.size())
                         .setFormat(EntryCodec.FORMAT)
                         .setRegister(!registered)
-                        .setReplaces(replaces))
+                        .setReplaces(replaces)
+                        .setPredecessor(journal.predecessor()))
                 .build());
         from = to;
       } while (from < names.size());

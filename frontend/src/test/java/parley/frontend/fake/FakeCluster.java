@@ -9,6 +9,7 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class FakeCluster implements AutoCloseable {
   public static final String OPERATOR = "Operator " + OPERATOR_KEY;
 
   private static final int CALLS_MEANWHILE = 100;
+  private static final int JOURNAL_BYTES = 512 << 10;
 
   private final Settings settings;
   private final FakeStore store;
@@ -52,6 +54,7 @@ public final class FakeCluster implements AutoCloseable {
   private final Path uploads = createUploads();
 
   private final Map<Integer, Frontend> frontends = new ConcurrentHashMap<>();
+  private final Map<Integer, ByteBuffer> journals = new ConcurrentHashMap<>();
   private final List<Runnable> connections = new ArrayList<>();
   private final List<String> ends = new CopyOnWriteArrayList<>();
 
@@ -135,6 +138,11 @@ public final class FakeCluster implements AutoCloseable {
     try (Stream<Path> files = Files.walk(uploads)) {
       return files.filter(Files::isRegularFile).toList();
     }
+  }
+
+  /** Returns a host's file of uncommitted hw2 posts, which outlasts its frontends. */
+  public ByteBuffer journal(int host) {
+    return journals.computeIfAbsent(host, id -> ByteBuffer.allocate(JOURNAL_BYTES));
   }
 
   /** Why frontends had to end, as far as they had to. A test that expects it clears the list. */
@@ -247,7 +255,11 @@ public final class FakeCluster implements AutoCloseable {
   private Frontend start(int host) {
     try {
       HostFiles files =
-          new HostFiles(new PictureFolder(Path.of("none")), uploads.resolve("" + host), converter);
+          new HostFiles(
+              new PictureFolder(Path.of("none")),
+              uploads.resolve("" + host),
+              converter,
+              journal(host));
       return network.startFrontend(host, store.addresses(), settings, files, new Ends(ends));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -287,6 +299,7 @@ public final class FakeCluster implements AutoCloseable {
     return new HostFiles(
         new PictureFolder(pictures),
         pictures.resolve("uploads"),
-        ClipConverter.off("this test has no converter"));
+        ClipConverter.off("this test has no converter"),
+        ByteBuffer.allocate(JOURNAL_BYTES));
   }
 }

@@ -1136,9 +1136,11 @@ public final class FakeStore implements AutoCloseable {
       isComplete = hello.getComplete();
       if (isComplete && hello.getRegister()) {
         long current = register(hello.getProducerId(), hello.getHost(), hello.getReplaces());
-        send(
-            PrimaryMessage.newBuilder()
-                .setRegistered(Registered.newBuilder().setProducerId(current)));
+        Registered.Builder answer = Registered.newBuilder().setProducerId(current);
+        for (long named : List.of(hello.getReplaces(), hello.getPredecessor())) {
+          state.lastOfFenced(named).ifPresent(last -> answer.putLastSequences(named, last));
+        }
+        send(PrimaryMessage.newBuilder().setRegistered(answer));
       }
     }
 

@@ -36,7 +36,11 @@ class CommandProducerTest {
   private final ArrayDeque<Runnable> questions = new ArrayDeque<>();
   private final CommandProducer producer =
       new CommandProducer(
-          5, BYTES_MAX, () -> EntryCodec.FORMAT, (delayMs, task) -> timers.add(task));
+          5,
+          BYTES_MAX,
+          () -> EntryCodec.FORMAT,
+          (delayMs, task) -> timers.add(task),
+          sequence -> {});
 
   private static Command.Post post(String author, int number) {
     return new Command.Post(author, Integer.toString(number), 0, 0, false);

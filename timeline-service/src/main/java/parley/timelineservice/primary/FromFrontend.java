@@ -13,7 +13,8 @@ public sealed interface FromFrontend {
       List<String> names,
       boolean complete,
       boolean register,
-      long replaces)
+      long replaces,
+      long predecessor)
       implements FromFrontend {}
 
   /**

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import parley.log.Command;
@@ -77,6 +78,11 @@ public final class PrimaryService {
       @Override
       public boolean knows(long producerId) {
         return timeline.knows(producerId);
+      }
+
+      @Override
+      public OptionalLong lastOfFenced(long producerId) {
+        return timeline.lastOfFenced(producerId);
       }
     };
   }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import parley.log.Outcome;
 import parley.timelineservice.paxos.Batch;
 
@@ -37,6 +39,9 @@ final class ProposalQueue {
 
     /** Returns whether the producer is registered and not fenced (R11). */
     boolean knows(long producerId);
+
+    /** Returns the last sequence that a fenced producer has used up; empty for any other. */
+    OptionalLong lastOfFenced(long producerId);
   }
 
   /** Encodes a Register. */
@@ -154,14 +159,17 @@ final class ProposalQueue {
     if (streamQueue == null || !hello.register()) {
       return;
     }
+    List<Long> named = List.of(hello.replaces(), hello.predecessor());
     PendingSubmission copy = registering.get(hello.producerId());
     if (copy != null) {
       copy.stream = stream;
+      copy.named = named;
       return;
     }
     byte[] entry = registers.encodeRegister(hello.host(), hello.producerId(), hello.replaces());
     PendingSubmission submission =
         new PendingSubmission(stream, hello.producerId(), 0, 1, entry, 0);
+    submission.named = named;
     registering.put(submission.producerId, submission);
     enqueue(streamQueue, submission);
   }
@@ -258,7 +266,11 @@ final class ProposalQueue {
     PendingSubmission submission = registering.get(producerId);
     if (submission != null && submission.isInLog()) {
       registering.remove(producerId);
-      answer(submission.stream, new ToFrontend.Registered(current));
+      Map<Long, Long> lastSequences = new TreeMap<>();
+      for (long named : submission.named) {
+        sequences.lastOfFenced(named).ifPresent(last -> lastSequences.put(named, last));
+      }
+      answer(submission.stream, new ToFrontend.Registered(current, lastSequences));
     }
   }
 
@@ -335,6 +347,8 @@ final class ProposalQueue {
     FrontendStream stream;
     // Null once they are in a batch.
     byte[] entries;
+    // The producers whose last sequences the answer to a Register tells.
+    List<Long> named = List.of();
     int refused;
     boolean hasGap;
     boolean isFenced;

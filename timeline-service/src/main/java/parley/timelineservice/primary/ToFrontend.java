@@ -1,6 +1,7 @@
 package parley.timelineservice.primary;
 
 import java.util.List;
+import java.util.Map;
 import parley.log.Outcome;
 
 /**
@@ -8,7 +9,7 @@ import parley.log.Outcome;
  */
 public sealed interface ToFrontend {
 
-  record Registered(long current) implements ToFrontend {}
+  record Registered(long current, Map<Long, Long> lastSequences) implements ToFrontend {}
 
   record Submitted(long firstSequence, List<Outcome> outcomes, long firstIndex, long timeMs)
       implements ToFrontend {}

@@ -50,7 +50,8 @@ final class StoreCodec {
               proto.getHello().getNamesList().stream().map(StoreCodec::name).toList(),
               proto.getHello().getComplete(),
               proto.getHello().getRegister(),
-              proto.getHello().getReplaces());
+              proto.getHello().getReplaces(),
+              proto.getHello().getPredecessor());
       case SUBMIT -> submit(proto.getSubmit(), clock.ms());
       case CONFIRM_READ -> new FromFrontend.ConfirmRead(proto.getConfirmRead().getId());
       case CLAIM ->
@@ -87,7 +88,10 @@ final class StoreCodec {
   static PrimaryMessage toProto(ToFrontend message) {
     PrimaryMessage.Builder proto = PrimaryMessage.newBuilder();
     if (message instanceof ToFrontend.Registered registered) {
-      proto.setRegistered(Registered.newBuilder().setProducerId(registered.current()));
+      proto.setRegistered(
+          Registered.newBuilder()
+              .setProducerId(registered.current())
+              .putAllLastSequences(registered.lastSequences()));
     } else if (message instanceof ToFrontend.Submitted submitted) {
       Submitted.Builder builder =
           Submitted.newBuilder()

@@ -1,8 +1,9 @@
 package parley.timelineservice.state;
 
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -13,8 +14,8 @@ import parley.timelineservice.state.values.Change;
  * Knows the current producer of each host, and which of its commands have been executed (R11, R12).
  *
  * <p>Invariants: a producer is current on at most one host. Once fenced, it is never current again;
- * its id is kept for ever, in eight bytes. Its {@code lastSequence} only grows, by one per executed
- * command.
+ * its id and its last sequence are kept for ever. Its {@code lastSequence} only grows, by one per
+ * executed command.
  *
  * <p>Of a producer's outcomes, only the newest {@value #OUTCOMES_MAX} other than DONE are kept. An
  * executed sequence without a kept outcome was DONE. So a frontend has at most so many commands in
@@ -52,7 +53,7 @@ final class Producers {
 
   private final Map<Integer, Producer> byHost = new TreeMap<>();
   private final Map<Long, Producer> byId = new LinkedHashMap<>();
-  private long[] fencedIds = new long[0];
+  private final Map<Long, Long> lastOfFenced = new HashMap<>();
   private final StateChecksum checksum;
 
   Producers(StateChecksum checksum) {
@@ -74,6 +75,12 @@ final class Producers {
     return producer(producerId).lastSequence;
   }
 
+  /** Returns the last executed sequence of a fenced producer; empty for any other. */
+  OptionalLong lastOfFenced(long producerId) {
+    Long last = lastOfFenced.get(producerId);
+    return last == null ? OptionalLong.empty() : OptionalLong.of(last);
+  }
+
   /** Returns the outcome of an executed sequence of a current producer. */
   Outcome outcome(long producerId, long sequence) {
     return producer(producerId).outcomes.getOrDefault(sequence, Outcome.DONE);
@@ -85,14 +92,14 @@ final class Producers {
    * 19 shows a Register that comes too late.
    */
   void register(long producerId, Command.Register register, SlotInProgress slot) {
-    boolean everRegistered = knows(producerId) || isFenced(producerId);
+    boolean everRegistered = knows(producerId) || lastOfFenced.containsKey(producerId);
     long current = current(register.host());
     if (producerId == 0 || everRegistered || register.replaces() != current) {
       return;
     }
     if (current != 0) {
       settle(slot, byHost.get(register.host()));
-      Change.ProducerFenced fenced = new Change.ProducerFenced(current);
+      Change.ProducerFenced fenced = new Change.ProducerFenced(current, lastSequence(current));
       make(fenced);
       slot.changed(fenced);
     }
@@ -153,12 +160,7 @@ final class Producers {
           (kept, outcome) ->
               checksum.remove(new Change.OutcomeKept(producer.producerId, kept, outcome)));
     }
-    int at = -1 - Arrays.binarySearch(fencedIds, fenced.producerId());
-    long[] longer = new long[fencedIds.length + 1];
-    System.arraycopy(fencedIds, 0, longer, 0, at);
-    longer[at] = fenced.producerId();
-    System.arraycopy(fencedIds, at, longer, at + 1, fencedIds.length - at);
-    fencedIds = longer;
+    lastOfFenced.put(fenced.producerId(), fenced.lastSequence());
     checksum.add(fenced);
   }
 
@@ -170,10 +172,6 @@ final class Producers {
   void make(Change.OutcomeForgotten forgotten) {
     Outcome outcome = producer(forgotten.producerId()).outcomes.remove(forgotten.sequence());
     checksum.remove(new Change.OutcomeKept(forgotten.producerId(), forgotten.sequence(), outcome));
-  }
-
-  private boolean isFenced(long producerId) {
-    return Arrays.binarySearch(fencedIds, producerId) >= 0;
   }
 
   private Producer producer(long producerId) {

@@ -1,6 +1,7 @@
 package parley.timelineservice.state;
 
 import java.util.List;
+import java.util.OptionalLong;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Hash64;
@@ -246,6 +247,11 @@ public final class StateMachine {
    */
   public long nextSequence(long producerId) {
     return producers.lastSequence(producerId) + 1;
+  }
+
+  /** Returns the last sequence that a fenced producer has used up; empty for any other (R11). */
+  public OptionalLong lastOfFenced(long producerId) {
+    return producers.lastOfFenced(producerId);
   }
 
   /**

@@ -122,7 +122,7 @@ class PresenceTrackerRandomTest {
       if (stream == null) {
         stream = new HeardStream(this::hear);
         presence.opened(stream);
-        up.add(new FromFrontend.Hello(host, host, List.copyOf(sessions), true, false, 0));
+        up.add(new FromFrontend.Hello(host, host, List.copyOf(sessions), true, false, 0, 0));
       }
     }
 

@@ -23,7 +23,7 @@ class PresenceTrackerTest {
   private long nowMs = 1_000_000;
 
   private void hello(RecordingStream stream, int host, boolean complete, String... names) {
-    presence.onHello(stream, new Hello(host, 100 + host, List.of(names), complete, false, 0));
+    presence.onHello(stream, new Hello(host, 100 + host, List.of(names), complete, false, 0, 0));
   }
 
   private void connect(RecordingStream stream, int host, String... names) {

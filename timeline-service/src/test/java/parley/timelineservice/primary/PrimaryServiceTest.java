@@ -87,13 +87,39 @@ class PrimaryServiceTest {
         new ReplicaDriver(core, timeline, Set.of(1), BATCH_BYTES_MAX, new NewestRelease());
     driver.runEffects();
     driver.opened(frontend);
-    driver.onMessage(frontend, new FromFrontend.Hello(1, 100, List.of(), true, true, 0));
+    driver.onMessage(frontend, new FromFrontend.Hello(1, 100, List.of(), true, true, 0, 0));
     driver.runEffects();
     driver.onMessage(frontend, new FromFrontend.ConfirmRead(5));
     driver.runEffects();
     assertThat(answers)
         .containsExactly(
-            new ToFrontend.Registered(100), new ToFrontend.ReadConfirmed(5, 0, EntryCodec.FORMAT));
+            new ToFrontend.Registered(100, Map.of()),
+            new ToFrontend.ReadConfirmed(5, 0, EntryCodec.FORMAT));
+  }
+
+  // R11
+  @Test
+  void aSuccessorLearnsTheLastSequencesAgainIfItsFirstAnswerWasLost() {
+    List<ToFrontend> answers = new ArrayList<>();
+    FrontendStream frontend = new HeardStream((from, message) -> answers.add(message));
+    ReplicaDriver driver =
+        new ReplicaDriver(core, timeline, Set.of(1), BATCH_BYTES_MAX, new NewestRelease());
+    driver.runEffects();
+    driver.opened(frontend);
+    byte[] command = EntryCodec.encode(List.of(Entry.placeholder(100, 1)));
+    FromFrontend third = new FromFrontend.Hello(1, 102, List.of(), true, true, 101, 100);
+    for (FromFrontend message :
+        List.of(
+            new FromFrontend.Hello(1, 100, List.of(), true, true, 0, 0),
+            new FromFrontend.Submit(100, 1, 1, command, 0),
+            new FromFrontend.Hello(1, 101, List.of(), true, true, 100, 100),
+            third,
+            third)) {
+      driver.onMessage(frontend, message);
+      driver.runEffects();
+    }
+    ToFrontend last = new ToFrontend.Registered(102, Map.of(100L, 1L, 101L, 0L));
+    assertThat(answers).endsWith(new ToFrontend.Registered(101, Map.of(100L, 1L)), last, last);
   }
 
   /** A single host that knows every format, and whose writes are durable at once. */
@@ -121,7 +147,7 @@ class PrimaryServiceTest {
   /** A frontend wants to be registered; returns how long the entry is. */
   private int arrives() {
     long registered = 100 + ++registers;
-    service.onMessage(stream, new FromFrontend.Hello(1, registered, List.of(), true, true, 0));
+    service.onMessage(stream, new FromFrontend.Hello(1, registered, List.of(), true, true, 0, 0));
     return EntryCodec.encode(List.of(new Entry(registered, 0, new Command.Register(1, 0)))).length;
   }
 

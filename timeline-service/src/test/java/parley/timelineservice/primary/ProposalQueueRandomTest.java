@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,6 +89,11 @@ class ProposalQueueRandomTest {
     proposals =
         new ProposalQueue(
             new ProposalQueue.ProducerSequences() {
+              @Override
+              public OptionalLong lastOfFenced(long producerId) {
+                return OptionalLong.empty();
+              }
+
               @Override
               public long next(long producerId) {
                 return last.get(producerId) + 1;

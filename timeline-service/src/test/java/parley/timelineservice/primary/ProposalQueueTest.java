@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.log.Outcome;
@@ -36,6 +37,11 @@ class ProposalQueueTest {
     proposals =
         new ProposalQueue(
             new ProposalQueue.ProducerSequences() {
+              @Override
+              public OptionalLong lastOfFenced(long producerId) {
+                return OptionalLong.empty();
+              }
+
               @Override
               public long next(long producerId) {
                 return lastSequences.get(producerId) + 1;
@@ -168,16 +174,16 @@ class ProposalQueueTest {
 
   @Test
   void registerGoesIntoTheLogOnceAndIsAnsweredWhereItWasAskedLast() {
-    Hello hello = new Hello(1, 2001, List.of(), true, true, F1);
+    Hello hello = new Hello(1, 2001, List.of(), true, true, F1, 0);
     proposals.onHello(one, hello);
     proposals.onHello(one, hello);
-    proposals.onHello(two, new Hello(2, 2002, List.of(), true, false, 0));
+    proposals.onHello(two, new Hello(2, 2002, List.of(), true, false, 0, 0));
     assertThat(batch()).isEqualTo("[1,2001,1001]");
     proposals.onHello(two, hello);
     assertThat(batch()).isEmpty();
     proposals.onRegistered(2001, 2001);
     assertThat(one.heard()).isEmpty();
-    assertThat(two.heard()).containsExactly(new Registered(2001));
+    assertThat(two.heard()).containsExactly(new Registered(2001, Map.of()));
   }
 
   @Test

@@ -93,7 +93,7 @@ class MessageCodecTest {
   void eachKindOfAnswerToAFrontendHasAWireForm() {
     List<ToFrontend> answers =
         List.of(
-            new ToFrontend.Registered(-3),
+            new ToFrontend.Registered(-3, Map.of(-4L, 7L)),
             new ToFrontend.Submitted(4, List.of(Outcome.values()), 7, 9),
             new ToFrontend.Resend(8, 5),
             new ToFrontend.ProducerFenced(6),

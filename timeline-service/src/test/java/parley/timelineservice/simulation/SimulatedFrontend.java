@@ -154,7 +154,7 @@ final class SimulatedFrontend {
   }
 
   private void sayHello() {
-    stream.say(new FromFrontend.Hello(host, incarnation, List.of(), true, true, replaces));
+    stream.say(new FromFrontend.Hello(host, incarnation, List.of(), true, true, replaces, 0));
   }
 
   /** One thing that it may do now. */

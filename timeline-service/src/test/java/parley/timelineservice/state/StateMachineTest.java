@@ -57,6 +57,20 @@ class StateMachineTest extends TimelineTest {
     assertThat(timeline.nextSequence(F1)).isEqualTo(2);
   }
 
+  // R11: "The answer tells the last sequence that the fenced producer has used up"
+
+  @Test
+  void theLastSequenceOfAFencedProducerIsKept() {
+    register(F1, 1, 0, F1);
+    apply(Script.of(F1, 1).create("ann").create("ann").entries());
+    assertThat(timeline.lastOfFenced(F1)).isEmpty();
+    register(F2, 1, F1, F2);
+    register(F3, 1, F2, F3);
+    apply(Script.of(F1, 3).create("bob").entries());
+    assertThat(timeline.lastOfFenced(F1)).hasValue(2);
+    assertThat(timeline.lastOfFenced(F2)).hasValue(0);
+  }
+
   // R11: "A fenced or unknown producer is refused for ever, never taken for a new one"
 
   @Test

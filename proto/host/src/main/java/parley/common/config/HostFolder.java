@@ -95,6 +95,11 @@ public record HostFolder(Path path) {
     return path.resolve("uploads");
   }
 
+  /** Returns the file in which the frontend keeps hw2 posts until they are committed. */
+  public Path postJournal() {
+    return path.resolve("posts.journal");
+  }
+
   /**
    * Returns the folder with the host's certificate, its key, and the answers for certificate
    * authorities at port 80. It is outside the timeline service's folder, because people move that

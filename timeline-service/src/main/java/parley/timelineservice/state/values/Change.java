@@ -246,8 +246,12 @@ public sealed interface Change {
     }
   }
 
-  /** The producer is fenced. Its outcomes are forgotten. */
-  record ProducerFenced(long producerId) implements Change {
+  /**
+   * The producer is fenced. Its outcomes are forgotten.
+   *
+   * @param lastSequence its last executed sequence, which the state's hash leaves out
+   */
+  record ProducerFenced(long producerId, long lastSequence) implements Change {
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {
       handler.on(this);

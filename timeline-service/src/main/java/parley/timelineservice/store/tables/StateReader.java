@@ -189,7 +189,7 @@ final class StateReader implements AutoCloseable {
         "SELECT * FROM clients",
         row ->
             row.getBoolean(3)
-                ? new Change.ProducerFenced(row.getLong(1))
+                ? new Change.ProducerFenced(row.getLong(1), row.getLong(4))
                 : new Change.ProducerAdvanced(row.getLong(1), row.getInt(2), row.getLong(4)));
     plan(
         "SELECT * FROM outcomes",
