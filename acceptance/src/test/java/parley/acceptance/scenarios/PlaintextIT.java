@@ -14,15 +14,19 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.X509KeyManager;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,16 +38,17 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.RealHosts;
 import parley.client.ServerAddress;
+import parley.client.TestCertificate;
 import parley.client.Trust;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
-import parley.frontend.fake.PemFiles;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ParleyGrpc;
 
 /** Passwords and tokens cross no network in plaintext. This JVM is the fourth machine. */
 @InLaboratory
+@Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlaintextIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -57,7 +62,7 @@ class PlaintextIT {
   @TempDir private static Path folder;
   private static Network network;
   private static LocalCluster hosts;
-  private static PemFiles certificate;
+  private static TestCertificate certificate;
 
   @BeforeAll
   static void start() throws Exception {
@@ -67,9 +72,15 @@ class PlaintextIT {
     if (!Files.exists(hosts.conf().resolve("cluster.p12"))) {
       hosts.script("parley", "certs", "--conf", hosts.conf().toString()).awaitSuccess(TIMEOUT);
     }
-    certificate = PemFiles.write(folder, "plaintext");
-    hosts.addSettings(
-        "tls.certificate=" + certificate.certificate(), "tls.key=" + certificate.key());
+    certificate = TestCertificate.in(folder);
+    X509KeyManager keys = (X509KeyManager) certificate.keys()[0];
+    byte[] key = keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)).getEncoded();
+    Path keyFile =
+        Files.writeString(
+            folder.resolve("key.pem"),
+            "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
+                .formatted(Base64.getMimeEncoder().encodeToString(key)));
+    hosts.addSettings("tls.certificate=" + certificate.pem(), "tls.key=" + keyFile);
     for (CommandRun start : List.of(hosts.beginStart(1), hosts.beginStart(2))) {
       start.awaitSuccess(TIMEOUT);
     }
@@ -136,7 +147,7 @@ class PlaintextIT {
 
   @Test
   void theTlsPortTakesPasswords() throws Exception {
-    Trust trust = Trust.in(certificate.certificate());
+    Trust trust = Trust.in(certificate.pem());
     ManagedChannel channel =
         Grpc.newChannelBuilderForAddress(hosts.address(1), trust.defaultPort(), trust.credentials())
             .overrideAuthority("127.0.0.1")
@@ -151,7 +162,7 @@ class PlaintextIT {
 
   @Test
   void onlyTheTlsOfAListedProxyCounts() throws Exception {
-    ClientOptions tls = ClientOptions.DEFAULT.withTls(certificate.certificate());
+    ClientOptions tls = ClientOptions.DEFAULT.withTls(certificate.pem());
     try (ServerSocket listed = tlsProxy(hosts.frontend(BEHIND_PROXY));
         ServerSocket unlisted = tlsProxy(hosts.frontend(1));
         ParleyClient trusted = ParleyClient.connect("127.0.0.1:" + listed.getLocalPort(), tls);
@@ -180,11 +191,11 @@ class PlaintextIT {
 
   /** Terminates TLS as the manual's TCP proxies do. Each connection ends with its client. */
   private static ServerSocket tlsProxy(ServerAddress frontend) throws Exception {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(certificate.keys(), null, null);
     var proxy =
         (SSLServerSocket)
-            PemFiles.serving("plaintext")
-                .getServerSocketFactory()
-                .createServerSocket(0, 8, InetAddress.getLoopbackAddress());
+            tls.getServerSocketFactory().createServerSocket(0, 8, InetAddress.getLoopbackAddress());
     SSLParameters parameters = proxy.getSSLParameters();
     parameters.setApplicationProtocols(new String[] {"h2"});
     proxy.setSSLParameters(parameters);
