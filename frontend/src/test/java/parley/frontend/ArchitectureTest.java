@@ -221,20 +221,20 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|Challenges|SecondFactorCheck|LoggedPictures|PolicyMethods|Recipients|RefusedVotes"
-                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|Challenges|SecondFactorCheck|LoggedPictures.*|PolicyMethods|Recipients|RefusedVotes"
+                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|Courier|Shift|DelayedPushLog|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
               "a question that users see the answer of needs its reader: PendingCall.reader()");
 
-  /** The last two ask as the host, and show nothing of the answer. */
+  /** The last three ask as the host, and show nothing of the answer. */
   @ArchTest
   static final ArchRule onlyFewQuestionsAskForMessages =
       noClasses()
           .that()
           .haveNameNotMatching(
-              ".*\\.(Reader|TalkReader|FormerMemberMethods|DeleteMessageMethod.*|PictureDeletion)")
+              ".*\\.(Reader|TalkReader|FormerMemberMethods|DeleteMessageMethod.*|PictureDeletion|LoggedPictures.*)")
           .should()
           .accessTargetWhere(
               describe(
@@ -254,7 +254,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods|RefusedVotes"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|PinMethods|PolicyMethods)")
+                  + "|PictureDeletion|LoggedPictures.*|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|PinMethods|PolicyMethods)")
           .should()
           .accessTargetWhere(
               describe(

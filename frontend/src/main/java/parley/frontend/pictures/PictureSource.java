@@ -20,4 +20,9 @@ public interface PictureSource {
   default CompletionStage<Optional<ClipFile>> clip(String name) {
     return CompletableFuture.completedStage(Optional.empty());
   }
+
+  /** Returns a source that also reads the picture that this {@link RedraftKey} is for. */
+  default PictureSource withKey(String key) {
+    return this;
+  }
 }

@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import parley.frontend.pictures.RedraftKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import parley.proto.v1.ParleyGrpc;
 /**
  * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. For a
  * clip, these are its preview, and {@code /media/NAME.mp4} or {@code .m4a} is the clip itself. The
- * parameter {@code download} makes a browser save a file. A user without a picture has a letter at
+ * parameter {@code download} makes a browser save a file, and a {@link RedraftKey} opens one of a deleted post. A user without a picture has a letter at
  * {@code /avatars/USERNAME}.
  */
 final class PictureRoutes {
@@ -44,12 +45,23 @@ final class PictureRoutes {
 
   static void addTo(Router router, PictureSource source, Platform platform) {
     Executor drawing = platform.newPool("avatars", 1, AVATARS_QUEUED_MAX);
-    PictureSource pictures =
-        name -> source.read(name).thenApply(file -> file.filter(PictureFile::isPicture));
-    router.add("GET /media/{name}", request -> media(request, source, pictures));
-    add(router, pictures, "/media/{name}/small", PictureFile::small);
+    addMedia(router, "/media/", request -> source);
+    addMedia(router, RedraftKey.folder("{key}"), request -> source.withKey(request.part("key")));
     router.add("GET /logo.png", PictureRoutes::logo);
-    add(router, name -> avatar(name, drawing), "/avatars/{name}", UnaryOperator.identity());
+    router.add(
+        "GET /avatars/{name}",
+        request -> answer(request, name -> avatar(name, drawing), UnaryOperator.identity()));
+  }
+
+  private static void addMedia(Router router, String folder, Function<Request, PictureSource> source) {
+    router.add("GET " + folder + "{name}", request -> media(request, source.apply(request)));
+    router.add(
+        "GET " + folder + "{name}/small",
+        request -> answer(request, onlyPictures(source.apply(request)), PictureFile::small));
+  }
+
+  private static PictureSource onlyPictures(PictureSource source) {
+    return name -> source.read(name).thenApply(file -> file.filter(PictureFile::isPicture));
   }
 
   /** Serves the community's logo to anybody, or else Parley's icon. */
@@ -73,13 +85,8 @@ final class PictureRoutes {
     }
   }
 
-  private static void add(
-      Router router, PictureSource source, String path, UnaryOperator<byte[]> part) {
-    router.add("GET " + path, request -> answer(request, source, part));
-  }
-
-  private static CompletionStage<Response> media(
-      Request request, PictureSource clips, PictureSource pictures) {
+  private static CompletionStage<Response> media(Request request, PictureSource clips) {
+    PictureSource pictures = onlyPictures(clips);
     String asked = request.part("name");
     String name = asked.split("\\.", 2)[0];
     if (!name.equals(asked)) {

@@ -1,5 +1,10 @@
 package parley.frontend.mastodon;
 
+import parley.log.Command;
+import parley.frontend.pictures.RedraftKey;
+import parley.frontend.call.AccessToken;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
@@ -236,7 +241,101 @@ class MediaTest extends MastodonTest {
     String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
     json(alice, "DELETE /api/v1/statuses/" + post);
     JsonElement anew = json(alice, "POST /api/v1/statuses", "media_ids[]", id);
-    assertThat(attachments(anew.getAsJsonObject())).containsExactly(ready);
+    assertThat(attachments(anew.getAsJsonObject())).containsExactly(withoutKeys(ready));
+  }
+
+  private static JsonElement withoutKeys(JsonElement attachment) {
+    return JsonParser.parseString(attachment.toString().replaceAll("/own/\\w+", ""));
+  }
+
+  /** Returns the status codes of an attachment's addresses, at all hosts and without a token. */
+  private List<Integer> load(JsonElement attachment) throws Exception {
+    List<Integer> codes = new ArrayList<>();
+    for (String address : fields(attachment, "url", "preview_url").split(" ")) {
+      for (int host = 1; host <= 3; host++) {
+        codes.add(cluster.browser(host).get(address.replaceFirst(".*/media", "/media")).statusCode());
+      }
+    }
+    return codes;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "picture, Look",
+    "video, Look",
+    "picture, @choir Look",
+    "picture, added by an edit",
+    "picture, kept by an edit"
+  })
+  void aDeletedPostsAddressesEndAtOnceButItsRedraftHasOthers(String file, String text)
+      throws Exception {
+    cluster.store().createGroup("choir", "alice");
+    byte[] bytes = file.equals("video") ? FakeConverter.video(99) : Photos.jpeg(9, 9);
+    String id = fields(send("POST /api/v1/media", new Form().file("file", bytes)), "id");
+    String[] form = {"status", text, "media_ids[]", id};
+    JsonElement post =
+        json(alice, "POST /api/v1/statuses", text.startsWith("added") ? Arrays.copyOf(form, 2) : form);
+    String path = "/api/v1/statuses/" + fields(post, "id");
+    for (int i = 0; i < 5 && text.endsWith("edit"); i++) {
+      post = json(alice, "PUT " + path, "status", text + i, "media_ids[]", id);
+    }
+    JsonElement shown = attachments(post.getAsJsonObject()).get(0);
+    assertThat(load(shown)).containsOnly(200);
+
+    JsonElement kept = attachments(json(alice, "DELETE " + path).getAsJsonObject()).get(0);
+
+    assertThat(load(shown)).containsOnly(404);
+    assertThat(load(kept)).containsOnly(200);
+    assertThat(load(json(alice, "PUT /api/v1/media/" + id, "description", "New"))).containsOnly(200);
+    assertThat(load(shown)).containsOnly(404);
+    JsonElement anew = json(alice, "POST /api/v1/statuses", form);
+    assertThat(load(attachments(anew.getAsJsonObject()).get(0))).containsOnly(200);
+  }
+
+  @Test
+  void aRedraftsKeyOpensOnlyItsPictureAndEndsWithItsToken() throws Exception {
+    List<JsonElement> kept = new ArrayList<>();
+    for (int width = 8; width <= 9; width++) {
+      String id = fields(upload(new Form().file("file", Photos.jpeg(width, 9))), "id");
+      String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
+      kept.add(attachments(json(alice, "DELETE /api/v1/statuses/" + post).getAsJsonObject()).get(0));
+    }
+    String name = fields(kept.get(0), "url").replaceFirst(".*/", "");
+    URI withOtherKey = URI.create(fields(kept.get(1), "url")).resolve(name);
+    String ofBob = RedraftKey.of(bob, name);
+
+    assertThat(http.get(withOtherKey.getPath()).statusCode()).isEqualTo(404);
+    assertThat(http.get(RedraftKey.folder(ofBob) + name).statusCode()).isEqualTo(404);
+    assertThat(load(kept.get(0))).containsOnly(200);
+    cluster.store().commit(new Command.RemoveToken("alice", new AccessToken(alice).digest()));
+    assertThat(load(kept.get(0))).containsOnly(404);
+  }
+
+  @Test
+  void aPictureStaysWhileAnythingElseShowsItAndNeedsNoPrimary() throws Exception {
+    JsonObject picture = upload(new Form().file("file", Photos.jpeg(9, 9)));
+    String id = fields(picture, "id");
+    String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
+    json(alice, "POST /api/v1/statuses", "status", "@bob", "visibility", "direct", "media_ids[]", id);
+
+    json(alice, "DELETE /api/v1/statuses/" + post);
+
+    assertThat(load(picture)).containsOnly(200);
+    cluster.store().dethrone();
+    assertThat(load(picture)).containsOnly(200);
+  }
+
+  @Test
+  void aCancelledStatusKeepsItsPicturesOnlyForItsApp() throws Exception {
+    JsonObject picture = upload(new Form().file("file", Photos.jpeg(9, 9)));
+    String[] form = {"media_ids[]", fields(picture, "id"), "scheduled_at", "2999-01-01T00:00:00Z"};
+    JsonObject scheduled = json(alice, "POST /api/v1/statuses", form).getAsJsonObject();
+    assertThat(load(picture)).containsOnly(200);
+
+    json(alice, "DELETE /api/v1/scheduled_statuses/" + fields(scheduled, "id"));
+
+    assertThat(load(picture)).containsOnly(404);
+    assertThat(load(attachments(scheduled).get(0))).containsOnly(200);
   }
 
   @Test

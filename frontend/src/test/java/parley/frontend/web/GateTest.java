@@ -280,6 +280,8 @@ class GateTest {
       401 401 403 403 404 DELETE /v1/reports/{index}
       404 404 404 404 404 GET /media/{name}
       404 404 404 404 404 GET /media/{name}/small
+      404 404 404 404 404 GET /media/own/{key}/{name}
+      404 404 404 404 404 GET /media/own/{key}/{name}/small
       200 200 200 200 200 GET /avatars/{name}
       200 200 200 200 200 GET /
       200 200 200 200 200 GET /@{name}
@@ -1017,6 +1019,7 @@ class GateTest {
             .replace("{number}", "1")
             .replace("{group}", "club")
             .replace("{tag}", "tea")
+            .replace("{key}", "ab")
             .replaceAll("\\{(action|code|date)}", "x")
             .replace("{tokenId}", "ab")
             .replace("{token}", "x")

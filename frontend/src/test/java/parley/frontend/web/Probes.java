@@ -347,7 +347,7 @@ record Probes(
   private String pathPart(String prefix, String placeholder, String name) {
     return switch (placeholder) {
       case "name" ->
-          prefix.endsWith("/media/") || prefix.endsWith("/v1/pictures/") ? picture : name;
+          prefix.startsWith("/media/") || prefix.endsWith("/v1/pictures/") ? picture : name;
       case "id" -> prefix.endsWith("/accounts/") ? "1" : Long.toString(index);
       case "index", "talk" -> Long.toString(index);
       case "user", "author", "follower" -> name;
@@ -357,7 +357,7 @@ record Probes(
       case "number" -> "1";
       case "group", "owner" -> group.name();
       case "member" -> names.get(0);
-      case "tag", "action", "code", "token", "tokenId", "date" -> word;
+      case "tag", "action", "code", "token", "tokenId", "date", "key" -> word;
       default -> "{" + placeholder + "}";
     };
   }

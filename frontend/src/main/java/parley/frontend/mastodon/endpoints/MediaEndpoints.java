@@ -1,5 +1,7 @@
 package parley.frontend.mastodon.endpoints;
 
+import com.google.gson.JsonObject;
+import java.util.List;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -36,7 +38,7 @@ final class MediaEndpoints {
 
   /** Uploads a file. A picture is complete with this answer. For a clip, the app then polls. */
   static Response create(AppRequest request, Map<String, Picture> uploaded) {
-    return answer(request, describe(request, file(uploaded)), ACCEPTED);
+    return answerUpload(request, describe(request, file(uploaded)));
   }
 
   /** Does the same for older apps, which do not poll. */
@@ -46,7 +48,7 @@ final class MediaEndpoints {
       request.await(() -> request.http().after(POLL));
       picture = poll(request, picture.getId());
     }
-    return answer(request, picture, ACCEPTED);
+    return answerUpload(request, picture);
   }
 
   private static Picture file(Map<String, Picture> uploaded) {
@@ -113,8 +115,19 @@ final class MediaEndpoints {
                 .build());
   }
 
-  private static Response answer(AppRequest request, Picture picture, int statusWhileProcessing) {
+  /** Converts the user's own pictures, which a redraft shows after their post is deleted. */
+  static List<JsonObject> own(AppRequest request, List<Picture> pictures) {
+    MediaEntities media = request.entities().media();
+    return pictures.stream().map(picture -> media.ownAttachment(picture, request.token())).toList();
+  }
+
+  private static Response answerUpload(AppRequest request, Picture picture) {
     return Response.json(request.entities().media().attachment(picture))
+        .withStatus(MediaEntities.isProcessing(picture) ? ACCEPTED : 200);
+  }
+
+  private static Response answer(AppRequest request, Picture picture, int statusWhileProcessing) {
+    return Response.json(request.entities().media().ownAttachment(picture, request.token()))
         .withStatus(MediaEntities.isProcessing(picture) ? statusWhileProcessing : 200);
   }
 }

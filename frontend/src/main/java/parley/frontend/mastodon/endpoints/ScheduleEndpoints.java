@@ -118,8 +118,7 @@ final class ScheduleEndpoints {
         "params",
         parameters(scheduled),
         "media_attachments",
-        Lists.transform(
-            scheduled.getPost().getPicturesList(), request.entities().media()::attachment));
+        MediaEndpoints.own(request, scheduled.getPost().getPicturesList()));
   }
 
   /** Apps edit a scheduled status by sending these again. */

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon.entities;
 
+import parley.frontend.pictures.RedraftKey;
 import static parley.frontend.mastodon.entities.Json.id;
 import static parley.frontend.mastodon.entities.Json.object;
 
@@ -20,15 +21,29 @@ public record MediaEntities(String origin) {
 
   /** Converts a picture or a clip into a MediaAttachment. */
   public JsonObject attachment(Picture picture) {
+    return attachmentAt(picture, address(picture));
+  }
+
+  /**
+   * Does the same for the picture's owner, with addresses that outlast the deletion of its post.
+   *
+   * @param token the owner's token
+   */
+  public JsonObject ownAttachment(Picture picture, String token) {
+    String key = RedraftKey.of(token, picture.getName());
+    return attachmentAt(picture, origin + RedraftKey.folder(key) + picture.getName());
+  }
+
+  private JsonObject attachmentAt(Picture picture, String address) {
     if (isProcessing(picture)) {
       return attachment(picture, "unknown", null, null, null);
     }
     PictureSize size = new PictureSize(picture.getWidth(), picture.getHeight());
-    String preview = address(picture) + "/small";
+    String preview = address + "/small";
     JsonObject original = size(size);
     JsonObject meta = object("original", original, "small", size(size.small()));
     if (!picture.hasClip()) {
-      return attachment(picture, "image", address(picture), preview, meta);
+      return attachment(picture, "image", address, preview, meta);
     }
     Clip clip = picture.getClip();
     double seconds = clip.getDurationMs() / 1_000.0;
@@ -37,7 +52,7 @@ public record MediaEntities(String origin) {
     played.addProperty("bitrate", 8_000L * clip.getSizeBytes() / Math.max(1, clip.getDurationMs()));
     meta.add("original", played);
     meta.addProperty("duration", seconds);
-    String url = address(picture) + ClipFile.extension(clip.getSoundOnly());
+    String url = address + ClipFile.extension(clip.getSoundOnly());
     return attachment(picture, clip.getSoundOnly() ? "audio" : "video", url, preview, meta);
   }
 

@@ -86,6 +86,11 @@ public record AppRequest(
     return user;
   }
 
+  /** Returns the token that the app has sent, which proves nothing yet; empty for none. */
+  public String token() {
+    return bearer(http).orElse("");
+  }
+
   /**
    * Returns the user for whom public posts are shown. Returns nobody if no user can have the name.
    */

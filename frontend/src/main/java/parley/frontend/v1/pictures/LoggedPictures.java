@@ -1,12 +1,15 @@
 package parley.frontend.v1.pictures;
 
+import parley.proto.store.AccountRequest;
+import parley.frontend.replicas.Queries;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.pictures.RedraftKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import parley.common.host.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.error.ApiError;
@@ -27,15 +30,19 @@ import parley.proto.v1.ErrorReason;
  * Reads only the files that the log names. A disk may hold others: after a restore, it still has
  * the files of later posts, and nobody could delete those. Any thread may call.
  *
- * <p>A known name needs no primary. An unknown name may be newer than this frontend's timeline, so
- * the frontend catches up and looks again before it denies the file.
+ * <p>If all that has shown a file is deleted, the file may stay for a redraft. Only a {@link
+ * RedraftKey} reads it then.
+ *
+ * <p>The frontend catches up first, so a deletion holds at every host at once. If no primary answers
+ * in time, it still serves the names that it knows, but denies none.
  */
 public final class LoggedPictures implements PictureSource {
 
   private static final int TIMEOUT_MS = 10_000;
+  private static final int PRIMARY_WAIT_MS = 1_000;
   private static final int WAITING_MAX = 1_024;
 
-  /** The oldest use of a file is its upload, so one small page nearly always suffices. */
+  /** A file's upload and first post are its oldest uses, so one small page nearly always suffices. */
   private static final int USES_AT_ONCE = 4;
 
   private final FrontendLoop loop;
@@ -57,40 +64,46 @@ public final class LoggedPictures implements PictureSource {
 
   @Override
   public CompletionStage<Optional<byte[]>> read(String name) {
-    return find(name)
-        .thenCompose(
-            found ->
-                found
-                    .map(
-                        it ->
-                            files.read(
-                                Picture.name(it.clip().map(Clip::getPoster).orElse(it.file()))))
-                    .orElse(CompletableFuture.completedStage(Optional.empty())));
+    return withKey("").read(name);
   }
 
   @Override
   public CompletionStage<Optional<ClipFile>> clip(String name) {
-    return find(name)
-        .thenApply(
-            found -> found.flatMap(Picture::clip).map(clip -> new ClipFile(clip, files::open)));
+    return withKey("").clip(name);
   }
 
-  private CompletionStage<Optional<Picture>> find(String name) {
+  @Override
+  public PictureSource withKey(String key) {
+    return new PictureSource() {
+      @Override
+      public CompletionStage<Optional<byte[]>> read(String name) {
+        return find(name, key)
+            .thenCompose(
+                found ->
+                    found
+                        .map(it -> it.clip().map(Clip::getPoster).orElse(it.file()))
+                        .map(file -> files.read(Picture.name(file)))
+                        .orElse(CompletableFuture.completedStage(Optional.empty())));
+      }
+
+      @Override
+      public CompletionStage<Optional<ClipFile>> clip(String name) {
+        return find(name, key)
+            .thenApply(found -> found.flatMap(Picture::clip).map(it -> new ClipFile(it, files::open)));
+      }
+    };
+  }
+
+  private CompletionStage<Optional<Picture>> find(String name, String key) {
     if (!PictureFolder.isName(name)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
-    return ask(lookups, result -> search(name, 0, false, result))
+    return ask(lookups, result -> new Search(name, key, result).startSoon())
         .thenCompose(
-            known -> known.isPresent() ? CompletableFuture.completedStage(known) : catchUp(name));
-  }
-
-  private CompletionStage<Optional<Picture>> catchUp(String name) {
-    return ask(
-        catchUps,
-        result ->
-            services
-                .reads()
-                .whenCurrent(Requester.of(result), () -> search(name, 0, false, result)));
+            known ->
+                known.isPresent()
+                    ? CompletableFuture.completedStage(known)
+                    : ask(catchUps, result -> new Search(name, key, result).startWhenCurrent()));
   }
 
   /** Starts a step on the loop, unless too many wait. */
@@ -123,52 +136,104 @@ public final class LoggedPictures implements PictureSource {
   }
 
   /**
-   * Searches the file's list after an index. Other files may share it, as its key is a hash.
-   *
-   * @param wasUploaded whether the list's earlier part has the file's first upload
+   * Reads a file's list, oldest first, until something shows the file. Other files may share the
+   * list, as its key is a hash. Owned by the loop.
    */
-  private void search(
-      String name,
-      long afterIndex,
-      boolean wasUploaded,
-      CompletableFuture<Optional<Picture>> result) {
-    long asOf = services.timeline().appliedIndex();
-    if (asOf == 0) {
-      result.complete(Optional.empty());
-      return;
+  private final class Search {
+    private final String name;
+    private final String key;
+    private final CompletableFuture<Optional<Picture>> result;
+    private boolean isStarted;
+    private boolean isUploaded;
+    private Optional<Command.AddPicture> added = Optional.empty();
+    private int additions;
+
+    Search(String name, String key, CompletableFuture<Optional<Picture>> result) {
+      this.name = name;
+      this.key = key;
+      this.result = result;
     }
-    Lookup oldest =
-        new Lookup().list(PostingKind.picture(name)).part(afterIndex, asOf, true, USES_AT_ONCE);
-    Consumer<Lookup.Found> then =
-        found -> {
-          List<Long> uses = found.lists().get(0);
-          boolean isUploaded =
-              wasUploaded || found.commands().values().stream().anyMatch(LoggedPictures::isUpload);
-          Optional<Picture> named =
-              found.commands().values().stream()
-                  .flatMap(use -> pictures(use, isUploaded))
-                  .filter(picture -> picture.name().equals(name) && !picture.isPending())
-                  .findAny();
-          if (named.isPresent() || uses.size() < USES_AT_ONCE) {
-            result.complete(named);
-          } else {
-            search(name, uses.get(USES_AT_ONCE - 1), isUploaded, result);
-          }
-        };
-    services.ask(Reader.HOST, oldest, Requester.of(result), then);
-  }
 
-  private static boolean isUpload(Command use) {
-    return use instanceof Command.AddPicture add && add.again() == 0 && !add.removed();
-  }
+    void startSoon() {
+      loop.after(PRIMARY_WAIT_MS, () -> Requester.of(result).guard(this::start));
+      startWhenCurrent();
+    }
 
-  /**
-   * The upload alone does not decide, because a report can outlast the user who uploaded. A clip's
-   * conversion counts only with its upload, which is all that DeletePicture removes.
-   */
-  private static Stream<Picture> pictures(Command use, boolean isUploaded) {
-    return use instanceof Command.AddPicture add && !add.removed() && isUploaded
-        ? Stream.of(add.picture())
-        : Picture.shownBy(use).stream();
+    void startWhenCurrent() {
+      services.reads().whenCurrent(Requester.of(result), this::start);
+    }
+
+    private void start() {
+      if (!isStarted) {
+        isStarted = true;
+        readAfter(0);
+      }
+    }
+
+    /** The list is open-ended, so a replaced profile or scheduled post has its successor in it. */
+    private void readAfter(long index) {
+      if (services.timeline().appliedIndex() == 0) {
+        result.complete(Optional.empty());
+        return;
+      }
+      long list = PostingKind.picture(name);
+      Lookup oldest = new Lookup().list(list).length(list).openEnded(true);
+      services.ask(
+          Reader.HOST.withGroups().withMessages(),
+          oldest.part(index, Long.MAX_VALUE, true, USES_AT_ONCE),
+          Requester.of(result),
+          this::onPage);
+    }
+
+    /** The upload alone does not decide, because a report can outlast the user who uploaded. */
+    private void onPage(Lookup.Found found) {
+      for (Command use : found.commands().values()) {
+        Optional<Picture> shown = Picture.shownBy(use).stream().filter(this::isNamed).findAny();
+        if (shown.isPresent()) {
+          result.complete(shown);
+          return;
+        } else if (use instanceof Command.AddPicture add && !add.removed()) {
+          onAdded(add);
+        }
+      }
+      List<Long> uses = found.lists().get(0);
+      if (uses.size() == USES_AT_ONCE) {
+        readAfter(uses.get(USES_AT_ONCE - 1));
+      } else if (added.isEmpty() || additions >= found.length(PostingKind.picture(name))) {
+        // The length counts deleted uses, so nothing has ever shown this upload.
+        result.complete(added.map(Command.AddPicture::picture));
+      } else {
+        checkKey(added.get());
+      }
+    }
+
+    /** A clip's conversion counts only with its upload, which is all that DeletePicture removes. */
+    private void onAdded(Command.AddPicture add) {
+      additions++;
+      isUploaded |= add.again() == 0;
+      if (isUploaded && isNamed(add.picture())) {
+        added = Optional.of(add);
+      }
+    }
+
+    private boolean isNamed(Picture picture) {
+      return picture.name().equals(name) && !picture.isPending();
+    }
+
+    private void checkKey(Command.AddPicture upload) {
+      if (key.isEmpty()) {
+        result.complete(Optional.empty());
+        return;
+      }
+      services.ask(
+          Reader.HOST,
+          Queries.account(AccountRequest.newBuilder().setName(upload.name())),
+          Requester.of(result),
+          owner -> result.complete(owner.filter(this::hasKey).map(any -> upload.picture())));
+    }
+
+    private boolean hasKey(PrivateAccount owner) {
+      return owner.tokens().stream().anyMatch(token -> RedraftKey.matches(key, token.digest(), name));
+    }
   }
 }
