@@ -1,5 +1,6 @@
 package parley.acceptance.evaluation;
 
+import java.util.UUID;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -63,6 +64,10 @@ final class HttpConnection {
         .set(HttpHeaderNames.HOST, server.toString())
         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
         .setInt(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
+    if (path.equals("/api/v1/statuses")) {
+      // Otherwise the host would take equal statuses for repeats.
+      request.headers().set("idempotency-key", UUID.randomUUID().toString());
+    }
     if (!token.isEmpty()) {
       request.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
     }

@@ -227,7 +227,7 @@ interface Apps extends Scenario {
       const first = events.next();
       for (let tries = 0; !(await Promise.race([first, pause(500)])); tries++) {
         assert.ok(tries < 200, 'the stream stays silent');
-        await asker.v1.statuses.create({ status: 'Does this come back to me?' });
+        await asker.v1.statuses.create({ status: `Does this come back to me? (${tries})` });
       }
       console.log('listening');
       for await (const { event, payload } of events) {

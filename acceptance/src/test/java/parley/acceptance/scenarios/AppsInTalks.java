@@ -74,7 +74,7 @@ interface AppsInTalks extends Apps {
       const first = events.next();
       for (let tries = 0; !(await Promise.race([first, pause(500)])); tries++) {
         assert.ok(tries < 200, 'the stream stays silent');
-        await jan.v1.statuses.create({ status: '@tom Does this come back to me?', visibility: 'direct' });
+        await jan.v1.statuses.create({ status: `@tom Does this come back to me? (${tries})`, visibility: 'direct' });
       }
       console.log('listening');
 

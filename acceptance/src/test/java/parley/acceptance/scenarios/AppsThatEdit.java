@@ -47,7 +47,7 @@ interface AppsThatEdit extends Apps {
       const first = events.next();
       for (let tries = 0; !(await Promise.race([first, pause(500)])); tries++) {
         assert.ok(tries < 200, 'the stream stays silent');
-        await reader.v1.statuses.create({ status: 'Does this come back to me?' });
+        await reader.v1.statuses.create({ status: `Does this come back to me? (${tries})` });
       }
 
       const { text, spoilerText } = await author.v1.statuses.$select(post.id).source.fetch();

@@ -30,7 +30,8 @@ interface AppsWithPolls extends Apps {
       with ThreadPoolExecutor() as pool:
           while left:
               left -= os.path.exists('KILLED')
-              poll = devices[0].status_post('When?', poll=devices[0].make_poll(['Mon', 'Tue'], 300)).poll
+              days = devices[0].make_poll(['Mon', 'Tue'], 300)
+              poll = devices[0].status_post('When?', poll=days, idempotency_key=os.urandom(8).hex()).poll
               accepted = sum(pool.map(vote, [poll.id] * 2, [0, 1]), [])
               seen = devices[1].poll(poll)
               assert (seen.votes_count, seen.voters_count, seen.own_votes) == (1, 1, accepted), (seen, accepted)

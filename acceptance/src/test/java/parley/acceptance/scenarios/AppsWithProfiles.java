@@ -39,19 +39,19 @@ interface AppsWithProfiles extends Apps {
       assert.deepEqual(seen.fields.map(({ name, value }) => ({ name, value })), fields);
       assert.match(seen.header, /media.[0-9a-f]{64}/);
 
-      for (const visibility of ['public', 'public', 'private']) {
-        await owner.v1.statuses.create({ status: '#jseasel', visibility });
+      for (const [number, visibility] of ['public', 'public', 'private'].entries()) {
+        await owner.v1.statuses.create({ status: `#jseasel ${number}`, visibility });
       }
       const { history } = await owner.v1.tags.$select('jseasel').fetch();
       assert.equal(history.reduce((sum, day) => sum + Number(day.uses), 0), 2);
 
-      const write = () => visitor.v1.statuses.create({ status: '@js-profiled Hello', visibility: 'direct' });
+      const write = text => visitor.v1.statuses.create({ status: `@js-profiled ${text}`, visibility: 'direct' });
       const listed = async user => (await user.v1.conversations.list()).map(conversation => conversation.id);
-      await write();
+      await write('Hello');
       const [conversation] = await listed(owner);
       await owner.v1.conversations.$select(conversation).remove();
       assert.deepEqual([await listed(owner), await listed(visitor)], [[], [conversation]]);
-      await write();
+      await write('Hello again');
       assert.deepEqual(await listed(owner), [conversation]);
       console.log('done');
       """;

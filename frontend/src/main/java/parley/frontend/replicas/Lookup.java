@@ -150,6 +150,12 @@ public final class Lookup extends Query<Lookup.Found> {
     return new Lookup().command(index).map(found -> found.logged(index));
   }
 
+  /** Asks for the last post or message of a writer. Only a host may ask. */
+  Lookup writer(String author, long id) {
+    request.getWriterBuilder().setAuthor(author).setId(id);
+    return this;
+  }
+
   /** Asks for the newest index of this list, or for the {@link #part} of it. */
   public Lookup list(long key) {
     request.addKeys(key);

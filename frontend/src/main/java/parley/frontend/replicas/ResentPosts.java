@@ -1,5 +1,7 @@
 package parley.frontend.replicas;
 
+import parley.proto.store.LookupReply;
+import java.util.List;
 import com.google.common.collect.Maps;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,6 +70,23 @@ public final class ResentPosts {
                         it ->
                             it instanceof Command.TalkMessage message
                                 && message.key().equals(key))));
+  }
+
+  /**
+   * Finds the last post or message of a writer, and waits until this frontend has applied it. The
+   * answer is empty from a replica of release 1.5 or older.
+   */
+  public static Query<Optional<LookupReply.LastWrite>> lastWrite(String author, long writer) {
+    return new Lookup()
+        .writer(author, writer)
+        .as(any -> Reader.HOST)
+        .flatMap(found -> Queries.whenApplied(found.reply().getLastWrite().getIndex(), found.reply()))
+        .map(reply -> Optional.of(reply.getLastWrite()).filter(any -> reply.hasLastWrite()));
+  }
+
+  /** Reads posts of any audience by their indexes. */
+  public static Query<Lookup.Found> at(List<Long> indexes) {
+    return Lookup.of(indexes).as(any -> Reader.HOST.withGroups());
   }
 
   private static Query<Lookup.Found> newest(long list) {

@@ -45,6 +45,8 @@ public abstract class MastodonTest {
 
   final String bob;
 
+  private int requests;
+
   protected MastodonTest() {
     this(new FakeCluster());
   }
@@ -74,8 +76,12 @@ public abstract class MastodonTest {
     return form.toString();
   }
 
+  /** Each request has its own idempotency key, so equal statuses are no repeats. */
   HttpResponse<String> as(String token, String what, String... fields) throws Exception {
-    return http.send(what, form(fields), "authorization", "Bearer " + token, "content-type", FORM);
+    String[] headers = {
+      "authorization", "Bearer " + token, "content-type", FORM, "idempotency-key", "as-" + requests++
+    };
+    return http.send(what, form(fields), headers);
   }
 
   protected JsonElement json(String token, String what, String... fields) throws Exception {

@@ -188,6 +188,9 @@ final class LookupQuery {
     if (request.hasSheet()) {
       reply.setSheet(sheet());
     }
+    if (request.hasWriter() && Deed.isHost(request.getCaller())) {
+      reply.setLastWrite(lastWrite(request.getWriter()));
+    }
     if (request.hasNoticeGroups()) {
       NoticeQuery notices =
           new NoticeQuery(
@@ -215,6 +218,17 @@ final class LookupQuery {
     commands.values().forEach(added -> added.message.ifPresent(reply::addCommands));
     page.ifPresent(details -> reply.setPage(page(details)));
     return reply.putAllGaps(threads.gaps()).setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1);
+  }
+
+  private LookupReply.LastWrite.Builder lastWrite(LookupRequest.Writer writer) {
+    LookupReply.LastWrite.Builder reply = LookupReply.LastWrite.newBuilder();
+    reads
+        .community()
+        .posts()
+        .writers()
+        .last(reads.community().users().id(writer.getAuthor()), writer.getId())
+        .ifPresent(last -> reply.setSequence(last.sequence()).setIndex(last.index()));
+    return reply;
   }
 
   private SheetReply sheet() {

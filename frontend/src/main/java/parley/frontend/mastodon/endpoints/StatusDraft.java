@@ -1,5 +1,7 @@
 package parley.frontend.mastodon.endpoints;
 
+import parley.log.ContentId;
+import parley.frontend.mastodon.request.AppRequest;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
@@ -12,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.request.Form;
@@ -46,13 +47,14 @@ record StatusDraft(
   private static final int KEY_BYTES_MAX = 64;
 
   /** Reads a new status. */
-  static StatusDraft of(String author, Form form) {
+  static StatusDraft of(AppRequest request) {
+    String author = request.self();
+    Form form = request.form();
     StatusAudience audience = StatusAudience.of(form);
     CreatePostRequest.Builder post =
         content(author, form)
             .setReplyTo(idIfAny(form.value("in_reply_to_id")))
-            .setQuoteOf(idIfAny(form.value("quoted_status_id")))
-            .setRequestId(requestId(form.http().header("idempotency-key").orElse("")));
+            .setQuoteOf(idIfAny(form.value("quoted_status_id")));
     if (!audience.visibility().isEmpty()) {
       post.setUnlisted(audience.visibility().equals("unlisted"));
     }
@@ -66,8 +68,20 @@ record StatusDraft(
     }
     Optional<List<Long>> allowed =
         Optional.of("allowed_mentions").filter(form::hasList).map(form::ids);
-    return new StatusDraft(
-        post.build(), audience, ScheduleEndpoints.time(form), allowed, form.all("to"));
+    Optional<Timestamp> time = ScheduleEndpoints.time(form);
+    String key = form.http().header("idempotency-key").orElse("");
+    if (key.isEmpty()) {
+      // The other fields can only refuse a status, so they do not make it a different one.
+      List<String> content =
+          List.of(
+              post.build().toByteString().toString(StandardCharsets.ISO_8859_1),
+              audience.visibility(),
+              time.map(at -> at.getSeconds() + "." + at.getNanos()).orElse(""));
+      post.setRequestId(ContentId.of(request.token(), content));
+    } else {
+      post.setRequestId(requestId(key));
+    }
+    return new StatusDraft(post.build(), audience, time, allowed, form.all("to"));
   }
 
   /**
@@ -131,7 +145,7 @@ record StatusDraft(
   private static String requestId(String key) {
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     if (bytes.length <= KEY_BYTES_MAX) {
-      return key.isEmpty() ? UUID.randomUUID().toString() : key;
+      return key;
     }
     byte[] hash = Hashing.sha256().hashBytes(bytes).asBytes();
     return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);

@@ -36,7 +36,7 @@ record StatusWriter(AppRequest request, StatusDraft draft) {
   private static final long NOWHERE = 1L << 62;
 
   static Response create(AppRequest request) {
-    return new StatusWriter(request, StatusDraft.of(request.self(), request.form())).write();
+    return new StatusWriter(request, StatusDraft.of(request)).write();
   }
 
   /**

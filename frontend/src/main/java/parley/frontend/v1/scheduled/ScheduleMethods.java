@@ -1,12 +1,15 @@
 package parley.frontend.v1.scheduled;
 
+import java.util.stream.Collectors;
+import parley.frontend.v1.writing.ContentKeys;
+import java.util.stream.LongStream;
+import java.util.ArrayList;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
@@ -102,14 +105,15 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     }
     Draft draft = Draft.of(request.getPost(), request.getGroup(), request.getFollowersOnly());
     NamedUser author = DraftRules.validate(call.rules(), draft).user();
-    long key = draft.key().writer();
     long dueMs = dueMs(call, request.getPublishTime());
-    Supplier<Optional<ScheduledPost>> stored =
-        () -> read(call, author, List.of(key)).stream().findFirst().map(ScheduleMethods::encode);
-    Optional<ScheduledPost> first = stored.get();
-    if (first.isPresent()) {
-      return first.get();
+    List<Long> keys = keys(draft);
+    for (PendingPost first : read(call, author, keys)) {
+      if (!draft.hasContentKey() || ContentKeys.repeats(call.unary(), first.value().getRequestedMs())) {
+        return encode(first);
+      }
+      keys.remove(Long.valueOf(first.key()));
     }
+    long key = keys.get(0);
     PendingPost pending =
         new PendingPost(author.name(), key, 0, resolve(call, draft, dueMs))
             .movedTo(dueMs, call.cluster());
@@ -122,7 +126,18 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     }
     long index = create(call, pending);
     // A concurrent retry may have won, or the timer may have published the post already.
-    return stored.get().orElse(encode(pending).toBuilder().setId(index).build());
+    return read(call, author, List.of(key)).stream().findFirst().map(ScheduleMethods::encode)
+    .orElse(encode(pending).toBuilder().setId(index).build());
+  }
+
+  /**
+   * Returns the keys that a draft's record may have. Equal drafts with a content key take the first
+   * free one, so concurrent copies choose the same, and the log accepts only one.
+   */
+  private static List<Long> keys(Draft draft) {
+    return LongStream.rangeClosed(0, draft.hasContentKey() ? KIND.limit() : 0)
+        .mapToObj(i -> draft.key().writer() + i)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private StoredPost resolve(Call call, Draft draft, long dueMs) {
@@ -135,6 +150,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
         .setText(draft.text())
         .setMore(PostPipeline.assemble(whole, defaults, 0, call.services().format()).more())
         .setHost(call.unary().host())
+        .setRequestedMs(draft.hasContentKey() ? call.services().time().nowMs() : 0)
         .build();
   }
 

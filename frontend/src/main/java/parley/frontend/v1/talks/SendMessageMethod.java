@@ -1,5 +1,6 @@
 package parley.frontend.v1.talks;
 
+import parley.frontend.v1.writing.ContentKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,7 @@ public record SendMessageMethod(TalkReader talks) {
     Draft draft = DraftRules.validate(call.rules(), Draft.of(request));
     Reader reader = talks.currentReader(call, author);
     More more = PostPipeline.resolveFiles(call, draft, List.of()).more();
-    return new Sending(talks, call, author, reader, people, draft.key())
+    return new Sending(talks, call, author, reader, people, draft)
         .send(request.getTalk(), draft.text(), more);
   }
 
@@ -86,7 +87,7 @@ public record SendMessageMethod(TalkReader talks) {
       NamedUser author,
       Reader reader,
       List<String> people,
-      Command.PostKey key) {
+      Draft draft) {
     TalkMessage send(long talk, String text, More wanted) {
       More more = wanted;
       if (more.isReply()) {
@@ -139,8 +140,15 @@ public record SendMessageMethod(TalkReader talks) {
       if (id != 0 && recipients().areAllInactive(others)) {
         return originalOr(UNHEARD);
       }
-      Command message = new Command.TalkMessage(author.name(), id, others, text, more, key);
+      Command message = new Command.TalkMessage(author.name(), id, others, text, more, draft.key());
       CommandResult sent = call.submit(PostPipeline.write(message));
+      if (draft.hasContentKey()
+          && (sent.kind() == CommandResult.Kind.DUPLICATE || sent.isConflict())) {
+        call.sync();
+        ContentKeys.Earlier earlier = earlier();
+        Sending next = new Sending(talks, call, author, reader, people, earlier.next());
+        return show(earlier).orElseGet(() -> next.submit(found, text, more));
+      }
       if (sent.succeeded()) {
         return encode(
             sent, talk.<List<String>>map(parley.proto.store.Talk::getHiddenList).orElse(List.of()));
@@ -196,7 +204,20 @@ public record SendMessageMethod(TalkReader talks) {
 
     /** Looks for the key among the author's newest messages. */
     private Optional<TalkMessage> original() {
-      Map<Long, Command> same = call.ask(reader, ResentPosts.message(call.actAs(author).id(), key));
+      return draft.hasContentKey()
+          ? show(earlier())
+          : show(call.ask(reader, ResentPosts.message(call.actAs(author).id(), draft.key())));
+    }
+
+    private ContentKeys.Earlier earlier() {
+      return call.ask(reader, ContentKeys.earlier(call.unary(), draft, Lookup::of));
+    }
+
+    private Optional<TalkMessage> show(ContentKeys.Earlier earlier) {
+      return earlier.first().flatMap(found -> show(found.commands()));
+    }
+
+    private Optional<TalkMessage> show(Map<Long, Command> same) {
       return call
           .ask(reader, talks.show(author.name(), List.of(), same))
           .messages()

@@ -1,5 +1,6 @@
 package parley.frontend.v1.writing;
 
+import parley.log.ContentId;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.util.List;
@@ -128,6 +129,17 @@ public record Draft(
 
   public Command.PostKey key() {
     return origin.key;
+  }
+
+  /** Returns whether equal drafts share this one's writer: see {@link ContentKeys}. */
+  public boolean hasContentKey() {
+    return origin.requestId.filter(ContentId::isOne).isPresent();
+  }
+
+  Draft with(Command.PostKey key) {
+    Optional<String> id = origin.requestId.filter(any -> key.writer() == origin.key.writer());
+    Origin other = new Origin(id, key, origin.time);
+    return new Draft(path, author, text, more, request, attachments, audience, other);
   }
 
   Draft with(More other) {

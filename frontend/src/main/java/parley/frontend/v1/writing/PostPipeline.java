@@ -357,16 +357,23 @@ public record PostPipeline(
 
     private void answer(CommandResult result) {
       Command.Post post = (Command.Post) result.command();
-      if (result.succeeded()) {
+      boolean isKeyTaken = draft.hasContentKey() && result.kind() == CommandResult.Kind.DUPLICATE;
+      if (result.succeeded() && !isKeyTaken) {
         reply(
             new LoggedPost(result.index(), to.isDeed() ? post.asAnnouncement() : post, to.group()));
-      } else if (!result.isConflict()) {
+      } else if (result.kind() == CommandResult.Kind.REFUSED) {
         failUnlessResent(call, draft, PostingRights.refusal("", result));
       } else if (number == CallError.CONFLICTS_MAX) {
         call.fail(CallError.tooManyConflicts());
+      } else if (draft.hasContentKey()) {
+        unlessRepeated(call, draft, this::retry);
       } else {
-        call.whenCurrent(new Attempt(pipeline, call, draft, to, number + 1)::start);
+        call.whenCurrent(() -> retry(draft));
       }
+    }
+
+    private void retry(Draft next) {
+      new Attempt(pipeline, call, next, to, number + 1).start();
     }
 
     /** Answers a retry with the first copy, or without an index if that is too old to find. */
@@ -383,11 +390,29 @@ public record PostPipeline(
     }
   }
 
+  /** Answers with the post that a draft repeats, or else continues with the writer's next key. */
+  private static void unlessRepeated(UnaryCall<?, Post> call, Draft draft, Consumer<Draft> then) {
+    Consumer<ContentKeys.Earlier> answer =
+        earlier ->
+            earlier
+                .first()
+                .flatMap(found -> found.logged(found.commands().firstKey()))
+                .ifPresentOrElse(
+                    first -> call.reply(PostMapping.encode(first)),
+                    () -> then.accept(earlier.next()));
+    call.whenCurrent(
+        () -> call.ask(call.reader(), ContentKeys.earlier(call, draft, ResentPosts::at), answer));
+  }
+
   /**
    * A reply has its parent's audience. Once the parent is gone, a retry must look in all audiences.
    */
   private static void failUnlessResent(UnaryCall<?, Post> call, Draft draft, ApiError error) {
     Principal caller = call.caller();
+    if (draft.hasContentKey() && caller.proves(draft.author())) {
+      unlessRepeated(call, draft, next -> call.fail(error));
+      return;
+    }
     if (!draft.more().isReply()
         || !caller.readsGroups()
         || !caller.proves(draft.author())

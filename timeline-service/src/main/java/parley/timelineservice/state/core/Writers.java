@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,6 +20,8 @@ import parley.timelineservice.state.values.Change;
  * <p>Invariants: a writer's sequence only grows, by one per post that took effect. Only the {@value
  * #KEPT_MAX} writers with the newest posts are kept, for any length of time. Any other writer
  * counts as new, and begins with 1.
+ *
+ * <p>Only the replica's loop changes it. Any thread may call {@link #last}.
  */
 public final class Writers {
 
@@ -78,13 +81,18 @@ public final class Writers {
         : Outcome.OUT_OF_SEQUENCE;
   }
 
+  /** Returns the last post of a writer; empty if it counts as new. */
+  public synchronized Optional<Change.WriterAdvanced> last(int author, long writer) {
+    return Optional.ofNullable(writers.get(new Writer(author, writer)));
+  }
+
   /** Returns whether a key that took effect after this index may be missing. */
   public boolean mayHaveForgottenAfter(long index) {
     return writers.size() >= KEPT_MAX && writers.values().iterator().next().index() > index;
   }
 
   /** Executes a post that gets this index. */
-  public void take(int author, Command.PostKey key, long index) {
+  public synchronized void take(int author, Command.PostKey key, long index) {
     Writer writer = new Writer(author, key.writer());
     Change.WriterAdvanced before = writers.remove(writer);
     if (moved.add(writer) && before != null) {
@@ -94,7 +102,7 @@ public final class Writers {
   }
 
   /** Ends a slot. Replaces each writer that moved once, however many posts it had. */
-  public void settle(Consumer<Change> changes) {
+  public synchronized void settle(Consumer<Change> changes) {
     for (Writer writer : moved) {
       Change.WriterAdvanced before = settled.get(writer);
       if (before != null) {
@@ -115,7 +123,7 @@ public final class Writers {
     }
   }
 
-  public void make(Change.WriterAdvanced last) {
+  public synchronized void make(Change.WriterAdvanced last) {
     Change.WriterAdvanced before = writers.put(new Writer(last.author(), last.writer()), last);
     if (before != null) {
       throw new IllegalStateException("a writer has two last posts: " + before + ", " + last);
