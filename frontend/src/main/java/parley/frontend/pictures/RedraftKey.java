@@ -1,10 +1,10 @@
 package parley.frontend.pictures;
 
-import parley.frontend.call.AccessToken;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import parley.frontend.call.AccessToken;
 
 /**
  * The secret with which an author's app still loads a picture of a deleted post, for a redraft.

@@ -1,14 +1,14 @@
 package parley.frontend.replicas;
 
-import parley.proto.store.LookupReply;
-import java.util.List;
 import com.google.common.collect.Maps;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.PostingKind;
+import parley.proto.store.LookupReply;
 
 /**
  * Finds the earlier copies of posts and messages that a client sends again. The log recognizes a
@@ -80,7 +80,8 @@ public final class ResentPosts {
     return new Lookup()
         .writer(author, writer)
         .as(any -> Reader.HOST)
-        .flatMap(found -> Queries.whenApplied(found.reply().getLastWrite().getIndex(), found.reply()))
+        .flatMap(
+            found -> Queries.whenApplied(found.reply().getLastWrite().getIndex(), found.reply()))
         .map(reply -> Optional.of(reply.getLastWrite()).filter(any -> reply.hasLastWrite()));
   }
 

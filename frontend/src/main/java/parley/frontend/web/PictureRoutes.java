@@ -1,6 +1,5 @@
 package parley.frontend.web;
 
-import parley.frontend.pictures.RedraftKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +14,7 @@ import parley.frontend.loop.Platform;
 import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
+import parley.frontend.pictures.RedraftKey;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetLogoRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -22,8 +22,8 @@ import parley.proto.v1.ParleyGrpc;
 /**
  * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. For a
  * clip, these are its preview, and {@code /media/NAME.mp4} or {@code .m4a} is the clip itself. The
- * parameter {@code download} makes a browser save a file, and a {@link RedraftKey} opens one of a deleted post. A user without a picture has a letter at
- * {@code /avatars/USERNAME}.
+ * parameter {@code download} makes a browser save a file, and a {@link RedraftKey} opens one of a
+ * deleted post. A user without a picture has a letter at {@code /avatars/USERNAME}.
  */
 final class PictureRoutes {
   /**
@@ -53,7 +53,8 @@ final class PictureRoutes {
         request -> answer(request, name -> avatar(name, drawing), UnaryOperator.identity()));
   }
 
-  private static void addMedia(Router router, String folder, Function<Request, PictureSource> source) {
+  private static void addMedia(
+      Router router, String folder, Function<Request, PictureSource> source) {
     router.add("GET " + folder + "{name}", request -> media(request, source.apply(request)));
     router.add(
         "GET " + folder + "{name}/small",

@@ -79,7 +79,12 @@ public abstract class MastodonTest {
   /** Each request has its own idempotency key, so equal statuses are no repeats. */
   HttpResponse<String> as(String token, String what, String... fields) throws Exception {
     String[] headers = {
-      "authorization", "Bearer " + token, "content-type", FORM, "idempotency-key", "as-" + requests++
+      "authorization",
+      "Bearer " + token,
+      "content-type",
+      FORM,
+      "idempotency-key",
+      "as-" + requests++
     };
     return http.send(what, form(fields), headers);
   }

@@ -1,10 +1,5 @@
 package parley.frontend.mastodon;
 
-import parley.log.Command;
-import parley.frontend.pictures.RedraftKey;
-import parley.frontend.call.AccessToken;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
@@ -22,19 +17,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.host.PictureFormats;
+import parley.frontend.call.AccessToken;
 import parley.frontend.error.ApiError;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeConverter;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.Simulation;
+import parley.frontend.pictures.RedraftKey;
+import parley.log.Command;
 import parley.proto.v1.ErrorReason;
 import parley.testing.Sampled;
 
@@ -253,7 +253,8 @@ class MediaTest extends MastodonTest {
     List<Integer> codes = new ArrayList<>();
     for (String address : fields(attachment, "url", "preview_url").split(" ")) {
       for (int host = 1; host <= 3; host++) {
-        codes.add(cluster.browser(host).get(address.replaceFirst(".*/media", "/media")).statusCode());
+        codes.add(
+            cluster.browser(host).get(address.replaceFirst(".*/media", "/media")).statusCode());
       }
     }
     return codes;
@@ -274,7 +275,10 @@ class MediaTest extends MastodonTest {
     String id = fields(send("POST /api/v1/media", new Form().file("file", bytes)), "id");
     String[] form = {"status", text, "media_ids[]", id};
     JsonElement post =
-        json(alice, "POST /api/v1/statuses", text.startsWith("added") ? Arrays.copyOf(form, 2) : form);
+        json(
+            alice,
+            "POST /api/v1/statuses",
+            text.startsWith("added") ? Arrays.copyOf(form, 2) : form);
     String path = "/api/v1/statuses/" + fields(post, "id");
     for (int i = 0; i < 5 && text.endsWith("edit"); i++) {
       post = json(alice, "PUT " + path, "status", text + i, "media_ids[]", id);
@@ -286,7 +290,8 @@ class MediaTest extends MastodonTest {
 
     assertThat(load(shown)).containsOnly(404);
     assertThat(load(kept)).containsOnly(200);
-    assertThat(load(json(alice, "PUT /api/v1/media/" + id, "description", "New"))).containsOnly(200);
+    assertThat(load(json(alice, "PUT /api/v1/media/" + id, "description", "New")))
+        .containsOnly(200);
     assertThat(load(shown)).containsOnly(404);
     JsonElement anew = json(alice, "POST /api/v1/statuses", form);
     assertThat(load(attachments(anew.getAsJsonObject()).get(0))).containsOnly(200);
@@ -298,7 +303,8 @@ class MediaTest extends MastodonTest {
     for (int width = 8; width <= 9; width++) {
       String id = fields(upload(new Form().file("file", Photos.jpeg(width, 9))), "id");
       String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
-      kept.add(attachments(json(alice, "DELETE /api/v1/statuses/" + post).getAsJsonObject()).get(0));
+      kept.add(
+          attachments(json(alice, "DELETE /api/v1/statuses/" + post).getAsJsonObject()).get(0));
     }
     String name = fields(kept.get(0), "url").replaceFirst(".*/", "");
     URI withOtherKey = URI.create(fields(kept.get(1), "url")).resolve(name);
@@ -316,7 +322,15 @@ class MediaTest extends MastodonTest {
     JsonObject picture = upload(new Form().file("file", Photos.jpeg(9, 9)));
     String id = fields(picture, "id");
     String post = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", id), "id");
-    json(alice, "POST /api/v1/statuses", "status", "@bob", "visibility", "direct", "media_ids[]", id);
+    json(
+        alice,
+        "POST /api/v1/statuses",
+        "status",
+        "@bob",
+        "visibility",
+        "direct",
+        "media_ids[]",
+        id);
 
     json(alice, "DELETE /api/v1/statuses/" + post);
 

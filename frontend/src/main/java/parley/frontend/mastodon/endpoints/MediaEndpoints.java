@@ -1,10 +1,10 @@
 package parley.frontend.mastodon.endpoints;
 
 import com.google.gson.JsonObject;
-import java.util.List;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package parley.frontend.mastodon.endpoints;
 
-import parley.log.ContentId;
-import parley.frontend.mastodon.request.AppRequest;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
@@ -16,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.Form;
+import parley.log.ContentId;
 import parley.log.More;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreatePostRequest.ShownPicture;

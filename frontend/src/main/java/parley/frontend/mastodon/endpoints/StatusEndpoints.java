@@ -199,7 +199,13 @@ final class StatusEndpoints {
     Post shown = losesFiles ? post.toBuilder().clearPictures().build() : post;
     JsonText status =
         !post.hasBoost() && post.getAuthor().equals(self)
-            ? status(request, shown, "text", RedraftText.of(post), "media_attachments", MediaEndpoints.own(request, shown.getPicturesList()))
+            ? status(
+                request,
+                shown,
+                "text",
+                RedraftText.of(post),
+                "media_attachments",
+                MediaEndpoints.own(request, shown.getPicturesList()))
             : status(request, shown);
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {
       ReactionEndpoints.remove(request, Reaction.BOOST, post.getIndex());

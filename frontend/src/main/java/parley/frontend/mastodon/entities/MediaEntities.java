@@ -1,12 +1,12 @@
 package parley.frontend.mastodon.entities;
 
-import parley.frontend.pictures.RedraftKey;
 import static parley.frontend.mastodon.entities.Json.id;
 import static parley.frontend.mastodon.entities.Json.object;
 
 import com.google.gson.JsonObject;
 import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.PictureSize;
+import parley.frontend.pictures.RedraftKey;
 import parley.proto.v1.Clip;
 import parley.proto.v1.Picture;
 

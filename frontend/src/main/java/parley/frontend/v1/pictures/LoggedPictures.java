@@ -1,9 +1,5 @@
 package parley.frontend.v1.pictures;
 
-import parley.proto.store.AccountRequest;
-import parley.frontend.replicas.Queries;
-import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.pictures.RedraftKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,11 +14,15 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.ClipFile;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureSource;
+import parley.frontend.pictures.RedraftKey;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.proto.store.AccountRequest;
 import parley.proto.store.Clip;
 import parley.proto.v1.ErrorReason;
 
@@ -33,8 +33,8 @@ import parley.proto.v1.ErrorReason;
  * <p>If all that has shown a file is deleted, the file may stay for a redraft. Only a {@link
  * RedraftKey} reads it then.
  *
- * <p>The frontend catches up first, so a deletion holds at every host at once. If no primary answers
- * in time, it still serves the names that it knows, but denies none.
+ * <p>The frontend catches up first, so a deletion holds at every host at once. If no primary
+ * answers in time, it still serves the names that it knows, but denies none.
  */
 public final class LoggedPictures implements PictureSource {
 
@@ -42,7 +42,9 @@ public final class LoggedPictures implements PictureSource {
   private static final int PRIMARY_WAIT_MS = 1_000;
   private static final int WAITING_MAX = 1_024;
 
-  /** A file's upload and first post are its oldest uses, so one small page nearly always suffices. */
+  /**
+   * A file's upload and first post are its oldest uses, so one small page nearly always suffices.
+   */
   private static final int USES_AT_ONCE = 4;
 
   private final FrontendLoop loop;
@@ -89,7 +91,8 @@ public final class LoggedPictures implements PictureSource {
       @Override
       public CompletionStage<Optional<ClipFile>> clip(String name) {
         return find(name, key)
-            .thenApply(found -> found.flatMap(Picture::clip).map(it -> new ClipFile(it, files::open)));
+            .thenApply(
+                found -> found.flatMap(Picture::clip).map(it -> new ClipFile(it, files::open)));
       }
     };
   }
@@ -233,7 +236,8 @@ public final class LoggedPictures implements PictureSource {
     }
 
     private boolean hasKey(PrivateAccount owner) {
-      return owner.tokens().stream().anyMatch(token -> RedraftKey.matches(key, token.digest(), name));
+      return owner.tokens().stream()
+          .anyMatch(token -> RedraftKey.matches(key, token.digest(), name));
     }
   }
 }

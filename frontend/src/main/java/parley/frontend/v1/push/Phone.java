@@ -10,6 +10,8 @@ import parley.common.Backoff;
 import parley.frontend.push.Answer;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PrivateAccount;
+import parley.proto.records.DelayedPushes;
+import parley.proto.records.PushProgress;
 
 /**
  * Decides what one phone gets next, and when. Between rounds it remembers only indexes and times.
@@ -60,6 +62,9 @@ final class Phone {
   private boolean isUnheard;
   private boolean isRetrying;
 
+  /** Where a delayed phone would resume. Only a message moves it, so a retry needs no write. */
+  private Optional<PushProgress> delayedAt = Optional.empty();
+
   /** The news of one urgency. They ring in the order of their indexes. */
   private static final class Lane {
     final int max;
@@ -89,14 +94,18 @@ final class Phone {
   }
 
   /**
-   * @param markIndex the phone has got all news up to here
+   * @param done the phone has got all news up to here
    * @param expiresMs when its token ends
    */
-  Phone(long markIndex, long expiresMs, RandomGenerator random) {
+  Phone(PushProgress done, long expiresMs, RandomGenerator random) {
     retries = new Backoff(RETRY_MS, RETRY_MS_MAX, random);
-    urgent.doneUpTo(markIndex);
-    others.doneUpTo(markIndex);
+    urgent.doneUpTo(done.getUrgentIndex());
+    others.doneUpTo(done.getOtherIndex());
     expireAt(expiresMs);
+  }
+
+  static PushProgress progress(long urgentIndex, long otherIndex) {
+    return PushProgress.newBuilder().setUrgentIndex(urgentIndex).setOtherIndex(otherIndex).build();
   }
 
   private void expireAt(long newExpiresMs) {
@@ -139,6 +148,16 @@ final class Phone {
   /** Returns the index behind which the phone may lack news. */
   long behind() {
     return Math.min(urgent.doneIndex, others.doneIndex);
+  }
+
+  /** Adds the phone if it may lack news up to this index, unless its subscription is ending. */
+  void addIfDelayed(long index, DelayedPushes.Builder delayed) {
+    if (behind() >= index || pausedUntilMs == NEVER) {
+      delayedAt = Optional.empty();
+    } else if (delayedAt.isEmpty()) {
+      delayedAt = Optional.of(progress(urgent.doneIndex, others.doneIndex));
+    }
+    delayedAt.ifPresent(progress -> delayed.putDevices(subscriptionIndex, progress));
   }
 
   /** Returns whether the phone has all news up to this index, and nothing else to remember. */
@@ -220,6 +239,7 @@ final class Phone {
 
   private void drop(Ring ring, long nowMs) {
     retries.reset();
+    delayedAt = Optional.empty();
     restedMs = Math.max(restedMs, nowMs) + EACH_MS;
     if (farewell.equals(Optional.of(ring))) {
       farewell = Optional.empty();

@@ -95,13 +95,14 @@ final class PushQueue {
         .iterator();
   }
 
-  /** Adds an unknown subscriber, who gets a round at this time unless news come earlier. */
-  void add(String user, long dueMs) {
+  /** Returns a subscriber. An unknown one gets a round at this time unless news come earlier. */
+  Subscriber add(String user, long dueMs) {
     Subscriber added = new Subscriber(user);
     if (subscribers.putIfAbsent(user, added) == null) {
       added.dueMs = dueMs;
       schedule.add(added);
     }
+    return subscribers.get(user);
   }
 
   /** Notes that a user has news after an index. Ignores users without a subscription. */

@@ -27,6 +27,7 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.notifications.NotificationMethods;
+import parley.proto.records.PushProgress;
 import parley.proto.store.AccountRequest;
 
 /**
@@ -53,6 +54,7 @@ final class Round implements PendingCall {
       FrontendServices services,
       NotificationMethods notifications,
       Courier courier,
+      DelayedPushLog delayed,
       SteadyTime time,
       RandomGenerator random,
       long markIndex,
@@ -174,8 +176,12 @@ final class Round implements PendingCall {
     Phone phone =
         phones.of(
             subscribed.token().digest(),
-            doneIndex ->
-                new Phone(Math.max(doneIndex, tools.markIndex()), expiresMs, tools.random()));
+            doneIndex -> {
+              long index = Math.max(doneIndex, tools.markIndex());
+              PushProgress done =
+                  phones.savedProgress(subscribed.index()).orElse(Phone.progress(index, index));
+              return new Phone(done, expiresMs, tools.random());
+            });
     phone.learn(subscribed);
     return phone;
   }
@@ -250,10 +256,11 @@ final class Round implements PendingCall {
     end();
   }
 
+  /** The round holds the mark until the log knows which phones are delayed. */
   private void end() {
     if (isPending()) {
       isDone = true;
-      then.accept(new Rest(againMs, isStalled));
+      tools.delayed().save(user, phones, upTo, () -> then.accept(new Rest(againMs, isStalled)));
     }
   }
 
@@ -281,6 +288,9 @@ final class Round implements PendingCall {
   public void fail(Status status) {
     LOG.debug("the news of {} cannot be read: {}", user, status);
     ready.forEach(recipient -> recipient.phone().forget());
-    end();
+    if (isPending()) {
+      isDone = true;
+      then.accept(new Rest(againMs, isStalled));
+    }
   }
 }

@@ -23,6 +23,7 @@ import parley.frontend.v1.push.PushQueue.Subscriber;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.proto.records.DelayedPushes;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 
@@ -32,8 +33,8 @@ import parley.proto.store.UsersRequest;
  *
  * <p>The mark passes news once their round has ended. It does not wait for a phone that has just
  * rung five times, or whose push service wants it later. Such a phone would make all others ring
- * twice after a crash. It does wait while no push service answers, because another host may reach
- * them. Example ({@code PushSenderTest}):
+ * twice after a crash, so the {@link DelayedPushLog} remembers it instead. The mark does wait while
+ * no push service answers, because another host may reach them. Example ({@code PushSenderTest}):
  *
  * <ol>
  *   <li>The mark is 90. Bob is mentioned at index 100, and Carol at 101.
@@ -81,6 +82,7 @@ final class Shift {
   private final PushQueue queue = new PushQueue();
   private final AlertIndex<String> alerts = new AlertIndex<>();
   private final Broadcasts broadcasts;
+  private final DelayedPushLog delayed;
 
   /** Empty until the mark and all subscribers are read. */
   private Optional<Round.Tools> tools = Optional.empty();
@@ -118,9 +120,12 @@ final class Shift {
     this.reachability = new Reachability(loop.random());
     this.courier = new Courier(loop, services, time, settings, client, reachability);
     this.broadcasts = new Broadcasts(loop, services, queue, alerts, () -> isOn);
+    this.delayed = new DelayedPushLog(services, () -> isOn);
   }
 
-  /** Reads the mark, the names of all subscribers, and the log after the mark. */
+  /**
+   * Reads the mark, the names of all subscribers, their delayed phones, and the log after the mark.
+   */
   void begin() {
     services
         .reads()
@@ -151,12 +156,29 @@ final class Shift {
     }
     if (page.getMore()) {
       readSubscribers(page.getNext());
-      return;
+    } else {
+      delayed.readAfter("", this::resume, this::replay);
     }
+  }
+
+  /** A user without a subscription gets a round, too, which deletes the record. */
+  private void resume(String user, DelayedPushes phones) {
+    queue.add(user, time.nowMs()).devices.resume(phones);
+    queue.wake(user, markIndex, Priority.RESUMED);
+  }
+
+  private void replay() {
     tools =
         Optional.of(
             new Round.Tools(
-                services, notifications, courier, time, loop.random(), markIndex, () -> isOn));
+                services,
+                notifications,
+                courier,
+                delayed,
+                time,
+                loop.random(),
+                markIndex,
+                () -> isOn));
     if (queue.size() == 0) {
       hasReplayed = true;
     } else {

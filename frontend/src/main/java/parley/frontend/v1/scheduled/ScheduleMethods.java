@@ -1,16 +1,15 @@
 package parley.frontend.v1.scheduled;
 
-import java.util.stream.Collectors;
-import parley.frontend.v1.writing.ContentKeys;
-import java.util.stream.LongStream;
-import java.util.ArrayList;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
@@ -32,6 +31,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PendingPost;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.ContentKeys;
 import parley.frontend.v1.writing.Draft;
 import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;
@@ -108,7 +108,8 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     long dueMs = dueMs(call, request.getPublishTime());
     List<Long> keys = keys(draft);
     for (PendingPost first : read(call, author, keys)) {
-      if (!draft.hasContentKey() || ContentKeys.repeats(call.unary(), first.value().getRequestedMs())) {
+      if (!draft.hasContentKey()
+          || ContentKeys.repeats(call.unary(), first.value().getRequestedMs())) {
         return encode(first);
       }
       keys.remove(Long.valueOf(first.key()));
@@ -126,8 +127,10 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     }
     long index = create(call, pending);
     // A concurrent retry may have won, or the timer may have published the post already.
-    return read(call, author, List.of(key)).stream().findFirst().map(ScheduleMethods::encode)
-    .orElse(encode(pending).toBuilder().setId(index).build());
+    return read(call, author, List.of(key)).stream()
+        .findFirst()
+        .map(ScheduleMethods::encode)
+        .orElse(encode(pending).toBuilder().setId(index).build());
   }
 
   /**

@@ -1,6 +1,5 @@
 package parley.frontend.v1.talks;
 
-import parley.frontend.v1.writing.ContentKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.writing.ContentKeys;
 import parley.frontend.v1.writing.Draft;
 import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;

@@ -1,21 +1,22 @@
 package parley.frontend.v1.writing;
 
-import parley.frontend.replicas.ResentPosts;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
+import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
 import parley.proto.store.LookupReply.LastWrite;
 
 /**
- * Recognizes a status that an app repeats without an idempotency key. Its request_id is a {@link parley.log.ContentId}, so equal statuses share one writer at all hosts, and the log accepts
- * each of that writer's sequences once. Example ({@code RepeatedStatusesTest}):
+ * Recognizes a status that an app repeats without an idempotency key. Its request_id is a {@link
+ * parley.log.ContentId}, so equal statuses share one writer at all hosts, and the log accepts each
+ * of that writer's sequences once. Example ({@code RepeatedStatusesTest}):
  *
  * <ol>
  *   <li>Two hosts get "Yes" at once, and both send sequence 1. The log refuses the second copy.
@@ -53,14 +54,22 @@ public final class ContentKeys {
    *
    * @param commands reads the commands at some indexes
    */
-  public static Query<Earlier> earlier(UnaryCall<?, ?> call, Draft draft, Function<List<Long>, Query<Lookup.Found>> commands) {
+  public static Query<Earlier> earlier(
+      UnaryCall<?, ?> call, Draft draft, Function<List<Long>, Query<Lookup.Found>> commands) {
     return ResentPosts.lastWrite(draft.author(), draft.key().writer())
-        .flatMap(last -> last.map(it -> read(call, draft, it, commands)).orElseGet(() -> unknown(draft)));
+        .flatMap(
+            last ->
+                last.map(it -> read(call, draft, it, commands)).orElseGet(() -> unknown(draft)));
   }
 
-  private static Query<Earlier> read(UnaryCall<?, ?> call, Draft draft, LastWrite last, Function<List<Long>, Query<Lookup.Found>> commands) {
+  private static Query<Earlier> read(
+      UnaryCall<?, ?> call,
+      Draft draft,
+      LastWrite last,
+      Function<List<Long>, Query<Lookup.Found>> commands) {
     Draft next = draft.with(new Command.PostKey(draft.key().writer(), last.getSequence() + 1));
-    return commands.apply(last.getIndex() == 0 ? List.of() : List.of(last.getIndex()))
+    return commands
+        .apply(last.getIndex() == 0 ? List.of() : List.of(last.getIndex()))
         .map(
             found -> {
               Command first = found.commands().get(last.getIndex());
@@ -71,7 +80,8 @@ public final class ContentKeys {
 
   /** During an upgrade, a replica may not tell. A duplicate is then better than a lost post. */
   private static Query<Earlier> unknown(Draft draft) {
-    Command.PostKey unused = new Command.PostKey(RequestIds.writer(UUID.randomUUID().toString()), 1);
+    Command.PostKey unused =
+        new Command.PostKey(RequestIds.writer(UUID.randomUUID().toString()), 1);
     return Query.answered(new Earlier(Optional.empty(), draft.with(unused)));
   }
 }

@@ -1,6 +1,5 @@
 package parley.frontend.v1.writing;
 
-import parley.log.ContentId;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.util.List;
@@ -9,6 +8,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
+import parley.log.ContentId;
 import parley.log.More;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreatePostRequest.ShownPicture;

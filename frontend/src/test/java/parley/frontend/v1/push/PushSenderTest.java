@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.call.AccessToken;
 import parley.frontend.fake.FakeAuthenticator;
 import parley.frontend.fake.FakeCluster;
@@ -44,8 +46,10 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostCommands.React;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.v1.TalkMessage;
 import parley.testing.Sampled;
@@ -666,6 +670,83 @@ class PushSenderTest {
     awaitMark(unseen);
     assertThat(bob.ids()).containsExactly(rung, unseen);
     assertThat(carol.ids()).containsExactly(hanging);
+  }
+
+  private void failOver(int from, int to) {
+    cluster.stop(from);
+    cluster.frontend(to);
+    store.changePrimary(to);
+  }
+
+  private boolean hasDelayedPushes(String user) {
+    return !store.records(user, RecordKind.DELAYED_PUSHES).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 500})
+  void notificationsThatAwaitARetryOutlastTwoFailovers(int status) {
+    Device delayed = answering(status, Map.of());
+    Device other = device("bob", ALL);
+    long like = store.react("carol", React.Kind.LIKE, store.post("bob", "tea?"));
+    long mention = mention("alice", "bob");
+    awaitMark(mention);
+    int attempts = delayed.phone.attempts().size();
+
+    failOver(1, 2);
+    delayed.awaitAttempts(attempts + 1);
+    long later = mention("alice", "bob");
+    awaitMark(later);
+    delayed.phone.answer(201);
+    failOver(2, 3);
+
+    runUntil(() -> !hasDelayedPushes("bob"));
+    assertThat(delayed.ids()).containsExactly(mention, later, like);
+    assertThat(other.ids()).containsExactlyInAnyOrder(like, mention, later);
+  }
+
+  @Test
+  void notificationsThatTheLimitHasDelayedOutlastAFailover() {
+    Device bob = device("bob", ALL);
+    List<Long> mentions = IntStream.range(0, 8).mapToObj(i -> mention("alice", "bob")).toList();
+    awaitMark(mentions.get(7));
+    assertThat(bob.ids()).hasSize(5);
+
+    failOver(1, 2);
+
+    runUntil(() -> !hasDelayedPushes("bob"));
+    assertThat(bob.ids()).isEqualTo(mentions);
+  }
+
+  @Test
+  void aRetryThatFailsAgainWritesNothingAndASignOutEndsTheRecord() {
+    String token = store.signIn("bob");
+    Device bob = device("bob", token, ALL);
+    bob.phone.answer(500);
+    awaitMark(mention("alice", "bob"));
+    long end = store.index();
+
+    passUntil(60_000, () -> bob.phone.attempts().size() > 3);
+    assertThat(store.index()).isEqualTo(end);
+
+    cluster.stop(1);
+    store.commit(new Command.RemoveToken("bob", new AccessToken(token).digest()));
+    assertThat(hasDelayedPushes("bob")).isTrue();
+    cluster.frontend(2);
+    store.changePrimary(2);
+    runUntil(() -> !hasDelayedPushes("bob"));
+  }
+
+  @Test
+  void duringAnUpgradeADelayedPhoneStillGetsItsRetry() {
+    cluster.stop(1);
+    store.setFormat(EntryCodec.SEASON_FORMAT);
+    Device bob = answering(500, Map.of());
+    long mention = mention("alice", "bob");
+    awaitMark(mention);
+    assertThat(hasDelayedPushes("bob")).isFalse();
+
+    bob.phone.answer(201);
+    passUntil(10_000, () -> bob.ids().contains(mention));
   }
 
   @Test
