@@ -21,8 +21,8 @@ import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.ParleyClient;
 import parley.common.config.ClosedMarker;
 import parley.common.config.HostFolder;
-import parley.common.config.Restriction;
 import parley.common.host.BackupState;
+import parley.common.host.Restriction;
 
 /** Three hosts make backups without a setting, and restoring one gives nobody access back. */
 @Tag("system")
@@ -63,7 +63,9 @@ class DefaultBackupsIT {
       for (int host : HOSTS) {
         PATIENCE.await(
             "host " + host + " knows that the community is closed",
-            () -> ClosedMarker.of(hosts.conf(), host).restriction().equals(Restriction.STRICTEST));
+            () ->
+                Restriction.read(ClosedMarker.of(hosts.conf(), host))
+                    .equals(Restriction.STRICTEST));
       }
 
       hosts.stop();
@@ -81,7 +83,8 @@ class DefaultBackupsIT {
         token = ParleyClient.await(client.accounts().signIn("ann", Apps.PASSWORD, "phone"));
       }
       assertThat(read(2, token)).isEqualTo(200);
-      assertThat(parley(1, "status", server, data)).contains("Everybody has been signed out");
+      assertThat(parley(1, "status", "--server=" + hosts.frontends(), data))
+          .contains("Everybody has been signed out");
     }
   }
 

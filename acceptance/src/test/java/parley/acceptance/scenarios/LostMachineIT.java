@@ -91,7 +91,9 @@ class LostMachineIT {
       assertThat(next.file("var/lib/parley")).isEmptyDirectory();
 
       String restore = "echo %s | parley setup --restore %s".formatted(password, PLACE);
-      System.out.println(paper + "\n" + next.run(restore + " 2>&1"));
+      String restored = next.run(restore + " 2>&1");
+      System.out.println(paper + "\n" + restored);
+      assertThat(restored).contains("Sign-ins, tokens and webhooks are kept");
       List<Integer> posts = posts(next);
       assertThat(posts)
           .hasSizeGreaterThanOrEqualTo(copied)

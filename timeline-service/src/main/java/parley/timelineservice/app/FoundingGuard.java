@@ -8,7 +8,7 @@ import parley.common.FileProblem;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
-import parley.common.config.Restriction;
+import parley.common.host.Restriction;
 import parley.coordinator.supervision.StartFailure;
 import parley.log.CommunitySettings;
 import parley.timelineservice.paxos.DurableState;
@@ -64,7 +64,7 @@ final class FoundingGuard {
     }
     recorded = restriction;
     try {
-      marker.record(restriction);
+      restriction.writeTo(marker);
     } catch (IOException e) {
       // A host with a read-only configuration must still serve.
       log.warn(

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
-import parley.common.config.Restriction;
 import parley.common.config.SetupHost;
+import parley.common.host.Restriction;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
 import parley.timelineservice.paxos.DurableState;
@@ -70,7 +70,7 @@ class FoundingGuardTest {
     for (Joiners joiners : Joiners.values()) {
       for (boolean closed : List.of(true, false)) {
         running.onSettings(CommunitySettings.OPEN.with(closed, joiners));
-        assertThat(marker.restriction()).isEqualTo(new Restriction(closed, joiners));
+        assertThat(Restriction.read(marker)).isEqualTo(new Restriction(closed, joiners));
       }
     }
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
-import parley.common.config.Restriction;
+import parley.common.host.Restriction;
 import parley.testing.Release;
 import parley.testing.Sampled;
 import parley.timelineservice.backup.saving.BackedUpHost;

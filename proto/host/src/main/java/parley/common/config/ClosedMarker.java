@@ -7,12 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import parley.log.CommunitySettings.Joiners;
 
 /**
- * The file that records that a host belongs to a closed community, and its {@link Restriction}. It
- * is in the configuration folder, because it must outlast the data disk. Any thread may call it.
+ * The file that records that a host belongs to a closed community, and how it is restricted. It is
+ * in the configuration folder, because it must outlast the data disk. Any thread may call it.
  */
 public record ClosedMarker(Path path) {
 
@@ -34,39 +32,19 @@ public record ClosedMarker(Path path) {
     return Files.exists(path) && !SetupHost.matches(config);
   }
 
-  /**
-   * Returns what a restore must keep. If the file does not say it, as up to release 1.5, nobody
-   * gets in without an administrator.
-   */
-  public Restriction restriction() throws IOException {
-    if (Files.notExists(path)) {
-      return Restriction.NONE;
-    }
-    String text = text();
-    return Stream.of(Joiners.values())
-        .flatMap(who -> Stream.of(new Restriction(true, who), new Restriction(false, who)))
-        .filter(each -> !text.isEmpty() && each.options().equals(text))
-        .findAny()
-        .orElse(new Restriction(true, Joiners.APPROVED));
-  }
-
-  private String text() throws IOException {
+  /** Returns the file's line, which may be empty. The file must exist. */
+  public String text() throws IOException {
     return Files.readString(path, StandardCharsets.ISO_8859_1).strip();
   }
 
-  /** Records a restriction durably. Without one, it deletes the file. */
-  public void record(Restriction restriction) throws IOException {
-    if (restriction.equals(Restriction.NONE)) {
-      Files.deleteIfExists(path);
-      return;
-    }
+  /** Creates the file durably with this line, unless it has it. */
+  public void write(String line) throws IOException {
     create();
-    if (!text().equals(restriction.options())) {
+    if (!text().equals(line)) {
       // Replaced, not overwritten, because the file may belong to root.
       Path next = path.resolveSibling(path.getFileName() + ".new");
       Files.deleteIfExists(next);
-      Files.writeString(
-          next, restriction.options() + "\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      Files.writeString(next, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
       Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
       syncFolder();
     }

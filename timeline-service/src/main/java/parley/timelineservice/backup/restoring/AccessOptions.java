@@ -3,7 +3,7 @@ package parley.timelineservice.backup.restoring;
 import java.io.IOException;
 import java.io.PrintWriter;
 import parley.common.config.ClosedMarker;
-import parley.common.config.Restriction;
+import parley.common.host.Restriction;
 import parley.coordinator.supervision.HostArguments;
 import parley.log.CommunitySettings.Joiners;
 import picocli.CommandLine.Option;
@@ -52,7 +52,7 @@ final class AccessOptions {
    * @param isNewest whether the sign-ins stay without an option
    */
   RestoredAccess on(HostArguments host, boolean isNewest) throws IOException {
-    return with(ClosedMarker.of(host.conf(), host.hostId()).restriction(), isNewest);
+    return with(Restriction.read(ClosedMarker.of(host.conf(), host.hostId())), isNewest);
   }
 
   RestoredAccess with(Restriction known, boolean isNewest) {
@@ -74,7 +74,7 @@ final class AccessOptions {
         access.keepsSignIns()
             ? "Sign-ins, tokens and webhooks are kept, even those that were ended later."
             : "All sign-ins, tokens and webhooks have ended. To keep them instead, restore again"
-                  + " with --keep-sign-ins.");
+                + " with --keep-sign-ins.");
     out.println(
         "Later changes of passwords, second factors and roles are undone, and so are later"
             + " suspensions and deletions. Administrators find what to repeat under Community.");

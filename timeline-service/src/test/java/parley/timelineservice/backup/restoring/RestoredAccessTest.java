@@ -21,11 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.common.config.ClosedMarker;
 import parley.common.config.HostFolder;
-import parley.common.config.Restriction;
 import parley.common.host.BackupCopy;
 import parley.common.host.BackupLag;
 import parley.common.host.FileTrees;
 import parley.common.host.RestoreReceipt;
+import parley.common.host.Restriction;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
@@ -143,7 +143,7 @@ class RestoredAccessTest {
   @Test
   @Sampled
   void fileFromBeforeASignOutAndTheClosingUndoesNeither() throws IOException {
-    marker(fresh).record(Restriction.STRICTEST);
+    Restriction.STRICTEST.writeTo(marker(fresh));
 
     assertThat(restore(fresh, host.newest().file()))
         .contains("; closed, 1 member", "stays restricted", ENDED, "Later changes of passwords");
@@ -208,7 +208,7 @@ class RestoredAccessTest {
   void hostsFormAClusterOnlyIfTheyHaveAppendedTheSame() throws IOException {
     Path file = host.newest().file();
     Path marked = root.resolve("marked");
-    marker(marked).record(Restriction.STRICTEST);
+    Restriction.STRICTEST.writeTo(marker(marked));
     restore(marked, file);
 
     restore(fresh, file);
@@ -225,7 +225,7 @@ class RestoredAccessTest {
     restrict(true, Joiners.INVITED);
     host.backUpNextDay();
     Path marked = root.resolve("marked");
-    marker(marked).record(Restriction.STRICTEST);
+    Restriction.STRICTEST.writeTo(marker(marked));
 
     assertThat(restore(marked, host.newest().file())).doesNotContain("stays restricted");
     restore(fresh, host.newest().file());
@@ -299,7 +299,7 @@ class RestoredAccessTest {
     TestLog.write(
         folder(survivor).timeline(),
         Stream.concat(TestLog.BATCHES.stream(), Stream.of(List.of(token))).toList());
-    marker(old).record(Restriction.STRICTEST);
+    Restriction.STRICTEST.writeTo(marker(old));
     Path file = root.resolve("left");
 
     CommandRun run =

@@ -1,6 +1,10 @@
-package parley.common.config;
+package parley.common.host;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Locale;
+import java.util.stream.Stream;
+import parley.common.config.ClosedMarker;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
 
@@ -20,6 +24,31 @@ public record Restriction(boolean closed, Joiners joiners) {
   /** Returns the restriction that a community has. */
   public static Restriction of(CommunitySettings settings) {
     return new Restriction(settings.closed(), settings.joiners());
+  }
+
+  /**
+   * Returns what a host's marker has recorded. If the file does not say it, as up to release 1.5,
+   * nobody gets in without an administrator.
+   */
+  public static Restriction read(ClosedMarker marker) throws IOException {
+    if (Files.notExists(marker.path())) {
+      return NONE;
+    }
+    String text = marker.text();
+    return Stream.of(Joiners.values())
+        .flatMap(who -> Stream.of(new Restriction(true, who), new Restriction(false, who)))
+        .filter(each -> !text.isEmpty() && each.options().equals(text))
+        .findAny()
+        .orElse(new Restriction(true, Joiners.APPROVED));
+  }
+
+  /** Records it in a host's marker. Without a restriction, there is no marker. */
+  public void writeTo(ClosedMarker marker) throws IOException {
+    if (equals(NONE)) {
+      Files.deleteIfExists(marker.path());
+    } else {
+      marker.write(options());
+    }
   }
 
   /** Returns the stricter value of each setting. */
