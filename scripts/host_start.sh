@@ -1,6 +1,6 @@
 # The steps of start_zk_and_services.sh, which sources this file.
 #
-# A host has at most three processes, also while it starts. So the script's only JVM (HostCommand) runs while a process is
+# A host has at most three processes, also while it starts. So the script's JVM (HostCommand) runs while a process is
 # missing, holds the start lock, and ends before anything is started. It prints a plan. This shell follows the plan and waits.
 # shellcheck shell=bash
 # shellcheck source=scripts/process.sh
@@ -11,6 +11,7 @@ deaths_max=3 # A process that repairs its data ends once.
 patience_seconds=60 # without progress
 loading_seconds_max=300 # Later progress does not count, because systemd ends a start after ten minutes.
 quiet_seconds=10 # A shorter start shows no progress.
+needs_inspection=5 # see HostCommand
 run="" # the host's run folder
 address=""
 plan=()
@@ -117,15 +118,31 @@ confirm_running_or_lock() {
   done
 }
 
-# Sets plan, see HostStart. If the host cannot start, HostCommand says why, and this script exits with its status.
-make_plan() {
-  local output
-  find_java
+# Runs the command $1 of HostCommand, sets plan, and returns the command's status.
+read_plan() {
+  local output status=0
   exec {output}>&1
   # The plan has its own descriptor, because options for Java may print to standard output.
-  mapfile -d '' plan < <(exec "${small_jvm[@]}" parley.coordinator.app.HostCommand plan "$home" "$@" </dev/null 3>&1 >&"$output")
-  wait $! || exit
+  mapfile -d '' plan < <(exec "${small_jvm[@]}" parley.coordinator.app.HostCommand "$1" "$home" "${@:2}" </dev/null 3>&1 >&"$output")
+  wait $! || status=$?
   exec {output}>&-
+  return "$status"
+}
+
+# Sets plan, see HostStart. If the host cannot start, HostCommand says why, and this script exits with its status.
+make_plan() {
+  local status=0
+  find_java
+  read_plan plan "$@" || status=$?
+  if ((status == needs_inspection)); then
+    # This JVM holds users and follows in memory, so it is no small one.
+    "$java" "${java_properties[@]}" "@$home/scripts/jvm/all.options" "@$home/scripts/jvm/command.options" \
+      -Dparley.home="$home" -Djava.io.tmpdir="${TMPDIR:-/tmp}" "${java_options[@]}" -cp "$lib/*" \
+      parley.timelineservice.sql.InspectionMain "$@" </dev/null || exit
+    read_plan plan-inspected "$@" || exit
+  elif ((status != 0)); then
+    exit "$status"
+  fi
   release_start_locks
   # See scripts/parley. An installation that cannot be written has no archives.
   { mkdir -p "${lib%/*}/cache" && : >>"${lib%/*}/cache/runs-hosts"; } 2>/dev/null || true

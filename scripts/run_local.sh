@@ -43,6 +43,8 @@ runs=() # their run folders
 servers="" # their addresses, joined by commas
 page="" # of the first host
 find_java
+# Without a key, every user of this machine could act as a host. If this fails, the status below says so.
+[[ -e $conf/cluster.p12 ]] || "$home/scripts/parley" certs --conf "$conf" >/dev/null || true
 named=$(exec "${small_jvm[@]}" parley.coordinator.app.HostCommand hosts "$home" "$conf")
 while read -r number address its_page; do
   hosts+=("$number")

@@ -30,6 +30,8 @@ become_owner() {
   ((owner != 0)) || return 0
   # The host writes its ClosedMarker here, and logs a warning if it cannot.
   { [[ -f $conf/zoo.cfg ]] && mkdir -m 755 -- "$conf/state" && chown -h "$owner" -- "$conf/state"; } 2>/dev/null || true
+  # A key that root has created or copied here is for the host.
+  find -H "$conf" -maxdepth 1 -name cluster.p12 -type f -user 0 -links 1 -exec chown -h "$owner" {} + 2>/dev/null || true
   ! getent passwd "$owner" >/dev/null || groups=--init-groups
   become=(setpriv --reuid "$owner" --regid "$(stat -L -c %g -- "$data")" "$groups")
   # Keep the right to open ports below 1024, which the service has, too. Root of a container may lack it, and other rights.

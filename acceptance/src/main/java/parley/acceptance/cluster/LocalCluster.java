@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +26,7 @@ import parley.client.ReplicaStatus;
 import parley.client.ServerAddress;
 import parley.client.Trust;
 import parley.common.config.ProcessKind;
+import parley.common.tls.ClusterKey;
 
 /**
  * Runs three hosts on this machine, by the shipped scripts of a Parley home. Closing it ends every
@@ -121,12 +121,18 @@ public final class LocalCluster implements AutoCloseable {
       zoo = zoo.replace("=127.0.0." + host + ":", "=" + address(host) + ":");
     }
     Files.writeString(conf().resolve("zoo.cfg"), zoo);
-    // Hosts have a key if somebody has made one there.
-    for (String name : List.of("parley.conf", "cluster.p12")) {
-      if (Files.exists(shipped.resolve(name))) {
-        Files.copy(shipped.resolve(name), conf().resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-      }
+    if (Files.exists(shipped.resolve("parley.conf"))) {
+      Files.copy(shipped.resolve("parley.conf"), conf().resolve("parley.conf"));
     }
+    // Hosts in namespaces are several machines, which accept passwords only with a key.
+    if (network.wires().isPresent()) {
+      ClusterKey.make(conf());
+    }
+  }
+
+  /** Removes the key of hosts that have not started, as if an operator had only edited zoo.cfg. */
+  public void removeKey() throws IOException {
+    Files.deleteIfExists(ClusterKey.file(conf()));
   }
 
   private static IntStream hosts() {

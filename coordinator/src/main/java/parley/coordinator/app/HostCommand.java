@@ -22,10 +22,12 @@ import parley.common.config.UnfinishedMove;
 import parley.common.host.PrivateFiles;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
+import parley.common.tls.KeyMode;
 import parley.common.tls.KeyProbe;
 import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostStart;
+import parley.coordinator.supervision.PublicData;
 import parley.coordinator.supervision.StartFailure;
 
 /**
@@ -33,7 +35,8 @@ import parley.coordinator.supervision.StartFailure;
  *
  * <ul>
  *   <li>{@code plan HOME [OPTION...]} checks that the host can start, and writes the plan of {@link
- *       HostStart} to file descriptor 3.
+ *       HostStart} to file descriptor 3. Exit status 5 asks the script to inspect the {@link
+ *       PublicData}, and then to call {@code plan-inspected} with the same arguments.
  *   <li>{@code archive-commands HOME LIST} archives the classes of commands.
  *   <li>{@code hosts HOME CONF} prints number, address and page of each host of a configuration, so
  *       that no script has to read it.
@@ -45,6 +48,8 @@ public final class HostCommand {
   /** An unreachable host delays the start by this time. */
   private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final int NEEDS_INSPECTION = 5;
+
   private HostCommand() {}
 
   /**
@@ -55,11 +60,11 @@ public final class HostCommand {
     try {
       Path home = Path.of(arguments[1]).toRealPath();
       switch (arguments[0]) {
-        case "plan" ->
+        case "plan", "plan-inspected" ->
             plan(
                 home,
                 HostArguments.parse(
-                    home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length))));
+                    home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length))), !arguments[0].equals("plan"));
         case "archive-commands" -> ArchiveMaker.archiveCommands(home, Path.of(arguments[2]));
         case "hosts" -> printHosts(ClusterConfig.load(Path.of(arguments[2])));
         default -> throw new IllegalArgumentException("unknown command " + arguments[0]);
@@ -81,10 +86,16 @@ public final class HostCommand {
     }
   }
 
-  private static void plan(Path home, HostArguments arguments)
+  private static void plan(Path home, HostArguments arguments, boolean isInspected)
       throws ConfigException, StartFailure, IOException {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
+    KeyMode.requireKeyForSettings(config);
+    if (!isInspected
+        && PublicData.needsInspection(arguments.folder())
+        && KeyMode.of(config) == KeyMode.PUBLIC) {
+      System.exit(NEEDS_INSPECTION);
+    }
     UnfinishedMove.advice(config).ifPresent(advice -> System.err.println("parley: " + advice));
     SetupHost.requireData(config, arguments.folder());
     ClosedMarker marker = ClosedMarker.of(config, host.id());
@@ -102,7 +113,12 @@ public final class HostCommand {
       System.err.println(
           "parley: other users' commands may use outdated ports: " + FileProblem.words(e));
     }
-    Files.writeString(PLAN_OUTPUT, start.plan(host.address(), obstacles), StandardOpenOption.WRITE);
+    String plan = start.plan(host.address(), obstacles);
+    // Processes with another key, or without one, could not reach those that run.
+    if (start.missing().size() == ProcessKind.values().length) {
+      ClusterKey.provide(config, arguments.folder());
+    }
+    Files.writeString(PLAN_OUTPUT, plan, StandardOpenOption.WRITE);
   }
 
   private static void closeSecrets(ClusterConfig config) throws StartFailure {

@@ -28,11 +28,13 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.host.RepeatedTask;
+import parley.common.tls.ClusterKey;
 import parley.common.tls.HostAddresses;
 import parley.coordinator.ensemble.StuckElectionWatch.Observation;
 import parley.coordinator.ensemble.StuckElectionWatch.Remedy;
 import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.PeerProbe;
+import parley.coordinator.zookeeper.WriteProof;
 
 /**
  * Runs this host's member of the ZooKeeper ensemble, so that nobody has to install or start
@@ -66,6 +68,7 @@ public final class EnsemblePeer implements AutoCloseable {
 
   private final ClusterConfig config;
   private final Host host;
+  private final HostFolder folder;
   private final PeerData data;
   private final Properties properties;
   private final HostAddresses hosts;
@@ -88,6 +91,7 @@ public final class EnsemblePeer implements AutoCloseable {
   public EnsemblePeer(ClusterConfig config, Host host, HostFolder folder, Consumer<String> fatal) {
     this.config = config;
     this.host = host;
+    this.folder = folder;
     this.data = new PeerData(folder);
     this.followed = config.hosts();
     this.properties = PeerProperties.of(config, host, folder);
@@ -103,7 +107,7 @@ public final class EnsemblePeer implements AutoCloseable {
    * @throws IOException if the data folder cannot be written
    */
   public void start() throws ConfigException, IOException {
-    credentials = HostCredentials.follow(config.folder(), host);
+    credentials = HostCredentials.follow(ClusterKey.folder(config.folder(), folder), host);
     credentials.ifPresent(own -> QuorumTls.use(own, properties));
     data.prepare(host.id(), config.voters());
     peerConfig = parse();
@@ -136,6 +140,11 @@ public final class EnsemblePeer implements AutoCloseable {
   public PeerState state() {
     RunningPeer running = peer;
     return running == null || closed ? PeerState.STOPPED : running.state();
+  }
+
+  /** Returns the proof for this process's own sessions, once the peer is started. */
+  public WriteProof writeProof() {
+    return WriteProof.of(credentials);
   }
 
   /** Names the hosts that have another cluster key, in one line. Any thread may call this. */
@@ -200,7 +209,7 @@ public final class EnsemblePeer implements AutoCloseable {
   private void launch() {
     peer =
         new RunningPeer(
-            peerConfig, hosts, data::forget, why -> fail("the ZooKeeper peer ended: " + why));
+            peerConfig, hosts, writeProof(), data::forget, why -> fail("the ZooKeeper peer ended: " + why));
     peer.start();
   }
 

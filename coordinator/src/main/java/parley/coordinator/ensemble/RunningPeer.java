@@ -30,11 +30,13 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
 import parley.common.tls.HostAddresses;
+import parley.coordinator.zookeeper.WriteProof;
 
 /** One run of ZooKeeper's quorum peer, from start to stop, on a thread of its own. */
 final class RunningPeer {
   private final QuorumPeerConfig config;
   private final HostAddresses hosts;
+  private final WriteProof proof;
   private final Runnable unreadable;
   private final Consumer<String> ended;
   private final Main main = new Main();
@@ -49,9 +51,10 @@ final class RunningPeer {
    *     stopped
    */
   RunningPeer(
-      QuorumPeerConfig config, HostAddresses hosts, Runnable unreadable, Consumer<String> ended) {
+      QuorumPeerConfig config, HostAddresses hosts, WriteProof proof, Runnable unreadable, Consumer<String> ended) {
     this.config = config;
     this.hosts = hosts;
+    this.proof = proof;
     this.unreadable = unreadable;
     this.ended = ended;
   }
@@ -203,7 +206,7 @@ final class RunningPeer {
 
     @Override
     protected Leader makeLeader(FileTxnSnapLog log) throws IOException, X509Exception {
-      return new Leader(this, new GuardedLeader(log, this, getZkDb(), hosts)) {
+      return new Leader(this, new GuardedLeader(log, this, getZkDb(), hosts, proof)) {
         @Override
         public QuorumAuthServer getQuorumAuthServer() {
           return new QuorumAuthServer() {

@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,9 @@ import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.host.JoinProgress;
+import parley.common.tls.ClusterKey;
+import parley.common.tls.KeyMode;
+import parley.coordinator.tls.HostCredentials;
 
 /**
  * The common part of the three processes of a host: arguments, configuration, the liveness port,
@@ -54,6 +58,8 @@ public final class HostProcess implements Closeable {
   private final LivenessServer liveness;
   private final OutputFile output;
   private Supervisor supervisor;
+  private boolean hasReadKey;
+  private Optional<HostCredentials> credentials = Optional.empty();
   private volatile Probe probe = Probe.NO_LOOP_YET;
   private volatile String state = STARTING;
   private volatile Runnable lastWork = () -> {};
@@ -108,6 +114,7 @@ public final class HostProcess implements Closeable {
     HostArguments parsed = HostArguments.parse(arguments);
     ClusterConfig config = ClusterConfig.load(parsed.conf());
     config.host(parsed.hostId());
+    KeyMode.requireKeyForSettings(config);
     Path lock = RoleFiles.of(parsed.folder(), kind).lock();
     if (!ProcessTable.isHeldByThisProcess(lock)) {
       throw new StartFailure(
@@ -168,6 +175,26 @@ public final class HostProcess implements Closeable {
   /** Returns the configuration, which names this host. Its other hosts follow zoo.cfg. */
   public ClusterConfig config() {
     return config;
+  }
+
+  /**
+   * Returns this process's credentials, which the first call reads; empty without a cluster key.
+   *
+   * @throws ConfigException if the key cannot be used
+   */
+  public synchronized Optional<HostCredentials> credentials() throws ConfigException {
+    if (!hasReadKey) {
+      credentials =
+          HostCredentials.follow(
+              ClusterKey.folder(config.folder(), folder()), config.host(arguments.hostId()));
+      hasReadKey = true;
+    }
+    return credentials;
+  }
+
+  /** Returns what this process's key, or its lack of one, allows. */
+  public KeyMode keyMode() throws ConfigException {
+    return KeyMode.of(config, credentials().isPresent());
   }
 
   /**

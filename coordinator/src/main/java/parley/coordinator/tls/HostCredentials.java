@@ -85,6 +85,12 @@ public final class HostCredentials implements AutoCloseable {
     return sockets.context();
   }
 
+  /** Returns the keys that this process accepts now: one, or two while the key changes. */
+  public List<ClusterKey> acceptedKeys() {
+    Keys present = keys;
+    return Stream.concat(Stream.of(present.key()), present.next().stream()).toList();
+  }
+
   /** Names the hosts that have another key, in one line for operators. */
   public Optional<String> mismatch() {
     return mismatches.problem();

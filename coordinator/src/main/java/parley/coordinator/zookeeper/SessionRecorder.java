@@ -12,19 +12,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates ZooKeeper's handles for Curator. Each new session is written to the session file before
- * Curator hears of it. So the file has it before anything is registered in it.
+ * Curator hears of it. So the file has it before anything is registered in it. Likewise, the
+ * session sends its {@link WriteProof} before its first write.
  */
 final class SessionRecorder implements ZookeeperFactory {
   private static final Logger log = LoggerFactory.getLogger(SessionRecorder.class);
 
   private final Optional<SessionFile> file;
+  private final WriteProof proof;
   private final Consumer<Watcher.Event.KeeperState> states;
+  private volatile Runnable latestProofSender = () -> {};
 
   /**
    * @param states hears each state of each handle, on ZooKeeper's event thread; must not block
    */
-  SessionRecorder(Optional<SessionFile> file, Consumer<Watcher.Event.KeeperState> states) {
+  SessionRecorder(Optional<SessionFile> file, WriteProof proof, Consumer<Watcher.Event.KeeperState> states) {
     this.file = file;
+    this.proof = proof;
     this.states = states;
   }
 
@@ -36,13 +40,21 @@ final class SessionRecorder implements ZookeeperFactory {
     // The first event may come before the constructor has returned. It then waits for the handle.
     synchronized (handle) {
       handle.zooKeeper = new ZooKeeper(connect, sessionTimeoutMs, handle, canBeReadOnly);
+      handle.proofSender = proof.senderFor(handle.zooKeeper);
+      latestProofSender = handle.proofSender;
       return handle.zooKeeper;
     }
+  }
+
+  /** Lets the newest session follow a change of the cluster key. */
+  void updateProof() {
+    latestProofSender.run();
   }
 
   private final class Handle implements Watcher {
     private final Watcher curator;
     private ZooKeeper zooKeeper;
+    private Runnable proofSender;
     private long recorded;
 
     Handle(Watcher curator) {
@@ -66,6 +78,7 @@ final class SessionRecorder implements ZookeeperFactory {
         return;
       }
       recorded = id;
+      proofSender.run();
       SessionCredentials sessionCredentials =
           SessionCredentials.of(id, zooKeeper.getSessionPasswd());
       log.info("ZooKeeper session {}", sessionCredentials);

@@ -51,6 +51,7 @@ public final class ZooKeeperClient implements AutoCloseable {
   private final ClusterConfig config;
   private final EnsembleProvider ensemble;
   private final Optional<SessionFile> sessionFile;
+  private final WriteProof proof;
   private final Consumer<String> fatal;
   private final long sessionNanos;
   private final ScheduledThreadPoolExecutor thread;
@@ -59,6 +60,7 @@ public final class ZooKeeperClient implements AutoCloseable {
   private volatile CuratorFramework curator;
   private volatile ZooKeeperState zooKeeperState = ZooKeeperState.WAITING;
   private volatile boolean closed;
+  private SessionRecorder recorder;
   private int generation;
   private int ticks;
   private boolean handleConnected;
@@ -72,8 +74,8 @@ public final class ZooKeeperClient implements AutoCloseable {
    * @param fatal hears, on the client's thread, why only a restart of the process can help; should
    *     halt it
    */
-  public ZooKeeperClient(ClusterConfig config, SessionFile sessionFile, Consumer<String> fatal) {
-    this(config, Optional.of(sessionFile), fatal);
+  public ZooKeeperClient(ClusterConfig config, SessionFile sessionFile, WriteProof proof, Consumer<String> fatal) {
+    this(config, Optional.of(sessionFile), proof, fatal);
   }
 
   /**
@@ -81,14 +83,15 @@ public final class ZooKeeperClient implements AutoCloseable {
    */
   public static ZooKeeperClient reader(ClusterConfig config) {
     return new ZooKeeperClient(
-        config, Optional.empty(), why -> log.error("ZooKeeper cannot be read: {}", why));
+        config, Optional.empty(), WriteProof.NONE, why -> log.error("ZooKeeper cannot be read: {}", why));
   }
 
   private ZooKeeperClient(
-      ClusterConfig config, Optional<SessionFile> sessionFile, Consumer<String> fatal) {
+      ClusterConfig config, Optional<SessionFile> sessionFile, WriteProof proof, Consumer<String> fatal) {
     this.config = config;
     this.ensemble = new FixedEnsembleProvider(config.zooKeeperConnectString());
     this.sessionFile = sessionFile;
+    this.proof = proof;
     this.fatal = fatal;
     this.sessionNanos = TimeUnit.MILLISECONDS.toNanos(config.settings().zooKeeperSessionMs());
     this.thread =
@@ -249,8 +252,8 @@ public final class ZooKeeperClient implements AutoCloseable {
     usableAt = disconnectedAt;
     int sessionMs = config.settings().zooKeeperSessionMs();
     int opening = ++generation;
-    SessionRecorder recorder =
-        new SessionRecorder(sessionFile, state -> execute(() -> onHandleState(opening, state)));
+    recorder =
+        new SessionRecorder(sessionFile, proof, state -> execute(() -> onHandleState(opening, state)));
     curator =
         CuratorFrameworkFactory.builder()
             .ensembleProvider(ensemble)
@@ -305,6 +308,7 @@ public final class ZooKeeperClient implements AutoCloseable {
   private void tick() {
     // Curator applies it when the connection next changes, so an intact one stays.
     ensemble.setConnectionString(config.zooKeeperConnectString());
+    recorder.updateProof();
     long now = System.nanoTime();
     if (zooKeeperState == ZooKeeperState.SUSPENDED && now - disconnectedAt >= sessionNanos) {
       become(ZooKeeperState.LOST);

@@ -40,8 +40,10 @@ public final class ZooKeeperLock implements ClusterLock {
   private static final Logger log = LoggerFactory.getLogger(ZooKeeperLock.class);
 
   private final String connect;
+  private final WriteProof proof;
 
-  public ZooKeeperLock(ClusterConfig config) {
+  public ZooKeeperLock(ClusterConfig config, WriteProof proof) {
+    this.proof = proof;
     connect = config.zooKeeperConnectString();
   }
 
@@ -78,6 +80,7 @@ public final class ZooKeeperLock implements ClusterLock {
       if (!connected.await(CONNECT_SECONDS_MAX, TimeUnit.SECONDS)) {
         return false;
       }
+      proof.senderFor(session).run();
       if (claim == Claim.IN_TURN || claim == Claim.INTERRUPTING) {
         if (!takeInTurn(session, claim, lost)) {
           return false;

@@ -15,6 +15,7 @@ import parley.common.config.ProcessKind;
 import parley.coordinator.testing.TestEnsemble;
 import parley.coordinator.zookeeper.SessionCredentials;
 import parley.coordinator.zookeeper.SessionFile;
+import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 
 /** A service's death ends its own ZooKeeper session, and no other. */
@@ -60,7 +61,7 @@ class DeadSessionCloserTest {
   }
 
   private static ZooKeeperClient client(TestEnsemble ensemble, SessionFile file) {
-    ZooKeeperClient client = new ZooKeeperClient(ensemble.config(), file, why -> {});
+    ZooKeeperClient client = new ZooKeeperClient(ensemble.config(), file, WriteProof.NONE, why -> {});
     client.start();
     return client;
   }

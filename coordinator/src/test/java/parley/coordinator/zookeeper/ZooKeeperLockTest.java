@@ -39,8 +39,8 @@ class ZooKeeperLockTest {
           .eyes()
           .create("/parley", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       processes.end();
-      ClusterLock first = new ZooKeeperLock(ensemble.config());
-      ClusterLock second = new ZooKeeperLock(ensemble.config());
+      ClusterLock first = new ZooKeeperLock(ensemble.config(), WriteProof.NONE);
+      ClusterLock second = new ZooKeeperLock(ensemble.config(), WriteProof.NONE);
 
       boolean firstRan =
           first.run(
@@ -85,7 +85,7 @@ class ZooKeeperLockTest {
       Processes processes = new Processes(ensemble);
       ZooKeeper eyes = processes.eyes();
       eyes.create("/parley", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      Contest contest = new Contest(new ZooKeeperLock(ensemble.config()), eyes);
+      Contest contest = new Contest(new ZooKeeperLock(ensemble.config(), WriteProof.NONE), eyes);
       try {
         Contender backup = contest.hold("backup", Claim.YIELDING);
         Contender first = contest.queue("first", Claim.INTERRUPTING, 1);

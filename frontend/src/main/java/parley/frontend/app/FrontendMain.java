@@ -28,10 +28,10 @@ import parley.coordinator.supervision.DeathListener;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
 import parley.coordinator.supervision.TenthProcess;
-import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
+import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 import parley.coordinator.zookeeper.ZooKeeperLock;
 import parley.frontend.clips.ClipConverter;
@@ -72,8 +72,9 @@ public final class FrontendMain {
         settings.hasHttps()
             ? Optional.of(challenges(config, host, process.folder()))
             : Optional.empty();
-    Tls tls = tls(config, host, certificate, challenges);
-    TenthProcess tenth = new TenthProcess(process.arguments(), new ZooKeeperLock(config));
+    Tls tls = tls(process, host, certificate, challenges);
+    WriteProof proof = WriteProof.of(process.credentials());
+    TenthProcess tenth = new TenthProcess(process.arguments(), new ZooKeeperLock(config, proof));
     Frontend frontend = start(process, host, stores, settings, tls, converter(process, tenth));
     if (settings.asksAuthority()) {
       // Without port 80 the authority would refuse, and then answer nothing more for a while.
@@ -97,7 +98,7 @@ public final class FrontendMain {
       certificate.ifPresent(PublicCertificate::watch);
     }
     process.probedBy(frontend::turn);
-    ZooKeeperClient zooKeeper = register(process, host, settings);
+    ZooKeeperClient zooKeeper = register(process, host, settings, proof);
     Optional<ServiceAddress> address =
         ServiceAddress.start(process, host, zooKeeper, frontend.serviceSockets());
     process.beforeStop(
@@ -131,11 +132,12 @@ public final class FrontendMain {
    * Registers this frontend in ZooKeeper, so that clients find it. It serves without ZooKeeper,
    * too.
    */
-  private static ZooKeeperClient register(HostProcess process, Host host, Settings settings) {
+  private static ZooKeeperClient register(HostProcess process, Host host, Settings settings, WriteProof proof) {
     ZooKeeperClient zooKeeper =
         new ZooKeeperClient(
             process.config(),
             SessionFile.of(process.folder(), ProcessKind.FRONTEND),
+            proof,
             why -> process.halt(why, null));
     new ServiceRegistry(zooKeeper)
         .register(
@@ -201,12 +203,12 @@ public final class FrontendMain {
   }
 
   private static Tls tls(
-      ClusterConfig config,
+      HostProcess process,
       Host host,
       Optional<PublicCertificate> certificate,
       Optional<Challenges> challenges)
       throws ConfigException {
-    Settings settings = config.settings();
+    Settings settings = process.config().settings();
     Optional<HttpsPorts> ports =
         challenges.map(
             known ->
@@ -214,7 +216,7 @@ public final class FrontendMain {
                     settings.httpsSocket(host, settings.httpsPort()),
                     settings.httpsSocket(host, Settings.HTTP_PORT),
                     new Port80(known, settings::httpsAddress)));
-    return HostCredentials.follow(config.folder(), host)
+    return process.credentials()
         .map(own -> new Tls(own.forChannels(), HostCertificate.name(), certificate, ports))
         .orElseGet(() -> new Tls(Tls.NONE.stores(), Tls.NONE.hostName(), certificate, ports));
   }

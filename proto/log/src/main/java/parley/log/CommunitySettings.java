@@ -77,6 +77,11 @@ public record CommunitySettings(
         closed, joiners, name, about, rules, contact, false, false, false, Messages.ALLOWED, false);
   }
 
+  /** Returns whether not everybody may read, or not everybody may join. */
+  public boolean isRestricted() {
+    return closed || joiners != Joiners.ANYBODY;
+  }
+
   /** Returns the same settings with other readers and joiners. */
   public CommunitySettings with(boolean isClosed, Joiners others) {
     return new CommunitySettings(

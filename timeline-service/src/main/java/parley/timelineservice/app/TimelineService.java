@@ -38,11 +38,12 @@ import parley.common.host.UpgradeBackup;
 import parley.common.tls.HostAddresses;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.supervision.PublicData;
 import parley.coordinator.supervision.StartFailure;
-import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
+import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 import parley.log.EntryCodec;
 import parley.timelineservice.backup.ContinuousBackups;
@@ -136,7 +137,7 @@ final class TimelineService {
 
     // A supervisor restarts this process without the checks of the start script.
     SetupHost.requireData(config, process.folder());
-    Access access = access(config, self);
+    Access access = access(process);
     BooleanSupplier othersVote = othersVote(process, access);
     new RescuedCopy(process.folder()).admit(othersVote);
     StorageRepair repair = storageRepair(process, access, othersVote, random);
@@ -155,6 +156,7 @@ final class TimelineService {
     DurableState admitted = founding.admit(storage.durableState());
     Community community = storage.timeline().community();
     founding.onSettings(community.settings().values());
+    PublicData.admit(process.folder(), process.keyMode(), community.needsClusterKey());
     PaxosReplica core =
         new PaxosReplica(paxosConfig(config, self.id(), random.nextLong()), admitted);
 
@@ -194,6 +196,7 @@ final class TimelineService {
         new ZooKeeperClient(
             config,
             SessionFile.of(process.folder(), ProcessKind.TIMELINE_SERVICE),
+            WriteProof.of(process.credentials()),
             why -> halt.halt(why, null));
     ZooKeeperLatch election = new ZooKeeperLatch(zooKeeper, self.id(), addresses.get(self.id()));
     ReplicaLoop loop =
@@ -319,11 +322,12 @@ final class TimelineService {
     keeper.start();
   }
 
-  private static Access access(ClusterConfig config, Host self) throws ConfigException {
+  private static Access access(HostProcess process) throws ConfigException {
+    ClusterConfig config = process.config();
     HostAddresses hosts = new HostAddresses(config);
     int port = config.settings().timelinePort();
     Predicate<InetAddress> admits = address -> hosts.admit(address, port);
-    return HostCredentials.follow(config.folder(), self)
+    return process.credentials()
         .map(
             own ->
                 new Access(

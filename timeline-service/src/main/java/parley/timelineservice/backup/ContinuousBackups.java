@@ -8,10 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.common.host.RepeatedTask;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.TenthProcess;
+import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperLock;
 import parley.timelineservice.backup.destination.BackupCopier;
 import parley.timelineservice.backup.saving.BackupFolder;
@@ -34,7 +36,7 @@ public final class ContinuousBackups {
 
   /** Starts both threads, unless backups are off or the host is an observer. */
   public static void start(
-      HostProcess process, Replica replica, TimelineReads reads, ClusterClock clock) {
+      HostProcess process, Replica replica, TimelineReads reads, ClusterClock clock) throws ConfigException {
     ClusterConfig config = process.config();
     BackupSettings settings = config.settings().backup();
     HostArguments host = process.arguments();
@@ -45,7 +47,7 @@ public final class ContinuousBackups {
         BackupFolder.of(
             settings.folderOf(host.data(), host.hostId()), host.folder(), config.settings());
     ProgressTracker progress = new ProgressTracker(host.folder(), settings);
-    TenthProcess tenth = new TenthProcess(host, new ZooKeeperLock(config));
+    TenthProcess tenth = new TenthProcess(host, new ZooKeeperLock(config, WriteProof.of(process.credentials())));
     LocalLog hostLog =
         new LocalLog(
             reads, replica::status, replica.metrics()::copiedFromSlot, clock::ms, host.folder());

@@ -199,7 +199,7 @@ public final class SqlMain implements Callable<Integer> {
       return;
     }
     Path folder = data == null ? LOCAL : data;
-    Path key = ClusterConfig.loadOrLocal(conf).folder();
+    Path key = conf == null ? HOME.resolve("zk-conf/local") : ClusterConfig.load(conf).folder();
     try (LogDownload service = new LogDownload(address(), HostFolder.of(folder, host), key);
         ReplicaStorage storage = ReplicaStorage.open(copy, () -> 1)) {
       Replay replay = new Replay(storage);

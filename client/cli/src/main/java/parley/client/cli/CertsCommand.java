@@ -1,6 +1,7 @@
 package parley.client.cli;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +25,14 @@ import picocli.CommandLine.Option;
     name = "certs",
     description = {
       "Creates or changes the key with which the hosts of a cluster use TLS among themselves.",
-      "Hosts with DIR/cluster.p12 only accept hosts that have the same file.",
-      "Copy it with zoo.cfg to the same folder of each host, readable only by the user that runs"
-          + " Parley, then restart all hosts. Keep it secret: any machine with this file"
-          + " can join the cluster.",
+      "Hosts on several machines need it for passwords, single sign-on and a closed community."
+          + " They only accept hosts that have the same DIR/cluster.p12.",
+      "Run this once, and then copy the folder with zoo.cfg to each machine. If hosts run already,"
+          + " restart them all. Keep the file secret: any machine with it can join the cluster.",
       "To change it without an outage, use --renew on one host, copy DIR/cluster-next.p12 to the"
           + " others, and use --switch on each host."
     },
-    footer = {"", "Example: parley certs --conf zk-conf"},
+    footer = {"", "Example: parley certs"},
     mixinStandardHelpOptions = true)
 final class CertsCommand implements Callable<Integer> {
   /** How long hosts may take to notice a changed file. */
@@ -39,14 +40,15 @@ final class CertsCommand implements Callable<Integer> {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int PAUSE_MS = 500;
+  private static final Path HOME = Path.of(System.getProperty("parley.home", ""));
+  private static final Path CONF = Path.of("zk-conf");
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   @Option(
       names = "--conf",
       paramLabel = "DIR",
-      defaultValue = "zk-conf",
-      description = "The folder with the hosts' zoo.cfg (${DEFAULT-VALUE}).")
+      description = "The folder with the hosts' zoo.cfg (default: zk-conf here, or this installation's).")
   private Path conf;
 
   @Option(
@@ -76,6 +78,9 @@ final class CertsCommand implements Callable<Integer> {
       throw new CommandLine.ParameterException(
           spec.commandLine(), "--without needs --renew or --switch");
     }
+    if (conf == null) {
+      conf = Files.isDirectory(CONF) ? CONF : HOME.resolve(CONF);
+    }
     if (!Files.exists(conf.resolve("zoo.cfg"))) {
       throw new UserError(conf + " has no zoo.cfg; name the folder of your hosts with --conf DIR");
     }
@@ -91,6 +96,8 @@ final class CertsCommand implements Callable<Integer> {
   private String create() throws IOException, UserError {
     try {
       return ClusterKey.make(conf).toString();
+    } catch (AccessDeniedException e) {
+      throw new UserError("this user cannot change %s; run the command with sudo".formatted(conf), e);
     } catch (FileAlreadyExistsException e) {
       throw new UserError(
           e.getFile() + " already exists; copy it to the other hosts, or change it with --renew",

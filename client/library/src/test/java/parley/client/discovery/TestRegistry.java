@@ -24,6 +24,7 @@ import parley.coordinator.ensemble.PeerState;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
+import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 
 /**
@@ -95,7 +96,7 @@ final class TestRegistry implements AutoCloseable {
     HostFolder own = HostFolder.of(folder, host);
     own.create();
     ZooKeeperClient session =
-        new ZooKeeperClient(config, SessionFile.of(own, ProcessKind.FRONTEND), fatal::add);
+        new ZooKeeperClient(config, SessionFile.of(own, ProcessKind.FRONTEND), WriteProof.NONE, fatal::add);
     sessions.put(host, session);
     new ServiceRegistry(session)
         .register(

@@ -25,6 +25,9 @@ final class Certificate {
    */
   static final String NAME = "host.parley";
 
+  /** A second name, see {@link HostCertificate#provesWrites}. */
+  static final String PROVES_WRITES = "proves-writes.parley";
+
   // Valid at any time, because clocks may be wrong.
   private static final String NOT_BEFORE = "000101000000Z";
   private static final String NOT_AFTER = "20991231235959Z";
@@ -72,7 +75,7 @@ final class Certificate {
         authorityKey,
         new X500Principal("CN=" + name),
         key,
-        Der.domainName(NAME));
+        Der.domainNames(NAME, PROVES_WRITES));
   }
 
   private static X509Certificate signed(

@@ -17,7 +17,7 @@ public final class CertificateRequest {
 
   /** Returns a request in DER, signed by the key. */
   public static byte[] of(String domainName, KeyPair keys) throws GeneralSecurityException {
-    byte[] extensions = value(Der.SEQUENCE, Der.domainName(domainName));
+    byte[] extensions = value(Der.SEQUENCE, Der.domainNames(domainName));
     byte[] attribute = value(Der.SEQUENCE, EXTENSIONS, value(Der.SET, extensions));
     byte[] nobody = value(Der.SEQUENCE); // the name is in the extension
     byte[] content =

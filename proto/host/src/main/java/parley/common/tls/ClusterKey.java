@@ -1,10 +1,13 @@
 package parley.common.tls;
 
+import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +20,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -24,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.config.HostFolder;
 
 /**
  * The key of a cluster, by which its hosts recognize each other. It is a certificate authority in
@@ -68,6 +74,27 @@ public final class ClusterKey {
     return conf.resolve(FILE);
   }
 
+  /**
+   * Returns the folder with a host's key. That is the configuration folder, unless {@link #provide}
+   * could not write there.
+   */
+  public static Path folder(Path conf, HostFolder host) {
+    return Files.exists(file(host.path())) ? host.path() : conf;
+  }
+
+  /**
+   * Gives a stopped single host a key, unless the configuration has one. If this user cannot write
+   * the configuration, the key is in the host's folder until it is no longer needed there.
+   */
+  public static void provide(ClusterConfig config, HostFolder host) throws IOException {
+    Path conf = config.folder();
+    if (config.hosts().size() > 1 || Files.exists(file(conf), LinkOption.NOFOLLOW_LINKS)) {
+      Files.deleteIfExists(file(host.path()));
+    } else if (Files.notExists(file(host.path()))) {
+      make(Files.isWritable(conf) ? conf : host.path());
+    }
+  }
+
   /** Returns the path of the key's successor, which exists only while the key changes. */
   public static Path nextFile(Path conf) {
     return conf.resolve(NEXT_FILE);
@@ -82,7 +109,17 @@ public final class ClusterKey {
    * @throws IOException if the folder can't be written
    */
   public static Path make(Path conf) throws IOException {
-    draw(Optional.empty()).write(file(conf));
+    // A crash must not leave half a key, with which the host would never start.
+    Path unfinished = conf.resolve("." + FILE + "~");
+    Files.deleteIfExists(unfinished);
+    try {
+      draw(Optional.empty()).write(unfinished);
+      sync(unfinished);
+      Files.move(unfinished, file(conf));
+      sync(conf);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
     return file(conf);
   }
 
@@ -151,6 +188,13 @@ public final class ClusterKey {
     } catch (GeneralSecurityException signedByAnother) {
       return false;
     }
+  }
+
+  /** Returns a secret for one purpose, which every holder of this key can compute, and no other. */
+  public String derive(String purpose) {
+    // The number is the same in each Java, unlike the key's encoding.
+    byte[] number = ((ECPrivateKey) key).getS().toByteArray();
+    return Hashing.hmacSha256(number).hashString(purpose, StandardCharsets.UTF_8).toString();
   }
 
   /**

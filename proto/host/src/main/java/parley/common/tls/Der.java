@@ -70,10 +70,13 @@ public final class Der {
         value, from, Objects.checkFromIndexSize(from, length, value.length) + length);
   }
 
-  /** Returns the extension with the domain name of a certificate. */
-  static byte[] domainName(String name) {
-    byte[] names = value(SEQUENCE, value(DNS_NAME, name.getBytes(StandardCharsets.US_ASCII)));
-    return value(SEQUENCE, OTHER_NAMES, value(OCTETS, names));
+  /** Returns the extension with the domain names of a certificate. */
+  static byte[] domainNames(String... names) {
+    byte[][] encoded =
+        Arrays.stream(names)
+            .map(name -> value(DNS_NAME, name.getBytes(StandardCharsets.US_ASCII)))
+            .toArray(byte[][]::new);
+    return value(SEQUENCE, OTHER_NAMES, value(OCTETS, value(SEQUENCE, encoded)));
   }
 
   /** Returns the identifier of the algorithm of {@link #signed}. */

@@ -9,7 +9,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -60,6 +62,16 @@ public final class HostCertificate {
   /** Returns the name in all certificates of hosts, for clients that check a name. */
   public static String name() {
     return Certificate.NAME;
+  }
+
+  /**
+   * Tells whether a host's processes prove to ZooKeeper that they have the key. Those of releases up
+   * to 1.5 do not.
+   */
+  public static boolean provesWrites(X509Certificate host) throws CertificateException {
+    return Stream.ofNullable(host.getSubjectAlternativeNames())
+        .flatMap(Collection::stream)
+        .anyMatch(name -> name.contains(Certificate.PROVES_WRITES));
   }
 
   /** Returns the certificate that this process presents. */

@@ -85,7 +85,7 @@ public final class LogDownload implements AutoCloseable {
     channel =
         NettyChannelBuilder.forTarget(
                 HostNameResolver.target(address),
-                ClusterKey.of(conf)
+                ClusterKey.of(ClusterKey.folder(conf, folder))
                     .map(key -> key.sign("operator").forChannels())
                     .orElse(InsecureChannelCredentials.create()))
             .overrideAuthority(HostCertificate.name())

@@ -2,6 +2,7 @@ package parley.timelineservice.state.accounts;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import parley.log.Identity;
@@ -60,6 +61,11 @@ public final class Accounts {
   /** Returns whether there is such a user, with a password or single sign-on. */
   public boolean isProtected(String name) {
     return packed(users.id(name)).isProtected();
+  }
+
+  /** Returns whether any user has a password or single sign-on. Looks at each until it finds one. */
+  public boolean hasProtected() {
+    return IntStream.range(0, users.created()).anyMatch(user -> packed(user).isProtected());
   }
 
   /** Returns the id of the user who is linked to an identity, or {@link Users#UNKNOWN}. */

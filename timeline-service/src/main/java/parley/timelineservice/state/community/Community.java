@@ -107,6 +107,11 @@ public record Community(
     return MessageRules.allowsTalk(settings, standings, user, others);
   }
 
+  /** Returns whether there is anything that hosts without a cluster key cannot protect. */
+  public boolean needsClusterKey() {
+    return settings.values().isRestricted() || accounts.hasProtected();
+  }
+
   public Member member(int id) {
     return new Member(
         users.name(id), users.createdMs(id), follows.followerCount(id), follows.followeeCount(id));

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.host.HostSettings;
+import parley.common.tls.ClusterKey;
 
 /**
  * Leads a {@link HostChange} from a host that stays, in step with the other {@link RemainingHost}s
@@ -54,6 +56,12 @@ final class ChangeLeader {
     if (change.id() == self.id()) {
       throw new UserError(
           "this machine is host %d; run the command on a host that stays".formatted(self.id()));
+    }
+    Path conf = self.files().conf();
+    if (!ClusterKey.folder(conf, HostFolder.of(self.files().data(), self.id())).equals(conf)) {
+      throw new UserError(
+          "this host's cluster key is not in %s, so no other host can get it; run parley certs, and restart this host"
+              .formatted(conf));
     }
     try (Closer closer = Closer.create()) {
       self.files().lock(closer);
