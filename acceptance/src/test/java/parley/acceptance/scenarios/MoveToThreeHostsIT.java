@@ -53,6 +53,10 @@ class MoveToThreeHostsIT {
       PATIENCE.await(
           "all hosts are healthy and have certificates",
           () -> second.start("parley check").await(TIMEOUT).status() == 0);
+      for (Machine machine : List.of(first, second, third)) {
+        assertThat(List.of(8055, 3055, 2181))
+            .noneMatch(port -> Strangers.isHeard(machine.address(), port));
+      }
       String access = "cd /etc/parley; stat -c '%n %U:%G %a' cluster.p12 parley.conf";
       assertThat(second.run(access)).contains("p12 parley:parley 600", "conf root:parley 640");
       String pictures = "find /var/lib/parley/host?/pictures -type f -printf '%f\\n'";

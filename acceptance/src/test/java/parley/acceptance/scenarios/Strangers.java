@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -73,6 +76,20 @@ interface Strangers extends Scenario {
       }
     }
     PATIENCE.await("all hosts serve", hosts()::serving);
+  }
+
+  /** Tells whether a port answers this machine, or waits for more of its request. */
+  static boolean isHeard(String address, int port) {
+    try (Socket stranger = new Socket(address, port)) {
+      stranger.setSoTimeout(10_000);
+      // ZooKeeper answers the first word. The frontend's ports answer a request that is wrong.
+      stranger.getOutputStream().write("srvr / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      return stranger.getInputStream().read() >= 0;
+    } catch (SocketTimeoutException waits) {
+      return true;
+    } catch (IOException closed) {
+      return false;
+    }
   }
 
   private static void requireRefused(Callable<?> write) {

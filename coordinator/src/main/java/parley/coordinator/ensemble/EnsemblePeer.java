@@ -209,8 +209,13 @@ public final class EnsemblePeer implements AutoCloseable {
   private void launch() {
     peer =
         new RunningPeer(
-            peerConfig, hosts, writeProof(), data::forget, why -> fail("the ZooKeeper peer ended: " + why));
+            peerConfig, hosts, this::admits, writeProof(), data::forget, why -> fail("the ZooKeeper peer ended: " + why));
     peer.start();
+  }
+
+  private boolean admits(Socket client) {
+    InetSocketAddress port = new InetSocketAddress(client.getLocalAddress(), client.getLocalPort());
+    return hosts.admitClient(config.settings(), client.getInetAddress(), port);
   }
 
   private void fail(String why) {

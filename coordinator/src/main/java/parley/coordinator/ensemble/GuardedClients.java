@@ -1,6 +1,7 @@
 package parley.coordinator.ensemble;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 
@@ -30,10 +32,19 @@ public final class GuardedClients extends NIOServerCnxnFactory {
   private final Set<Connection> waiting = new HashSet<>();
 
   private long unsentBytes;
+  private volatile Predicate<Socket> admits = client -> true;
+
+  /** Closes each new connection that fails this test, before anything is read from it. */
+  void admitOnly(Predicate<Socket> clients) {
+    admits = clients;
+  }
 
   @Override
   protected NIOServerCnxn createConnection(
       SocketChannel socket, SelectionKey key, SelectorThread selector) throws IOException {
+    if (!admits.test(socket.socket())) {
+      throw new IOException("clients.from excludes " + socket.getRemoteAddress());
+    }
     return new Connection(socket, key, selector);
   }
 

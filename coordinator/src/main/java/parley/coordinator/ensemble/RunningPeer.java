@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
@@ -36,6 +38,7 @@ import parley.coordinator.zookeeper.WriteProof;
 final class RunningPeer {
   private final QuorumPeerConfig config;
   private final HostAddresses hosts;
+  private final Predicate<Socket> admitsClient;
   private final WriteProof proof;
   private final Runnable unreadable;
   private final Consumer<String> ended;
@@ -51,9 +54,10 @@ final class RunningPeer {
    *     stopped
    */
   RunningPeer(
-      QuorumPeerConfig config, HostAddresses hosts, WriteProof proof, Runnable unreadable, Consumer<String> ended) {
+      QuorumPeerConfig config, HostAddresses hosts, Predicate<Socket> admitsClient, WriteProof proof, Runnable unreadable, Consumer<String> ended) {
     this.config = config;
     this.hosts = hosts;
+    this.admitsClient = admitsClient;
     this.proof = proof;
     this.unreadable = unreadable;
     this.ended = ended;
@@ -236,6 +240,14 @@ final class RunningPeer {
               return tree;
             }
           });
+    }
+
+    @Override
+    public void setCnxnFactory(ServerCnxnFactory clients) {
+      if (clients instanceof GuardedClients guarded) {
+        guarded.admitOnly(admitsClient);
+      }
+      super.setCnxnFactory(clients);
     }
 
     @Override

@@ -21,10 +21,12 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -67,6 +70,7 @@ final class PublicServer implements AutoCloseable {
   private final Consumer<Channel> onListener;
   private final List<Channel> httpSockets = new ArrayList<>();
   private final FiniteCalls finiteCalls = new FiniteCalls();
+  private volatile BiPredicate<InetAddress, InetSocketAddress> admits = (client, port) -> true;
   private volatile Consumer<Channel> onHttpAccepted = client -> {};
 
   PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
@@ -129,6 +133,15 @@ final class PublicServer implements AutoCloseable {
     } catch (IOException e) {
       throw taken(address, e.getCause() == null ? e : e.getCause());
     }
+  }
+
+  /**
+   * Closes each new connection that fails a test, before anything is read from it.
+   *
+   * @param test takes the client's address, and the one to which it has connected; must not block
+   */
+  void admitOnly(BiPredicate<InetAddress, InetSocketAddress> test) {
+    admits = test;
   }
 
   /** Reports each connection of the HTTP ports that open from now on, when it is accepted. */
@@ -195,7 +208,23 @@ final class PublicServer implements AutoCloseable {
     ServerChannel socket = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     socket.pipeline().addLast(handlers);
     onListener.accept(socket);
+    socket.pipeline().addFirst(new AddressFilter());
     return socket;
+  }
+
+  private final class AddressFilter extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext listening, Object accepted) {
+      SocketChannel client = (SocketChannel) accepted;
+      InetSocketAddress from = client.remoteAddress();
+      InetSocketAddress to = client.localAddress();
+      if (from != null && to != null && admits.test(from.getAddress(), to)) {
+        listening.fireChannelRead(client);
+      } else {
+        // The channel has no event loop yet, which an ordinary close needs.
+        client.unsafe().closeForcibly();
+      }
+    }
   }
 
   /** Returns the ports for gRPC, in the order of the calls of {@link #listen}. */

@@ -24,6 +24,8 @@ import parley.common.DomainNames;
  * @param timelinePort timeline.port: gRPC port of the timeline services
  * @param frontendPort frontend.port: public gRPC port
  * @param webPort web.port: public HTTP port; 0 for none
+ * @param hostsOnly clients.from=hosts: whether only hosts and proxies may connect to the ports for
+ *     clients, except those that https.listen=all opens
  * @param webPlaintext web.plaintext: whether passwords may cross the network without TLS
  * @param webProxies web.proxies: addresses of proxies on other machines. They may say in {@code
  *     X-Forwarded-*} headers who a client is, and whether it used HTTPS
@@ -99,6 +101,7 @@ public record Settings(
     int timelinePort,
     int frontendPort,
     int webPort,
+    boolean hostsOnly,
     boolean webPlaintext,
     Set<InetAddress> webProxies,
     String webAddress,
@@ -221,6 +224,7 @@ public record Settings(
             keys.number("timeline.port", 3056, 1, 65_535),
             keys.number("frontend.port", 3055, 1, 65_535),
             keys.number("web.port", 8055, 0, 65_535),
+            keys.word("clients.from", "anywhere", "hosts").equals("hosts"),
             keys.word("web.plaintext", "no", "yes").equals("yes"),
             keys.addresses("web.proxies"),
             webAddress,
@@ -318,6 +322,12 @@ public record Settings(
         + "\nzookeeper.session.ms="
         + zooKeeperSessionMs
         + "\n";
+  }
+
+  /** Tells whether every machine may connect to a port for clients. */
+  public boolean isForEverybody(int port) {
+    return !hostsOnly
+        || (httpsListensOnAll && hasHttps() && (port == tlsPort || httpsPorts().contains(port)));
   }
 
   /** Returns the address at which a host opens one of the {@link #httpsPorts}. */

@@ -1,6 +1,7 @@
 package parley.common.tls;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
+import parley.common.config.Settings;
 import parley.common.host.RepeatedTask;
 
 /**
@@ -93,6 +95,20 @@ public final class HostAddresses implements AutoCloseable {
     tell(
         "Port %d is only for the hosts of zoo.cfg: closed a connection from %s. If that is a host, name this address in its server line."
             .formatted(port, address.getHostAddress()));
+    return false;
+  }
+
+  /** Does the same for a port for clients, which {@code clients.from} may restrict. */
+  public boolean admitClient(Settings settings, InetAddress address, InetSocketAddress port) {
+    if (settings.isForEverybody(port.getPort())
+        || include(address)
+        || address.equals(port.getAddress())
+        || settings.webProxies().contains(address)) {
+      return true;
+    }
+    tell(
+        "Port %d is only for hosts and proxies: closed a connection from %s. To allow it, set clients.from=anywhere in parley.conf."
+            .formatted(port.getPort(), address.getHostAddress()));
     return false;
   }
 

@@ -124,7 +124,7 @@ final class FirstMachine {
     }
   }
 
-  private void copyAndCommit() throws IOException, InterruptedException, UserError {
+  private void copyAndCommit() throws ConfigException, IOException, InterruptedException, UserError {
     progress.accept("Releases and ports are fine. Stopping this host to copy its data…");
     isStopped = true;
     stoppedNanos = System.nanoTime();
@@ -145,6 +145,7 @@ final class FirstMachine {
         throw new UserError(
             "the host was started during the copy, which may therefore lack writes");
       }
+      files.limitClients(files.conf());
       files.setAttempt(attempt);
       files.installConfiguration(ClusterKey.file(files.conf())::equals);
     }

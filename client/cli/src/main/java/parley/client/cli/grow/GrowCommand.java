@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
       "Moves this single host to three machines.",
       "Prints one command for each new machine, and waits for both. It checks releases and ports,"
           + " stops the host, copies its settings and data, and starts all three. Sign-ins and"
-          + " invitations stay valid.",
+          + " invitations stay valid. Ports that were only open on loopback admit only the hosts.",
       "After an interruption, run it again. Only the two commands go to standard output."
     },
     footer = {"", "Example: sudo parley grow 10.0.0.2 10.0.0.3"},

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.cli.grow.Link.Step;
 import parley.client.cli.setup.HostUser;
+import parley.client.cli.setup.SetupFiles;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -34,6 +35,7 @@ import parley.common.config.SetupHost;
 import parley.common.config.UnfinishedMove;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
+import parley.common.tls.KeyMode;
 
 /**
  * One machine's files during the move. The next configuration is staged in {@code CONF/growing},
@@ -131,6 +133,7 @@ record GrowFiles(Path conf, Path data) {
     if (!Files.exists(ClusterKey.file(stage()))) {
       setAccess(ClusterKey.make(stage()), "rw-------", true);
     }
+    limitClients(stage());
     String ports = String.join(":", Ports.ofPeers(ClusterConfig.load(conf), 1));
     StringBuilder text =
         new StringBuilder(
@@ -146,6 +149,23 @@ record GrowFiles(Path conf, Path data) {
       text.append("server.%s=%s:%s\n".formatted(host, addresses.get(host - 1), ports));
     }
     Files.writeString(stage().resolve(ZOO_CFG), text);
+  }
+
+  /**
+   * If the single host listens on loopback, keeps the ports of its successors closed to other
+   * machines. The setting changes nothing for that host itself.
+   *
+   * @param folder the present or the staged configuration
+   */
+  void limitClients(Path folder) throws IOException, ConfigException {
+    if (!KeyMode.isLoopback(ClusterConfig.load(conf).host(1))) {
+      return;
+    }
+    if (Files.notExists(folder.resolve(SETTINGS))) {
+      write(folder.resolve(SETTINGS), "");
+      setAccess(folder.resolve(SETTINGS), "rw-r--r--", false);
+    }
+    new SetupFiles(folder, data).set("clients.from", "hosts");
   }
 
   /** Returns the files of a configuration folder that all hosts share. */

@@ -24,7 +24,7 @@ import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
 
 /** Edits the configuration of a single host. Keeps other settings, comments, owners and modes. */
-record SetupFiles(Path conf, Path data) {
+public record SetupFiles(Path conf, Path data) {
 
   static final int PEER_PORT = 2888;
   static final int ELECTION_PORT = 3888;
@@ -159,7 +159,8 @@ record SetupFiles(Path conf, Path data) {
     set("backup.destination", place);
   }
 
-  void set(String key, String value) throws IOException {
+  /** Changes or adds one line of parley.conf. */
+  public void set(String key, String value) throws IOException {
     if (Files.notExists(settings())) {
       Files.createFile(settings());
     }

@@ -156,7 +156,7 @@ class GrowTest {
   void allMachinesGetTheSettingsTheKeyAndTheData() throws Exception {
     grow();
     assertGrown("copy of posts");
-    assertThat(third.files.conf().resolve("parley.conf")).hasContent("push=no");
+    assertThat(third.files.conf().resolve("parley.conf")).hasContent("push=no\nclients.from=hosts");
     assertThat(Files.getPosixFilePermissions(third.files.conf().resolve("parley.conf")))
         .isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
     assertThatThrownBy(this::grow).hasMessageContaining("only a single host");
@@ -348,6 +348,7 @@ class GrowTest {
       assertThat(ClusterConfig.load(machine.files.conf()).hosts().values())
           .extracting(Host::address)
           .isEqualTo(ADDRESSES);
+      assertThat(ClusterConfig.load(machine.files.conf()).settings().hostsOnly()).isTrue();
       assertThat(ClusterKey.file(machine.files.conf()))
           .hasSameBinaryContentAs(ClusterKey.file(first.files.conf()));
     }
