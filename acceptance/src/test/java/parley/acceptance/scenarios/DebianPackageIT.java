@@ -190,6 +190,31 @@ class DebianPackageIT {
         .isEqualTo("done\ntry-restart parley.service\n");
   }
 
+  /** A stand-in for {@code parley sql} gives the answer. ClusterKeyIT asks the real one. */
+  @Test
+  void upgradeOfSeveralMachinesWithPrivateDataNeedsTheKey() throws Exception {
+    String steps =
+        """
+        install 1.deb; cd /etc/parley; rm -f /calls
+        mkdir -p /var/lib/parley/host1/timeline; touch /var/lib/parley/host1/timeline/timeline.mv.db
+        attempt() {
+          printf '#!/bin/sh\\n%s\\n' "$1" >/usr/share/parley/scripts/parley
+          dpkg --force-depends --force-unsafe-io --install /2.deb </dev/null >/told 2>&1
+          echo $(dpkg-query --show --showformat '${Version} ${Status} ' parley; grep -c 'parley certs' /told; calls 2>/dev/null)
+        }
+        attempt 'echo passwords'; attempt 'echo closed'; attempt 'exit 1'
+        echo oidc.issuer=https://id.example >parley.conf; attempt 'echo public'
+        : >parley.conf; attempt 'echo public'
+        touch cluster.p12; attempt 'echo passwords'
+        rm cluster.p12; sed -i s/192.0.2./127.0.0./ zoo.cfg; attempt 'echo passwords'
+        """;
+    // After a refusal, dpkg runs the postinst of the installed release, which restarts its host.
+    String refused = "1 install ok installed 1 try-restart parley.service";
+    String upgraded = "2 install ok installed 0 try-restart parley.service";
+    assertThat(on(steps).lines())
+        .containsExactly(refused, refused, refused, refused, upgraded, upgraded, upgraded);
+  }
+
   @Test
   void settingsSurviveEverythingButAPurge() throws Exception {
     String steps =

@@ -34,6 +34,7 @@ import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.common.host.HostSettings;
 import parley.common.host.PictureFolder;
+import parley.common.tls.ClusterKey;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -113,6 +114,26 @@ class BackupMainTest {
   /** All that is left of a cluster: the last of its slots was still under way. */
   private void survivor() {
     TestLog.write(timeline(1), TestLog.BATCHES);
+  }
+
+  @Test
+  void privateDataIsRestoredOnSeveralMachinesOnlyWithTheKeyAndOnlyForItsOwner() throws IOException {
+    TestLog.write(timeline(1), ClosedCommunity.batches());
+    assertThat(onHost(1, "recover", file.toString(), "--yes").exitCode()).isZero();
+    Path zooCfg = conf.resolve("zoo.cfg");
+    Files.writeString(zooCfg, Files.readString(zooCfg).replace("127.30.0.", "192.0.2."));
+
+    CommandRun refused = onHost(2, "restore", file.toString());
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("the backup has passwords", "parley certs").hasLineCount(1);
+    assertThat(onHost(2, "restore", file.toString(), "--readers", "members").err())
+        .contains("would be closed", "parley certs");
+    assertThat(timeline(2)).doesNotExist();
+
+    ClusterKey.make(conf);
+    assertThat(onHost(2, "restore", file.toString()).exitCode()).isZero();
+    assertThat(Files.getPosixFilePermissions(HostFolder.of(data, 2).path()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @Test

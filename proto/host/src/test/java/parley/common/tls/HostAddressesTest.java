@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
 
 /** Hosts are recognised by their present addresses, and nobody waits for a name service. */
@@ -25,6 +31,38 @@ class HostAddressesTest {
       assertThat(hosts.include(address("127.0.9.9"))).isTrue();
       assertThat(hosts.include(address("192.0.2.9"))).isFalse();
       assertThat(hosts.admit(address("192.0.2.9"), 3056)).isFalse();
+    }
+  }
+
+  @Test
+  @Tag("system")
+  void clientsFromHostsLeavesOthersOnlyThePortsThatHttpsListenOpens(@TempDir Path conf)
+      throws Exception {
+    Files.writeString(conf.resolve("zoo.cfg"), "server.1=192.0.2.1:2888:3888");
+    String lines = "https.name=talk.school.edu\nweb.proxies=192.0.2.8\n";
+    String limited = lines + "clients.from=hosts\n";
+    Integer[] all = {80, 443, 2181, 3055, 3057, 8055};
+
+    assertThat(admitted(conf, lines, "192.0.2.9", all)).containsExactly(all);
+    assertThat(admitted(conf, limited, "192.0.2.9", all)).isEmpty();
+    assertThat(admitted(conf, limited + "https.listen=all", "192.0.2.9", all))
+        .containsExactly(80, 443, 3057);
+    for (String client : List.of("127.0.0.1", "192.0.2.1", "192.0.2.8")) {
+      assertThat(admitted(conf, limited, client, all)).containsExactly(all);
+    }
+  }
+
+  private static List<Integer> admitted(Path conf, String lines, String client, Integer... ports)
+      throws Exception {
+    Files.writeString(conf.resolve("parley.conf"), lines);
+    ClusterConfig config = ClusterConfig.load(conf);
+    InetAddress from = address(client);
+    try (HostAddresses hosts = new HostAddresses(config)) {
+      return Stream.of(ports)
+          .filter(
+              port ->
+                  hosts.admitClient(config.settings(), from, new InetSocketAddress("192.0.2.1", port)))
+          .toList();
     }
   }
 

@@ -25,6 +25,7 @@ import parley.timelineservice.state.community.Community;
  *
  * @param pictures the SHA-256 of each picture that was not removed
  * @param restriction that of the community at the end of the log
+ * @param needsClusterKey see {@link Community#needsClusterKey}
  * @param text the summary for people
  */
 public record LogSummary(
@@ -33,6 +34,7 @@ public record LogSummary(
     Set<ByteString> pictures,
     LostValues lost,
     Restriction restriction,
+    boolean needsClusterKey,
     String text) {
   /** Applies a log in memory, and so also notices anything that no replica could apply. */
   public static final class Builder implements SlotReceiver {
@@ -87,6 +89,7 @@ public record LogSummary(
           pictures,
           lost(),
           Restriction.of(timeline.community().settings().values()),
+          timeline.community().needsClusterKey(),
           text());
     }
 
@@ -131,6 +134,7 @@ public record LogSummary(
             .collect(Collectors.toSet()),
         lost,
         restriction,
+        needsClusterKey,
         text);
   }
 

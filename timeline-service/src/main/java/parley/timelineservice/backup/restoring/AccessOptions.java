@@ -3,7 +3,10 @@ package parley.timelineservice.backup.restoring;
 import java.io.IOException;
 import java.io.PrintWriter;
 import parley.common.config.ClosedMarker;
+import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.common.host.Restriction;
+import parley.common.tls.KeyMode;
 import parley.coordinator.supervision.HostArguments;
 import parley.log.CommunitySettings.Joiners;
 import picocli.CommandLine.Option;
@@ -51,8 +54,13 @@ final class AccessOptions {
    *
    * @param isNewest whether the sign-ins stay without an option
    */
-  RestoredAccess on(HostArguments host, boolean isNewest) throws IOException {
-    return with(Restriction.read(ClosedMarker.of(host.conf(), host.hostId())), isNewest);
+  RestoredAccess on(HostArguments host, boolean isNewest) throws IOException, ConfigException {
+    RestoredAccess access = with(Restriction.read(ClosedMarker.of(host.conf(), host.hostId())), isNewest);
+    if (!access.restriction().equals(Restriction.NONE)
+        && KeyMode.of(ClusterConfig.load(host.conf())) == KeyMode.PUBLIC) {
+      throw new IOException(KeyMode.refusal("nothing was restored: the community would be closed"));
+    }
+    return access;
   }
 
   RestoredAccess with(Restriction known, boolean isNewest) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import parley.common.config.HostFolder;
+import parley.common.host.PrivateFiles;
 import parley.common.host.RestoreReceipt;
 import parley.common.host.Restriction;
 import parley.proto.store.BackupHeader;
@@ -50,7 +51,7 @@ public final class HostData {
    */
   public HostData(HostFolder host, boolean movable) throws IOException {
     this.host = host;
-    Files.createDirectories(host.path());
+    PrivateFiles.closeData(host);
     folder = new FilePlace(host.timeline()).path();
     this.movable = movable && (!exists() || canBeMoved(folder));
     if (!this.movable && !Files.isSymbolicLink(host.timeline())) {

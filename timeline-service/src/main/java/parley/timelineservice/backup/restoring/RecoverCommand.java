@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
 import parley.common.host.PictureFolder;
 import parley.common.host.Restriction;
@@ -116,7 +117,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
   private void recover(
       BackupFile backup, BackupFile given, HostArguments host, HostData data, PrintWriter out)
-      throws IOException {
+      throws IOException, ConfigException {
     save(host, false, backup, out);
     if (given.isStream()) {
       backup.copyTo(given);

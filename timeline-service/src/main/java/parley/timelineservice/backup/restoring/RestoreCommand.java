@@ -14,6 +14,7 @@ import parley.common.host.BackupCopy;
 import parley.common.host.PictureFolder;
 import parley.common.host.Restriction;
 import parley.common.terminal.Printable;
+import parley.common.tls.KeyMode;
 import parley.coordinator.supervision.HostArguments;
 import parley.timelineservice.backup.file.Backup;
 import parley.timelineservice.backup.file.BackupChain;
@@ -185,6 +186,12 @@ public final class RestoreCommand implements Callable<Integer> {
   private void restore(Backup backup, RestoredAccess wanted, HostArguments host, HostData data)
       throws IOException, ConfigException {
     PrintWriter out = spec.commandLine().getOut();
+    if (KeyMode.of(ClusterConfig.load(host.conf())) == KeyMode.PUBLIC
+        && backup.replay().needsClusterKey()) {
+      throw new IOException(
+          KeyMode.refusal(
+              "nothing was restored: the backup has passwords, single sign-on or a closed community"));
+    }
     if (data.exists() && !yes) {
       // The question needs the summary, which costs a replay of its own.
       HostOptions.confirm(
