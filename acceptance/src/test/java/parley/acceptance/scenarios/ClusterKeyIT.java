@@ -71,7 +71,8 @@ class ClusterKeyIT {
     hosts.start();
     run("scripts/parley wait --conf $CONF --timeout 120; " + SIGN_UP);
     assertThat(run("scripts/parley status --conf $CONF || true")).doesNotContain("cluster key");
-    assertThat(List.of(8055, 3055, 2181)).noneMatch(port -> Strangers.isHeard(hosts.address(1), port));
+    assertThat(List.of(8055, 3055, 2181))
+        .noneMatch(port -> Strangers.isHeard(hosts.address(1), port));
 
     // Another user of the machine can read only this file.
     run("mkdir public; cp $CONF/zoo.cfg public".replace("public", folder + "/public"));

@@ -143,7 +143,7 @@ interface Operators extends Scenario {
             Monitoring.value(hosts(), primary, "parley_batch_commands_sum")
                 >= before + LocalCluster.COUNT);
     assertThat(well.output())
-        .startsWith("PARLEY OK - 3 of 3 hosts accept posts | ")
+        .containsPattern("^PARLEY OK - 3 of 3 hosts accept posts(; no cluster key: [^;]*)? \\| ")
         .hasLineCount(1);
     ActiveFault first = inject(Kind.KILL_HOST.of(2));
     CommandRun.Result ill = parley("check", "--server", hosts().frontends(), "--timeout", "60");

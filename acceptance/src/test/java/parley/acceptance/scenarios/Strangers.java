@@ -83,7 +83,9 @@ interface Strangers extends Scenario {
     try (Socket stranger = new Socket(address, port)) {
       stranger.setSoTimeout(10_000);
       // ZooKeeper answers the first word. The frontend's ports answer a request that is wrong.
-      stranger.getOutputStream().write("srvr / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      stranger
+          .getOutputStream()
+          .write("srvr / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       return stranger.getInputStream().read() >= 0;
     } catch (SocketTimeoutException waits) {
       return true;

@@ -116,7 +116,12 @@ public final class ClusterProbe implements AutoCloseable {
         views.stream()
             .filter(Cluster::hasRestore)
             .map(view -> restore(view.getRestore()))
-            .findFirst());
+            .findFirst(),
+        views.stream()
+            .map(Cluster::getKeyNotice)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(""));
   }
 
   private static ClusterStatus.Restore restore(Cluster.Restore restore) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param backups of the hosts that answer and make daily backups; empty for strangers
  * @param notices lines for people, such as which host holds the service address
  * @param restore the last restore, for seven days; empty for strangers
+ * @param keyNotice a line for people if the hosts have no cluster key; otherwise empty
  */
 public record ClusterStatus(
     List<Host> hosts,
@@ -25,7 +26,8 @@ public record ClusterStatus(
     int copies,
     List<Backups> backups,
     List<String> notices,
-    Optional<Restore> restore) {
+    Optional<Restore> restore,
+    String keyNotice) {
 
   /**
    * The daily backups of one host.
@@ -196,6 +198,19 @@ public record ClusterStatus(
     hosts = List.copyOf(hosts);
     backups = List.copyOf(backups);
     notices = List.copyOf(notices);
+  }
+
+  /** Creates the status of hosts that have a cluster key. */
+  public ClusterStatus(
+      List<Host> hosts,
+      long users,
+      long posts,
+      Optional<Change> lastChange,
+      int copies,
+      List<Backups> backups,
+      List<String> notices,
+      Optional<Restore> restore) {
+    this(hosts, users, posts, lastChange, copies, backups, notices, restore, "");
   }
 
   /** Creates a status without a restore. */

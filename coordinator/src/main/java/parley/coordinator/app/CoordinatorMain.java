@@ -53,7 +53,9 @@ public final class CoordinatorMain {
             process.folder(),
             why -> process.halt(why, null));
     peer.start();
-    TenthProcess tenth = new TenthProcess(process.arguments(), new ZooKeeperLock(process.config(), peer.writeProof()));
+    TenthProcess tenth =
+        new TenthProcess(
+            process.arguments(), new ZooKeeperLock(process.config(), peer.writeProof()));
     process.beforeStop(tenth::close);
     ArchiveMaker.start(process, tenth);
     DailyBackups.start(process, tenth);

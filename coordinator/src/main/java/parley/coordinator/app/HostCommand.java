@@ -64,7 +64,8 @@ public final class HostCommand {
             plan(
                 home,
                 HostArguments.parse(
-                    home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length))), !arguments[0].equals("plan"));
+                    home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length))),
+                !arguments[0].equals("plan"));
         case "archive-commands" -> ArchiveMaker.archiveCommands(home, Path.of(arguments[2]));
         case "hosts" -> printHosts(ClusterConfig.load(Path.of(arguments[2])));
         default -> throw new IllegalArgumentException("unknown command " + arguments[0]);

@@ -209,7 +209,12 @@ public final class EnsemblePeer implements AutoCloseable {
   private void launch() {
     peer =
         new RunningPeer(
-            peerConfig, hosts, this::admits, writeProof(), data::forget, why -> fail("the ZooKeeper peer ended: " + why));
+            peerConfig,
+            hosts,
+            this::admits,
+            writeProof(),
+            data::forget,
+            why -> fail("the ZooKeeper peer ended: " + why));
     peer.start();
   }
 

@@ -24,8 +24,8 @@ import parley.coordinator.zookeeper.WriteProof;
 /**
  * Lets everybody read, but only the hosts of {@code zoo.cfg} write, whatever a znode's own ACL
  * says. Otherwise the data of a stranger would stay in the memory of all peers, through every
- * restart. It could also stand in the place of Parley's own entries. With a cluster key, a writer also
- * needs the {@link WriteProof}, because all users of a host's machine have its address.
+ * restart. It could also stand in the place of Parley's own entries. With a cluster key, a writer
+ * also needs the {@link WriteProof}, because all users of a host's machine have its address.
  *
  * <p>The leader decides about all writes of the ensemble, so only the leader needs this rule. The
  * rule uses the hosts' present addresses. Addresses in a znode would lock out hosts that have
@@ -35,7 +35,8 @@ final class GuardedLeader extends LeaderZooKeeperServer {
   private final HostAddresses hosts;
   private final WriteProof proof;
 
-  GuardedLeader(FileTxnSnapLog log, QuorumPeer peer, ZKDatabase data, HostAddresses hosts, WriteProof proof)
+  GuardedLeader(
+      FileTxnSnapLog log, QuorumPeer peer, ZKDatabase data, HostAddresses hosts, WriteProof proof)
       throws IOException {
     super(log, peer, data);
     this.hosts = hosts;

@@ -54,7 +54,12 @@ final class RunningPeer {
    *     stopped
    */
   RunningPeer(
-      QuorumPeerConfig config, HostAddresses hosts, Predicate<Socket> admitsClient, WriteProof proof, Runnable unreadable, Consumer<String> ended) {
+      QuorumPeerConfig config,
+      HostAddresses hosts,
+      Predicate<Socket> admitsClient,
+      WriteProof proof,
+      Runnable unreadable,
+      Consumer<String> ended) {
     this.config = config;
     this.hosts = hosts;
     this.admitsClient = admitsClient;

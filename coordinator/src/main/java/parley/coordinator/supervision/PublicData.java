@@ -9,8 +9,8 @@ import parley.common.config.HostFolder;
 import parley.common.tls.KeyMode;
 
 /**
- * Keeps {@link KeyMode#PUBLIC} hosts from serving private data, which an older release, a restore or
- * a removed key can leave them with.
+ * Keeps {@link KeyMode#PUBLIC} hosts from serving private data, which an older release, a restore
+ * or a removed key can leave them with.
  *
  * <p>The timeline service refuses such data when it has loaded it. The start script must refuse
  * before anything changes, so it inspects a copy. A marker spares it this for data that has been
@@ -52,7 +52,8 @@ public final class PublicData {
   public static StartFailure refusal(HostFolder host) {
     return new StartFailure(
         StartFailure.FAILED,
-        KeyMode.refusal(host.path() + " has passwords, single sign-on or a closed community") + ".");
+        KeyMode.refusal(host.path() + " has passwords, single sign-on or a closed community")
+            + ".");
   }
 
   private static Path marker(HostFolder host) {

@@ -26,7 +26,8 @@ final class SessionRecorder implements ZookeeperFactory {
   /**
    * @param states hears each state of each handle, on ZooKeeper's event thread; must not block
    */
-  SessionRecorder(Optional<SessionFile> file, WriteProof proof, Consumer<Watcher.Event.KeeperState> states) {
+  SessionRecorder(
+      Optional<SessionFile> file, WriteProof proof, Consumer<Watcher.Event.KeeperState> states) {
     this.file = file;
     this.proof = proof;
     this.states = states;

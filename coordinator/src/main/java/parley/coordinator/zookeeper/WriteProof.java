@@ -18,8 +18,8 @@ import parley.common.tls.ClusterKey;
 import parley.coordinator.tls.HostCredentials;
 
 /**
- * Tells a host's processes from the other users of its machine, who have the same address. A session
- * shows ZooKeeper a secret that derives from the cluster key.
+ * Tells a host's processes from the other users of its machine, who have the same address. A
+ * session shows ZooKeeper a secret that derives from the cluster key.
  *
  * <p>The client port is plaintext, so each secret names its session, and ends with it. It uses the
  * scheme {@code digest}, because a peer of an older release would close the connection for a new
@@ -92,7 +92,8 @@ public final class WriteProof {
   /** Returns the form in which the peers pass a secret on to their leader. */
   private static byte[] digest(String secret) {
     try {
-      return DigestAuthenticationProvider.generateDigest(secret).getBytes(StandardCharsets.US_ASCII);
+      return DigestAuthenticationProvider.generateDigest(secret)
+          .getBytes(StandardCharsets.US_ASCII);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has ZooKeeper's digest, but not this one", e);
     }

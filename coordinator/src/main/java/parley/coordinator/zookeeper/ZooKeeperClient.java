@@ -74,7 +74,8 @@ public final class ZooKeeperClient implements AutoCloseable {
    * @param fatal hears, on the client's thread, why only a restart of the process can help; should
    *     halt it
    */
-  public ZooKeeperClient(ClusterConfig config, SessionFile sessionFile, WriteProof proof, Consumer<String> fatal) {
+  public ZooKeeperClient(
+      ClusterConfig config, SessionFile sessionFile, WriteProof proof, Consumer<String> fatal) {
     this(config, Optional.of(sessionFile), proof, fatal);
   }
 
@@ -83,11 +84,17 @@ public final class ZooKeeperClient implements AutoCloseable {
    */
   public static ZooKeeperClient reader(ClusterConfig config) {
     return new ZooKeeperClient(
-        config, Optional.empty(), WriteProof.NONE, why -> log.error("ZooKeeper cannot be read: {}", why));
+        config,
+        Optional.empty(),
+        WriteProof.NONE,
+        why -> log.error("ZooKeeper cannot be read: {}", why));
   }
 
   private ZooKeeperClient(
-      ClusterConfig config, Optional<SessionFile> sessionFile, WriteProof proof, Consumer<String> fatal) {
+      ClusterConfig config,
+      Optional<SessionFile> sessionFile,
+      WriteProof proof,
+      Consumer<String> fatal) {
     this.config = config;
     this.ensemble = new FixedEnsembleProvider(config.zooKeeperConnectString());
     this.sessionFile = sessionFile;
@@ -253,7 +260,8 @@ public final class ZooKeeperClient implements AutoCloseable {
     int sessionMs = config.settings().zooKeeperSessionMs();
     int opening = ++generation;
     recorder =
-        new SessionRecorder(sessionFile, proof, state -> execute(() -> onHandleState(opening, state)));
+        new SessionRecorder(
+            sessionFile, proof, state -> execute(() -> onHandleState(opening, state)));
     curator =
         CuratorFrameworkFactory.builder()
             .ensembleProvider(ensemble)

@@ -61,7 +61,8 @@ class DeadSessionCloserTest {
   }
 
   private static ZooKeeperClient client(TestEnsemble ensemble, SessionFile file) {
-    ZooKeeperClient client = new ZooKeeperClient(ensemble.config(), file, WriteProof.NONE, why -> {});
+    ZooKeeperClient client =
+        new ZooKeeperClient(ensemble.config(), file, WriteProof.NONE, why -> {});
     client.start();
     return client;
   }

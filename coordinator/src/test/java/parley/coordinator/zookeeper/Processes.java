@@ -44,7 +44,8 @@ final class Processes {
 
   ZooKeeperClient client(int host) throws IOException {
     ensemble.folder(host).create();
-    ZooKeeperClient client = new ZooKeeperClient(ensemble.config(), sessionFile(host), WriteProof.NONE, fatal::add);
+    ZooKeeperClient client =
+        new ZooKeeperClient(ensemble.config(), sessionFile(host), WriteProof.NONE, fatal::add);
     clients.add(client);
     client.start();
     return client;

@@ -65,7 +65,8 @@ class WriteProofTest {
       assertThat(user.getData(path, false, null)).isEmpty();
       for (ZooKeeper refused : List.of(user, withOtherKey)) {
         assertThatThrownBy(() -> create(refused, "/new")).isInstanceOf(NoAuthException.class);
-        assertThatThrownBy(() -> refused.setData(path, DATA, -1)).isInstanceOf(NoAuthException.class);
+        assertThatThrownBy(() -> refused.setData(path, DATA, -1))
+            .isInstanceOf(NoAuthException.class);
         assertThatThrownBy(() -> refused.delete(path, -1)).isInstanceOf(NoAuthException.class);
         assertThatThrownBy(() -> refused.setACL(path, ZooDefs.Ids.READ_ACL_UNSAFE, -1))
             .isInstanceOf(NoAuthException.class);

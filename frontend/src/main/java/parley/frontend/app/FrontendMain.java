@@ -22,12 +22,14 @@ import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.host.DiskReserve;
 import parley.common.host.PictureFolder;
+import parley.common.tls.HostAddresses;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.address.ServiceAddress;
 import parley.coordinator.supervision.DeathListener;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
 import parley.coordinator.supervision.TenthProcess;
+import parley.coordinator.tls.HostCredentials;
 import parley.coordinator.zookeeper.ServiceEntry;
 import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
@@ -132,7 +134,8 @@ public final class FrontendMain {
    * Registers this frontend in ZooKeeper, so that clients find it. It serves without ZooKeeper,
    * too.
    */
-  private static ZooKeeperClient register(HostProcess process, Host host, Settings settings, WriteProof proof) {
+  private static ZooKeeperClient register(
+      HostProcess process, Host host, Settings settings, WriteProof proof) {
     ZooKeeperClient zooKeeper =
         new ZooKeeperClient(
             process.config(),
@@ -216,9 +219,14 @@ public final class FrontendMain {
                     settings.httpsSocket(host, settings.httpsPort()),
                     settings.httpsSocket(host, Settings.HTTP_PORT),
                     new Port80(known, settings::httpsAddress)));
-    return process.credentials()
-        .map(own -> new Tls(own.forChannels(), HostCertificate.name(), certificate, ports))
-        .orElseGet(() -> new Tls(Tls.NONE.stores(), Tls.NONE.hostName(), certificate, ports));
+    HostAddresses hosts = new HostAddresses(process.config());
+    return new Tls(
+        process.credentials().map(HostCredentials::forChannels).orElse(Tls.NONE.stores()),
+        process.credentials().isPresent() ? HostCertificate.name() : Tls.NONE.hostName(),
+        certificate,
+        ports,
+        process.keyMode(),
+        (client, port) -> hosts.admitClient(settings, client, port));
   }
 
   private static Optional<PublicCertificate> certificate(ClusterConfig config, HostFolder folder)

@@ -49,6 +49,7 @@ final class Ports {
 
   void open(InetSocketAddress listen, InetSocketAddress listenForHttp, Settings settings)
       throws IOException {
+    server.admitOnly(tls.admits());
     server.listen(listen, InsecureServerCredentials.create());
     if (tls.clients().isPresent()) {
       int port = listen.getPort() == 0 ? 0 : settings.tlsPort();

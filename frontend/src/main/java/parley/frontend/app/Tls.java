@@ -2,10 +2,14 @@ package parley.frontend.app;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import parley.common.config.Settings;
+import parley.common.tls.KeyMode;
 import parley.frontend.https.PublicCertificate;
 
 /**
@@ -15,15 +19,28 @@ import parley.frontend.https.PublicCertificate;
  * @param hostName the name in the certificates of all hosts
  * @param clients the certificate for clients; empty for plaintext
  * @param ports the ports for HTTPS; empty if {@code web.port} is the only one
+ * @param keyMode what the cluster key, or its lack, allows
+ * @param admits takes the address of a client, and the one to which it has connected
  */
 public record Tls(
     ChannelCredentials stores,
     String hostName,
     Optional<PublicCertificate> clients,
-    Optional<HttpsPorts> ports) {
+    Optional<HttpsPorts> ports,
+    KeyMode keyMode,
+    BiPredicate<InetAddress, InetSocketAddress> admits) {
   /** No protection. */
   public static final Tls NONE =
       new Tls(InsecureChannelCredentials.create(), "parley", Optional.empty(), Optional.empty());
+
+  /** Admits every client, and allows all that a cluster key allows. */
+  public Tls(
+      ChannelCredentials stores,
+      String hostName,
+      Optional<PublicCertificate> clients,
+      Optional<HttpsPorts> ports) {
+    this(stores, hostName, clients, ports, KeyMode.KEYED, (client, port) -> true);
+  }
 
   /**
    * Returns a warning about ports that are not open yet, or else about the certificate for clients.

@@ -327,7 +327,8 @@ final class TimelineService {
     HostAddresses hosts = new HostAddresses(config);
     int port = config.settings().timelinePort();
     Predicate<InetAddress> admits = address -> hosts.admit(address, port);
-    return process.credentials()
+    return process
+        .credentials()
         .map(
             own ->
                 new Access(

@@ -36,7 +36,8 @@ public final class ContinuousBackups {
 
   /** Starts both threads, unless backups are off or the host is an observer. */
   public static void start(
-      HostProcess process, Replica replica, TimelineReads reads, ClusterClock clock) throws ConfigException {
+      HostProcess process, Replica replica, TimelineReads reads, ClusterClock clock)
+      throws ConfigException {
     ClusterConfig config = process.config();
     BackupSettings settings = config.settings().backup();
     HostArguments host = process.arguments();
@@ -47,7 +48,8 @@ public final class ContinuousBackups {
         BackupFolder.of(
             settings.folderOf(host.data(), host.hostId()), host.folder(), config.settings());
     ProgressTracker progress = new ProgressTracker(host.folder(), settings);
-    TenthProcess tenth = new TenthProcess(host, new ZooKeeperLock(config, WriteProof.of(process.credentials())));
+    TenthProcess tenth =
+        new TenthProcess(host, new ZooKeeperLock(config, WriteProof.of(process.credentials())));
     LocalLog hostLog =
         new LocalLog(
             reads, replica::status, replica.metrics()::copiedFromSlot, clock::ms, host.folder());

@@ -42,7 +42,8 @@ public final class InspectionMain {
 
   /** Returns false if a timeline service has the data open, and so has admitted it. */
   static boolean needsKey(HostFolder host) throws IOException {
-    try (TemporaryFolder copy = new TemporaryFolder(Path.of(System.getProperty("java.io.tmpdir")))) {
+    try (TemporaryFolder copy =
+        new TemporaryFolder(Path.of(System.getProperty("java.io.tmpdir")))) {
       if (!new StoppedFile(host.timeline()).maybeCopyTo(copy.path())) {
         return false;
       }
@@ -55,7 +56,8 @@ public final class InspectionMain {
   /** Damaged data must not keep the host from starting, because only the service can repair it. */
   private static void leaveToService(String why) {
     System.err.println(
-        "parley: the timeline service will check whether the data needs a cluster key, because no copy can be read: "
+        "parley: the timeline service will check whether the data needs a cluster key, because no"
+            + " copy can be read: "
             + why);
   }
 }

@@ -48,7 +48,8 @@ final class CertsCommand implements Callable<Integer> {
   @Option(
       names = "--conf",
       paramLabel = "DIR",
-      description = "The folder with the hosts' zoo.cfg (default: zk-conf here, or this installation's).")
+      description =
+          "The folder with the hosts' zoo.cfg (default: zk-conf here, or this installation's).")
   private Path conf;
 
   @Option(
@@ -97,7 +98,8 @@ final class CertsCommand implements Callable<Integer> {
     try {
       return ClusterKey.make(conf).toString();
     } catch (AccessDeniedException e) {
-      throw new UserError("this user cannot change %s; run the command with sudo".formatted(conf), e);
+      throw new UserError(
+          "this user cannot change %s; run the command with sudo".formatted(conf), e);
     } catch (FileAlreadyExistsException e) {
       throw new UserError(
           e.getFile() + " already exists; copy it to the other hosts, or change it with --renew",

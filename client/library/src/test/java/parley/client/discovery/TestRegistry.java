@@ -96,7 +96,8 @@ final class TestRegistry implements AutoCloseable {
     HostFolder own = HostFolder.of(folder, host);
     own.create();
     ZooKeeperClient session =
-        new ZooKeeperClient(config, SessionFile.of(own, ProcessKind.FRONTEND), WriteProof.NONE, fatal::add);
+        new ZooKeeperClient(
+            config, SessionFile.of(own, ProcessKind.FRONTEND), WriteProof.NONE, fatal::add);
     sessions.put(host, session);
     new ServiceRegistry(session)
         .register(

@@ -65,8 +65,8 @@ public final class HostCertificate {
   }
 
   /**
-   * Tells whether a host's processes prove to ZooKeeper that they have the key. Those of releases up
-   * to 1.5 do not.
+   * Tells whether a host's processes prove to ZooKeeper that they have the key. Those of releases
+   * up to 1.5 do not.
    */
   public static boolean provesWrites(X509Certificate host) throws CertificateException {
     return Stream.ofNullable(host.getSubjectAlternativeNames())

@@ -43,7 +43,8 @@ public enum KeyMode {
       return KEYED;
     }
     boolean isLocal =
-        config.hosts().size() == 1 || config.hosts().values().stream().allMatch(KeyMode::isLoopback);
+        config.hosts().size() == 1
+            || config.hosts().values().stream().allMatch(KeyMode::isLoopback);
     return isLocal ? LABORATORY : PUBLIC;
   }
 

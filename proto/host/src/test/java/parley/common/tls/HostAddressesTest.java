@@ -61,7 +61,8 @@ class HostAddressesTest {
       return Stream.of(ports)
           .filter(
               port ->
-                  hosts.admitClient(config.settings(), from, new InetSocketAddress("192.0.2.1", port)))
+                  hosts.admitClient(
+                      config.settings(), from, new InetSocketAddress("192.0.2.1", port)))
           .toList();
     }
   }

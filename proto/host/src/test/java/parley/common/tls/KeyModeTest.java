@@ -37,7 +37,10 @@ class KeyModeTest {
   @ValueSource(
       strings = {
         "hw2.accounts=own",
-        "oidc.issuer=https://id.example\noidc.client.id=a\noidc.client.secret=b\nweb.address=https://a.example"
+        "oidc.issuer=https://id.example\n"
+            + "oidc.client.id=a\n"
+            + "oidc.client.secret=b\n"
+            + "web.address=https://a.example"
       })
   void settingsForSignInsNeedTheKeyOnSeveralMachines(String lines) throws Exception {
     Files.writeString(conf.resolve("parley.conf"), lines);

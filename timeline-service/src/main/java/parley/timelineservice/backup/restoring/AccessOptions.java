@@ -55,7 +55,8 @@ final class AccessOptions {
    * @param isNewest whether the sign-ins stay without an option
    */
   RestoredAccess on(HostArguments host, boolean isNewest) throws IOException, ConfigException {
-    RestoredAccess access = with(Restriction.read(ClosedMarker.of(host.conf(), host.hostId())), isNewest);
+    RestoredAccess access =
+        with(Restriction.read(ClosedMarker.of(host.conf(), host.hostId())), isNewest);
     if (!access.restriction().equals(Restriction.NONE)
         && KeyMode.of(ClusterConfig.load(host.conf())) == KeyMode.PUBLIC) {
       throw new IOException(KeyMode.refusal("nothing was restored: the community would be closed"));

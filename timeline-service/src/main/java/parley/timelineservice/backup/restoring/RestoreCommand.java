@@ -190,7 +190,8 @@ public final class RestoreCommand implements Callable<Integer> {
         && backup.replay().needsClusterKey()) {
       throw new IOException(
           KeyMode.refusal(
-              "nothing was restored: the backup has passwords, single sign-on or a closed community"));
+              "nothing was restored: the backup has passwords, single sign-on or a closed"
+                  + " community"));
     }
     if (data.exists() && !yes) {
       // The question needs the summary, which costs a replay of its own.

@@ -63,7 +63,9 @@ public final class Accounts {
     return packed(users.id(name)).isProtected();
   }
 
-  /** Returns whether any user has a password or single sign-on. Looks at each until it finds one. */
+  /**
+   * Returns whether any user has a password or single sign-on. Looks at each until it finds one.
+   */
   public boolean hasProtected() {
     return IntStream.range(0, users.created()).anyMatch(user -> packed(user).isProtected());
   }

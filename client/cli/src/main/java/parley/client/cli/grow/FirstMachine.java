@@ -124,7 +124,8 @@ final class FirstMachine {
     }
   }
 
-  private void copyAndCommit() throws ConfigException, IOException, InterruptedException, UserError {
+  private void copyAndCommit()
+      throws ConfigException, IOException, InterruptedException, UserError {
     progress.accept("Releases and ports are fine. Stopping this host to copy its data…");
     isStopped = true;
     stoppedNanos = System.nanoTime();

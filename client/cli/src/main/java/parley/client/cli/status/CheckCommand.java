@@ -71,7 +71,8 @@ public final class CheckCommand implements Callable<Integer> {
     Map<ServerAddress, String> problems = new LinkedHashMap<>();
     writes.forEach(write -> problems.put(write.frontend(), write.failure()));
     long committed = writes.stream().filter(write -> write.failure().isEmpty()).count();
-    for (ClusterStatus.Host host : probe.status(timeout).hosts()) {
+    ClusterStatus status = probe.status(timeout);
+    for (ClusterStatus.Host host : status.hosts()) {
       problems.merge(host.frontend(), host.problem(), CheckCommand::explained);
     }
     problems.values().removeIf(String::isEmpty);
@@ -84,7 +85,7 @@ public final class CheckCommand implements Callable<Integer> {
     spec.commandLine()
         .getOut()
         .println(
-            "PARLEY %s - %d of %d hosts accept posts%s%s"
+            "PARLEY %s - %d of %d hosts accept posts%s%s%s"
                 .formatted(
                     state,
                     committed,
@@ -92,6 +93,7 @@ public final class CheckCommand implements Callable<Integer> {
                     problems.entrySet().stream()
                         .map(each -> "; " + each.getKey().host() + ": " + oneLine(each))
                         .collect(Collectors.joining()),
+                    status.keyNotice().isEmpty() ? "" : "; " + Printable.of(status.keyNotice()),
                     times.isEmpty() ? "" : " | " + times));
     return state.ordinal();
   }

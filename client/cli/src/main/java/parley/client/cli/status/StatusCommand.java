@@ -148,6 +148,7 @@ public final class StatusCommand implements Callable<Integer> {
         status.copies(),
         status.backups(),
         notices,
-        status.restore());
+        status.restore(),
+        status.keyNotice());
   }
 }

@@ -22,7 +22,8 @@ final class StatusJson {
       List<HostFields> hosts,
       List<BackupFields> backups,
       List<String> notices,
-      RestoreFields restore) {}
+      RestoreFields restore,
+      String keyNotice) {}
 
   private record RestoreFields(String restoredTime, boolean signingOut, boolean signedOut) {}
 
@@ -78,7 +79,8 @@ final class StatusJson {
                 ? null
                 : cluster.backups().stream().map(StatusJson::fields).toList(),
             cluster.notices().isEmpty() ? null : cluster.notices(),
-            cluster.restore().map(StatusJson::fields).orElse(null)));
+            cluster.restore().map(StatusJson::fields).orElse(null),
+            cluster.keyNotice().isEmpty() ? null : cluster.keyNotice()));
   }
 
   private static BackupFields fields(ClusterStatus.Backups backups) {

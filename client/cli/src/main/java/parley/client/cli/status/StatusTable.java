@@ -85,6 +85,9 @@ final class StatusTable {
     }
     cluster.backups().forEach(backups -> lines.add(backups(backups)));
     cluster.restore().ifPresent(restore -> lines.add(restore(restore)));
+    if (!cluster.keyNotice().isEmpty()) {
+      lines.add(Printable.of(cluster.keyNotice()));
+    }
     cluster.notices().forEach(notice -> lines.add(Printable.of(notice)));
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
