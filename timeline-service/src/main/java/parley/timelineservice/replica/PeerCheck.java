@@ -35,6 +35,9 @@ public final class PeerCheck {
   /** The record count that marks an incarnation whose successor votes. It survives restarts. */
   private static final long REPLACED = Long.MAX_VALUE;
 
+  /** Hosts recognize an objection by these words, so they must stay as older releases have them. */
+  private static final String OTHER_HISTORY = "hold different timelines";
+
   private final int host;
   private final long incarnation;
   private final SortedSet<Integer> voters;
@@ -268,8 +271,8 @@ public final class PeerCheck {
       OptionalLong digest = storage.digest(index);
       if (digest.isEmpty() || digest.getAsLong() != other.fingerprint().digest()) {
         return Optional.of(
-            "hosts %d and %d hold different timelines up to index %d"
-                .formatted(Math.min(host, other.host()), Math.max(host, other.host()), index));
+            "hosts %d and %d %s up to index %d"
+                .formatted(Math.min(host, other.host()), Math.max(host, other.host()), OTHER_HISTORY, index));
       }
     }
     return Optional.empty();
@@ -425,6 +428,43 @@ public final class PeerCheck {
               + " other hosts have, without format.max",
           null);
     }
+  }
+
+  /**
+   * Returns, for people, what they must repair before this replica can serve; empty for nothing.
+   *
+   * @param ofCore the core's answer. It takes a host with an objection for a lost one, and its
+   *     advice would discard that host's posts
+   */
+  public String obstacle(String ofCore) {
+    List<Integer> refused = voters.stream().filter(this::objectsTo).toList();
+    List<Integer> differing = refused.stream().filter(this::hasOtherHistory).toList();
+    if (differing.size() > voters.size() / 2) {
+      return ("its history differs from the majority's (%s). If they serve, stop this host, move"
+              + " its folder 'timeline' away, and start it. Keep that folder for the posts that"
+              + " they lack: see Different histories in recovery.md")
+          .formatted(named(differing));
+    }
+    if (refused.isEmpty() || ofCore.isEmpty()) {
+      return ofCore;
+    }
+    List<Integer> others =
+        voters.stream().filter(other -> other != host && !refused.contains(other)).toList();
+    return differing.isEmpty() || others.isEmpty()
+        ? "it has no majority without %s. %s"
+            .formatted(
+                named(refused), remedy(refused.get(0), verdicts.get(refused.get(0)).orElse("")))
+        : ("its history differs from that of %s, and it has no majority. Start or reconnect %s:"
+                + " see Different histories in recovery.md")
+            .formatted(named(differing), named(others));
+  }
+
+  private boolean hasOtherHistory(int other) {
+    return verdicts.get(other).filter(why -> why.contains(OTHER_HISTORY)).isPresent();
+  }
+
+  private static String named(List<Integer> hosts) {
+    return hosts.stream().map(other -> "host " + other).collect(Collectors.joining(" and "));
   }
 
   /** Returns, for people, why this replica does not talk to some hosts. */

@@ -98,6 +98,11 @@ class OneHistoryTest {
     assertThat(replicas.get(2).loop().peerCheck().objections().values())
         .allSatisfy(why -> assertThat(why).contains("hold different timelines"));
     assertThat(replicas.get(2).loop().peerCheck().agreed()).isFalse();
+    await().atMost(ThreeReplicas.PATIENCE).until(() -> !replicas.get(2).loop().status().obstacle().isEmpty());
+    assertThat(replicas.status(2).getObjectionsList())
+        .anyMatch(it -> it.contains("differs from the majority's (host 1 and host 3)"))
+        .noneMatch(it -> it.contains("does not answer") || it.contains("parley recover"));
+    assertThat(replicas.status(1).getObjectionsList()).noneMatch(it -> it.contains("majority"));
     replicas.post("and they go on");
     for (int host : new int[] {1, 3}) {
       awaitTexts(host, "first", "known to 2 and 3", "known to 1 and 3", "and they go on");

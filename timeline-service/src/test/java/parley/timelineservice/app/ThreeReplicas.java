@@ -1,5 +1,10 @@
 package parley.timelineservice.app;
 
+import parley.proto.store.StoreGrpc;
+import parley.proto.store.StatusRequest;
+import parley.proto.store.StatusReply;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.ManagedChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -158,6 +163,16 @@ final class ThreeReplicas implements AutoCloseable {
 
   SentMessages sent() {
     return sent;
+  }
+
+  /** Returns what {@code parley status} gets from a host. */
+  StatusReply status(int host) {
+    ManagedChannel channel = NettyChannelBuilder.forTarget(addresses().get(host - 1)).usePlaintext().build();
+    try {
+      return StoreGrpc.newBlockingStub(channel).status(StatusRequest.getDefaultInstance());
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   StoreClient client() {
