@@ -77,6 +77,14 @@ test('a search continues after an empty page, and says so', async () => {
   assert.deepEqual(texts(element, '.gap, .nothing'), ['No posts found for “needle”.']);
 });
 
+test('a search says that the index is behind', async () => {
+  const { browser, element } = await search('needle');
+  await browser.take().answer({ nextPageToken: 'older', incomplete: true, indexBehind: true });
+  assert.deepEqual(texts(element, '.gap, .nothing'), [
+    'The search index is catching up with new posts. Still searching…',
+  ]);
+});
+
 test('a hashtag is a word, and only a query with operators asks for them', async () => {
   for (const [query, operators] of [
     ['#video', null],

@@ -54,8 +54,8 @@ export class Feed {
 
   /**
    * @param label names the list for screen readers
-   * @param load promises `{items, next}` for a gap `{before, after, oldest, token}`; `next` is empty if the gap has no
-   *   further items
+   * @param load promises `{items, next, notice}` for a gap `{before, after, oldest, token}`; `next` is empty if the gap
+   *   has no further items, and `notice` may say why they are late
    * @param render creates the article of an item
    * @param nothing replaces an empty list
    * @param key returns a different value for each item
@@ -197,9 +197,10 @@ export class Feed {
         gap.after = this.key(page.items[0]);
       } else if (!upwards && page.next) {
         gap.token = page.next;
-        if (!page.items.length && this.stillLoading && gap.element.textContent !== this.stillLoading) {
-          gap.element.textContent = this.stillLoading;
-          say(this.stillLoading, true);
+        const notice = page.notice || (page.items.length ? '' : this.stillLoading);
+        if (notice && gap.element.textContent !== notice) {
+          gap.element.textContent = notice;
+          say(notice, true);
         }
         gap.before = page.items.length ? this.key(page.items.at(-1)) : gap.before;
       } else {

@@ -125,9 +125,10 @@ export function tokenFeed(address, label, nothing, parameters, options) {
           patience: Infinity,
         },
       );
-      const { posts = [], nextPageToken } = answer;
+      const { posts = [], nextPageToken, indexBehind } = answer;
       await meetPosts(posts);
-      return { items: posts, next: nextPageToken };
+      const notice = indexBehind ? t('The search index is catching up with new posts. Still searching…') : '';
+      return { items: posts, next: nextPageToken, notice };
     },
   });
   feed.start();

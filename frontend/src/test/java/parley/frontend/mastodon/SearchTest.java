@@ -1,5 +1,9 @@
 package parley.frontend.mastodon;
 
+import parley.log.GroupRef;
+import parley.log.Deed;
+import parley.log.Command;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
@@ -93,6 +97,32 @@ class SearchTest extends MastodonTest {
     assertThat(fieldsOfEach(partial.get("statuses"), "text")).containsExactly("needle");
     assertThat(refusal(searchInTime("thimble" + options)))
         .startsWith("503 The search is incomplete");
+  }
+
+  /** The fake replica has no search index, so all its commands count as the index's lag. */
+  @Test
+  @Tag("exhaustive")
+  void afterManyPostsASearchHasResultsOrSaysThatTheIndexIsBehind() throws Exception {
+    GroupRef choir = cluster.store().createGroup("choir", "alice");
+    post(bob, "needle");
+    for (int i = 0; i < 1_100; i++) {
+      cluster.store().post("bob", "hay");
+      cluster.store().commitIn(choir, Deed.NONE, new Command.Post("alice", "hay", 0, 0, false));
+    }
+    cluster.store().lookAtMost(300);
+    cluster.store().delaySearches(Duration.ofMillis(100));
+    assertThat(http.get("/v1/posts:search?query=needle&pageSize=1").body()).contains("needle", "\"indexBehind\":false");
+
+    cluster.store().lookAtMost(10);
+    String[] asMember = {"authorization", "Bearer " + alice, "parley-features", "groups"};
+    for (String path : List.of("/v1/posts:search", "/v1/groups/choir/posts")) {
+      assertThat(fields(http.get(path + "?query=needle", asMember), "incomplete", "indexBehind")).as(path).isEqualTo("true true");
+    }
+    for (String options : List.of("", "&min_id=1", "&account_id=" + (choir.id() + 1))) {
+      assertThat(refusal(searchInTime("thimble" + options)))
+          .startsWith("503 The search is incomplete: the search index is behind");
+    }
+    assertThat(fields(searchInTime("bob"), "index_behind")).isEqualTo("true");
   }
 
   @Test

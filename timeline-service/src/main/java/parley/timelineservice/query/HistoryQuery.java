@@ -141,7 +141,8 @@ final class HistoryQuery {
       reads.requireUndamaged();
     }
     return page.flatMap(details -> details.answer(found, request.getOldest()))
-        .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX));
+        .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX))
+        .setIndexBehind(search.isPresent() && found.goOnAt() != 0 && reads.searchStatus().isBehind());
   }
 
   /**

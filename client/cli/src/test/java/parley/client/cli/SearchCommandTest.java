@@ -28,7 +28,7 @@ class SearchCommandTest {
             });
     assertThat(found).hasSize(3);
     assertThat(linesAtRequest).containsExactly(0L, 1L, 1L);
-    assertThat(err.toString()).contains("still searching older posts");
+    assertThat(err.toString()).contains("still searching older posts", "search index is behind");
   }
 
   @Test

@@ -28,6 +28,7 @@ final class SearchBudget {
   private final CompletableFuture<Void> pagingOver;
   private final CompletableFuture<Void> timeout;
   private boolean isIncomplete;
+  private boolean isIndexBehind;
 
   SearchBudget(AppRequest request) {
     this.request = request;
@@ -39,6 +40,11 @@ final class SearchBudget {
     return isIncomplete;
   }
 
+  /** Returns whether the results are incomplete because the search index is behind. */
+  boolean isIndexBehind() {
+    return isIncomplete && isIndexBehind;
+  }
+
   /** Returns whether the results are incomplete for lack of time. */
   boolean hasTimedOut() {
     return isIncomplete && pagingOver.isDone();
@@ -48,12 +54,14 @@ final class SearchBudget {
    * Returns a list like {@link ForwardPage#source} that ends with the time, or after so many pages.
    *
    * @param isPartial returns a response's field {@code incomplete}
+   * @param isBehind returns its field {@code index_behind}
    */
   <Q extends Message, R extends Message> ForwardPage.Source<Post> source(
       MethodDescriptor<Q, R> method,
       Q question,
       Function<R, List<Post>> posts,
       Predicate<R> isPartial,
+      Predicate<R> isBehind,
       int pagesMax) {
     AtomicInteger pages = new AtomicInteger();
     return (size, token) -> {
@@ -63,6 +71,7 @@ final class SearchBudget {
           isOver ? Optional.empty() : call(method, ForwardPage.forPage(question, size, token));
       String next = page.map(ForwardPage::nextToken).orElse("");
       isIncomplete |= page.isEmpty() || (next.isEmpty() && isPartial.test(page.get()));
+      isIndexBehind |= page.filter(isBehind).isPresent();
       return new ForwardPage<>(page.map(posts).orElse(List.of()), next);
     };
   }

@@ -65,15 +65,21 @@ final class SearchEndpoints {
     if (lacksPosts && accounts.isEmpty() && statuses.isEmpty() && tags.isEmpty()) {
       throw Status.UNAVAILABLE
           .withDescription(
-              "The search is incomplete: it found nothing before its time ran out. Try again later,"
-                  + " or search on the website.")
+              "The search is incomplete: %s. Try again later, or search on the website."
+                  .formatted(
+                      budget.isIndexBehind()
+                          ? "the search index is behind"
+                          : "it found nothing before its time ran out"))
           .asRuntimeException();
     }
     JsonText found =
         JsonText.of("accounts", JsonText.array(accounts))
             .with("statuses", JsonText.array(statuses))
             .with("hashtags", JsonText.array(tags));
-    return (budget.isIncomplete() ? found.with("incomplete", JsonText.TRUE) : found).response();
+    if (budget.isIncomplete()) {
+      found = found.with("incomplete", JsonText.TRUE);
+    }
+    return (budget.isIndexBehind() ? found.with("index_behind", JsonText.TRUE) : found).response();
   }
 
   private static boolean wants(AppRequest request, String type) {
@@ -128,6 +134,7 @@ final class SearchEndpoints {
             search.build(),
             ListPostsResponse::getPostsList,
             ListPostsResponse::getIncomplete,
+ListPostsResponse::getIndexBehind,
             SEARCH_PAGES_MAX));
   }
 
@@ -148,6 +155,7 @@ final class SearchEndpoints {
         search.build(),
         posts,
         SearchPostsResponse::getIncomplete,
+SearchPostsResponse::getIndexBehind,
         pagesMax);
   }
 }

@@ -31,7 +31,7 @@ final class PostPage {
   /** The same for a search for the oldest matches, which has no token to continue with. */
   private static final int OLDEST_SEARCHES_MAX = 100 * SEARCHES_MAX;
 
-  /** After this time, a search with a token ends at its next answer, so that others get a turn. */
+  /** After this time, a search with a token and a result ends, so that others get a turn. */
   private static final int SEARCH_TURN_MS = 300;
 
   /** After this time, a search ends even if its question is still queued or unanswered. */
@@ -68,6 +68,7 @@ final class PostPage {
   private int answers;
   private boolean hasBoosts;
   private boolean isTurnOver;
+  private boolean isIndexBehind;
   private boolean hasEnded;
 
   /** See {@link Pages#timeline}. */
@@ -148,6 +149,7 @@ final class PostPage {
       return;
     }
     answers++;
+    isIndexBehind |= found.getIndexBehind();
     stretch = stretch.closedAt(found.getIndex());
     readIndex = found.getReadIndex();
     List<Post> oldestFirst = details.add(found);
@@ -165,7 +167,7 @@ final class PostPage {
     } else if (found.getGoOnAt() == 0) {
       // The replica has looked at everything.
       end(0);
-    } else if (isFull() || isTurnOver || leavesOut && answers >= answersMax()) {
+    } else if (isFull() || isTurnOver && !posts.isEmpty() || leavesOut && answers >= answersMax()) {
       // The replica has stopped early, and this page has waited long enough.
       stopAt(found.getGoOnAt());
     } else {
@@ -227,6 +229,7 @@ final class PostPage {
                     stretch.token(stretch.oldest() ? 0 : next),
                     stretch.asOf(),
                     readIndex,
-                    stoppedAt)));
+                    stoppedAt,
+                    stoppedAt.isPresent() && isIndexBehind)));
   }
 }

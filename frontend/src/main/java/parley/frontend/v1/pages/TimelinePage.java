@@ -14,6 +14,7 @@ import parley.proto.v1.User;
  * @param readIndex how far the viewer has read the home timeline
  * @param stoppedAt present if a search reached its limit before the page was full: the index after
  *     which a search for the oldest posts resumes, or else 0
+ * @param isIndexBehind whether it has stopped because the search index is behind
  */
 public record TimelinePage(
     List<Post> posts,
@@ -22,4 +23,5 @@ public record TimelinePage(
     String nextPageToken,
     long asOf,
     long readIndex,
-    OptionalLong stoppedAt) {}
+    OptionalLong stoppedAt,
+    boolean isIndexBehind) {}

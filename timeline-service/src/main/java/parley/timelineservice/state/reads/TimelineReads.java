@@ -190,7 +190,15 @@ public interface TimelineReads {
    * @param lag how many commands a search has to scan, because they are not indexed
    * @param notice what operators should know, in one line; empty for nothing
    */
-  record SearchStatus(long lag, String notice) {}
+  record SearchStatus(long lag, String notice) {
+    /** An indexer that keeps up may leave this many commands for its next commit. */
+    private static final int USUAL_LAG_MAX = 2_000;
+
+    /** Returns whether the lag explains a search that has stopped early. */
+    public boolean isBehind() {
+      return lag > USUAL_LAG_MAX;
+    }
+  }
 
   /** Throws if {@link #posts} may have left out posts of a damaged batch. */
   default void requireUndamaged() {}
