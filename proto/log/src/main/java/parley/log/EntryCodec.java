@@ -162,7 +162,10 @@ public final class EntryCodec {
   /** The first format with series, waiting lists, answers for several people, and named steps. */
   public static final int SEASON_FORMAT = 36;
 
-  /** The first format in which members and people with single sign-on can wait for approval. */
+  /**
+   * The first format in which members and people with single sign-on can wait for approval, and
+   * that stores delayed push notifications.
+   */
   public static final int SAFE_DEFAULTS_FORMAT = 37;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */

@@ -142,7 +142,8 @@ final class HistoryQuery {
     }
     return page.flatMap(details -> details.answer(found, request.getOldest()))
         .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX))
-        .setIndexBehind(search.isPresent() && found.goOnAt() != 0 && reads.searchStatus().isBehind());
+        .setIndexBehind(
+            search.isPresent() && found.goOnAt() != 0 && reads.searchStatus().isBehind());
   }
 
   /**

@@ -272,7 +272,11 @@ public final class PeerCheck {
       if (digest.isEmpty() || digest.getAsLong() != other.fingerprint().digest()) {
         return Optional.of(
             "hosts %d and %d %s up to index %d"
-                .formatted(Math.min(host, other.host()), Math.max(host, other.host()), OTHER_HISTORY, index));
+                .formatted(
+                    Math.min(host, other.host()),
+                    Math.max(host, other.host()),
+                    OTHER_HISTORY,
+                    index));
       }
     }
     return Optional.empty();

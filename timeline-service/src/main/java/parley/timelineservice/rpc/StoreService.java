@@ -263,7 +263,8 @@ final class StoreService extends QueryService implements AutoCloseable {
     addLostFiles(status);
     access.unfinishedKeyChange().get().ifPresent(status::addWarnings);
     // The core takes a host with another key for a lost one, and would suggest the wrong remedy.
-    String obstacle = access.keyMismatch().get().orElse(replica.peerCheck().obstacle(now.obstacle()));
+    String obstacle =
+        access.keyMismatch().get().orElse(replica.peerCheck().obstacle(now.obstacle()));
     // First, so that the backups' lag covers at least the index that the reply names.
     status.setStatus(publisher.present());
     addBackups(status);

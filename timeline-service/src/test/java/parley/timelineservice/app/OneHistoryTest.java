@@ -98,7 +98,9 @@ class OneHistoryTest {
     assertThat(replicas.get(2).loop().peerCheck().objections().values())
         .allSatisfy(why -> assertThat(why).contains("hold different timelines"));
     assertThat(replicas.get(2).loop().peerCheck().agreed()).isFalse();
-    await().atMost(ThreeReplicas.PATIENCE).until(() -> !replicas.get(2).loop().status().obstacle().isEmpty());
+    await()
+        .atMost(ThreeReplicas.PATIENCE)
+        .until(() -> !replicas.get(2).loop().status().obstacle().isEmpty());
     assertThat(replicas.status(2).getObjectionsList())
         .anyMatch(it -> it.contains("differs from the majority's (host 1 and host 3)"))
         .noneMatch(it -> it.contains("does not answer") || it.contains("parley recover"));

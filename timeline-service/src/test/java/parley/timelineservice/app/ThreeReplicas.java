@@ -1,13 +1,10 @@
 package parley.timelineservice.app;
 
-import parley.proto.store.StoreGrpc;
-import parley.proto.store.StatusRequest;
-import parley.proto.store.StatusReply;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.ManagedChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +22,9 @@ import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
 import parley.proto.store.Post;
 import parley.proto.store.PrimaryMessage;
+import parley.proto.store.StatusReply;
+import parley.proto.store.StatusRequest;
+import parley.proto.store.StoreGrpc;
 import parley.proto.store.Submitted;
 import parley.timelineservice.replica.PeerCheck;
 import parley.timelineservice.state.reads.TimelineReads;
@@ -167,7 +167,8 @@ final class ThreeReplicas implements AutoCloseable {
 
   /** Returns what {@code parley status} gets from a host. */
   StatusReply status(int host) {
-    ManagedChannel channel = NettyChannelBuilder.forTarget(addresses().get(host - 1)).usePlaintext().build();
+    ManagedChannel channel =
+        NettyChannelBuilder.forTarget(addresses().get(host - 1)).usePlaintext().build();
     try {
       return StoreGrpc.newBlockingStub(channel).status(StatusRequest.getDefaultInstance());
     } finally {

@@ -77,7 +77,8 @@ class ReplacedIncarnationTest {
 
     survivor.onAnswer(2, 0, Optional.of("zoo.cfg names hosts [1, 2] at host 2"));
     assertThat(survivor.obstacle(ofCore))
-        .isEqualTo("it has no majority without host 2. Give all hosts the same server lines in zoo.cfg");
+        .isEqualTo(
+            "it has no majority without host 2. Give all hosts the same server lines in zoo.cfg");
 
     survivor.onAnswer(2, 0, Optional.of("hosts 1 and 2 hold different timelines up to index 9"));
     assertThat(survivor.obstacle("")).as("while it serves with host 3").isEmpty();
@@ -86,7 +87,8 @@ class ReplacedIncarnationTest {
 
     survivor.onAnswer(3, 0, Optional.of("hosts 1 and 3 hold different timelines up to index 9"));
     assertThat(List.of(survivor.obstacle(""), survivor.obstacle(ofCore)))
-        .allMatch(it -> it.startsWith("its history differs from the majority's (host 2 and host 3)"));
+        .allMatch(
+            it -> it.startsWith("its history differs from the majority's (host 2 and host 3)"));
   }
 
   private Optional<String> objectionTo(long incarnation) {

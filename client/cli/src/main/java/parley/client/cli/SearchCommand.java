@@ -131,7 +131,9 @@ final class SearchCommand implements Callable<Integer> {
                       if (page.items().size() < request.size()
                           && page.next().isPresent()
                           && !hasReported.getAndSet(true)) {
-                        err.println("parley: still searching older posts, which is slow while the search index is behind; press Ctrl-C to stop");
+                        err.println(
+                            "parley: still searching older posts, which is slow while the search"
+                                + " index is behind; press Ctrl-C to stop");
                         err.flush();
                       }
                       return page;

@@ -134,7 +134,7 @@ final class SearchEndpoints {
             search.build(),
             ListPostsResponse::getPostsList,
             ListPostsResponse::getIncomplete,
-ListPostsResponse::getIndexBehind,
+            ListPostsResponse::getIndexBehind,
             SEARCH_PAGES_MAX));
   }
 
@@ -155,7 +155,7 @@ ListPostsResponse::getIndexBehind,
         search.build(),
         posts,
         SearchPostsResponse::getIncomplete,
-SearchPostsResponse::getIndexBehind,
+        SearchPostsResponse::getIndexBehind,
         pagesMax);
   }
 }

@@ -102,7 +102,7 @@ public record SearchMethods(FrontendServices services, Pages pages) {
                           .setNextPageToken(page.nextPageToken())
                           .setIncomplete(page.stoppedAt().isPresent())
                           .setResumeAfter(page.stoppedAt().orElse(0))
-.setIndexBehind(page.isIndexBehind())
+                          .setIndexBehind(page.isIndexBehind())
                           .build()));
         });
   }
