@@ -1,12 +1,12 @@
 /** The view of a link. It lets a new member sign up, or a member choose a new password. */
-import { audience, community, communityKnown, isOperator, learnCommunity, takesPasswords } from '../community.js';
+import { audience, community, communityKnown, isOperator, learnCommunity } from '../community.js';
 import { field, form, h, say } from '../dom.js';
 import { invitationName, invitedGroups, joinForm } from '../group/invited.js';
 import { groupAddress } from '../group/labels.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path, query, Refused } from '../net.js';
 import { checkNewPassword, newPasswordField } from '../password/strength.js';
-import { me, renewing, setNewcomer, tell } from '../session.js';
+import { isExposed, me, renewing, setNewcomer, tell } from '../session.js';
 import { signOnButton } from '../sign-on/views.js';
 import { Cancelled, entering } from './credentials.js';
 import { entrance, notice, orSignIn, signOutButton, USE_HTTPS, unencrypted, usernameInput } from './parts.js';
@@ -65,7 +65,7 @@ function newPasswordForm(name, invitation, done) {
 
 /** @param {{code: string, go: import('./parts.js').Go}} parameters */
 export async function inviteView({ code, go }) {
-  if (!takesPasswords) {
+  if (isExposed()) {
     return entrance(isRequestedLink() ? t('Choose a new password') : t('You’re invited'), unencrypted(USE_HTTPS)); // the code is as secret as a password
   }
   const [{ invitation, invitationMistyped, invitationUsed }] = await Promise.all([

@@ -26,7 +26,7 @@ import parley.common.DomainNames;
  * @param webPort web.port: public HTTP port; 0 for none
  * @param hostsOnly clients.from=hosts: whether only hosts and proxies may connect to the ports for
  *     clients, except those that https.listen=all opens
- * @param webPlaintext web.plaintext: whether passwords may cross the network without TLS
+ * @param webPlaintext web.plaintext: whether passwords and tokens may cross the network without TLS
  * @param webProxies web.proxies: addresses of proxies on other machines. They may say in {@code
  *     X-Forwarded-*} headers who a client is, and whether it used HTTPS
  * @param webAddress web.address: the page's public address behind a proxy, without a slash at the
