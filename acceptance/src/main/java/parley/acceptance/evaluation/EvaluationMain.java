@@ -347,7 +347,8 @@ final class EvaluationMain implements Callable<Integer> {
     long before = posts(hosts);
     String parley = home.resolve("scripts/parley").toString();
     Process replay =
-        new ProcessBuilder(parley, "replay", trace.toString(), "--server", hosts.frontends())
+        new ProcessBuilder(
+                parley, "replay", trace.toString(), "--keep-posts", "--server", hosts.frontends())
             .inheritIO()
             .start();
     try {

@@ -89,6 +89,7 @@ interface Communities extends Operated {
     teacher.fill("[name=readers]", Keys.ARROW_DOWN.toString());
     teacher.fill("[name=joiners]", Keys.ARROW_DOWN.toString() + Keys.ENTER);
     teacher.awaitShown("no password, and can’t sign in any more");
+    assertThat(teacher.await("dialog [data-staying]").getText()).contains("teacher");
     teacher.choose(CONFIRM);
     teacher.awaitShown("only an operator can do it");
     assertThat(teacher.run("return document.title")).isEqualTo("Settings · Class 3b");

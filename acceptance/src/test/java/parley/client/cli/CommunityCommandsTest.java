@@ -41,7 +41,7 @@ class CommunityCommandsTest extends ClusterCommandTest {
   void operatorSetsUpAClosedCommunity() {
     assertThat(lines("member anna --administrator" + onHost))
         .containsExactly("anna is now an administrator");
-    assertThat(pipe("y\ny\n", "community --readers members --joiners invited" + onHost).lines())
+    assertThat(pipe("y\nn\n", "community --readers members --joiners invited" + onHost).lines())
         .contains("readers:        members", "joiners:        invited", "administrators: anna");
     assertThat(lines("invite --links 1" + onHost)).singleElement().asString().matches(LINK);
     assertThat(lines("member cleo --suspend" + onHost)).containsExactly("cleo is now suspended");
@@ -215,11 +215,42 @@ class CommunityCommandsTest extends ClusterCommandTest {
           .contains(
               "These 2 users have no password, and could not sign in any more: bob, carol\n"
                   + "Make links for them with: parley invite --without-password\n"
+                  + "These users stay, and can read everything: anna, ben, cleo\n"
                   + "Only members can read from now on. Close the community? [y/N]");
     }
     assertThat(lines("community")).contains("readers:        everybody");
     assertThat(lines(close + " --yes")).contains("readers:        members");
     assertThat(run(close).complaint()).as("no question without a change").isEmpty();
+  }
+
+  @Test
+  void closingOffersToLetThoseWhoStayWaitForApproval() {
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    CommandRun closed = pipe("y\ny\n", "community --readers members --joiners invited" + onHost);
+    assertThat(closed.exitCode()).isZero();
+    assertThat(closed.err())
+        .contains(
+            "These users stay, and can read everything: anna, ben, cleo",
+            "Let them wait for approval, except administrators and staff? [y/N]");
+    assertThat(lines("member" + onHost))
+        .containsExactly(
+            "anna is an administrator",
+            "ben is waiting for approval",
+            "cleo is waiting for approval");
+    assertThat(lines("member ben --approve" + onHost)).containsExactly("ben is now a member");
+  }
+
+  @Test
+  void withYesMembersWaitOnlyOnRequest() {
+    run("community --review-members --yes" + onHost).assertSays(1, "needs a closed community");
+    assertThat(run("community --readers members --yes" + onHost).err())
+        .contains("anna, ben, cleo", "parley community --review-members");
+    assertThat(lines("member ben" + onHost)).containsExactly("ben is a member");
+
+    assertThat(pipe("n\n", "community --review-members" + onHost).err())
+        .contains("until they are approved: anna, ben, cleo", "nothing was changed");
+    lines("community --review-members --yes" + onHost);
+    assertThat(lines("member ben" + onHost)).containsExactly("ben is waiting for approval");
   }
 
   @Test

@@ -305,6 +305,7 @@ public final class Frontend implements AutoCloseable {
         new ThisHost(
             host,
             pages().getOrDefault(host, ""),
+            settings.webProxies(),
             tls.secrecyWarnings(settings),
             settings.oidc().providerName(),
             settings.oidc().groups().keySet(),

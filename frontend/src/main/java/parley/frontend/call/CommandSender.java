@@ -38,10 +38,16 @@ record CommandSender(
     if (isAnnouncement(command) || Deed.isNeededFor(command)) {
       return deed(command).isNone();
     }
+    return ownNamesOnly.getAsBoolean() && lacksProof(command);
+  }
+
+  /** Returns whether the sender has shown no right to act as the command's user. */
+  boolean lacksProof(Command command) {
     boolean hasOwnProof =
-        command instanceof Command.CreateUser create && !create.password().isEmpty()
+        write.sender().orElseThrow() instanceof Write.Frontend
+            || command instanceof Command.CreateUser create && !create.password().isEmpty()
             || command instanceof Command.SetPassword set && !set.link().isEmpty();
-    return ownNamesOnly.getAsBoolean() && !hasOwnProof && !isAuthenticated(command);
+    return !hasOwnProof && !isAuthenticated(command);
   }
 
   @Override

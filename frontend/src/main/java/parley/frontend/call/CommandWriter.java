@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -10,6 +11,7 @@ import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostReferences;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.SentBy;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -60,6 +62,15 @@ public record CommandWriter(
                 .formatted(excess, write.sizeField()));
       }
     }
+  }
+
+  /** Returns a user for whom the log accepts this write only if the user has no password. */
+  public Optional<String> unprovenUser(Write write) {
+    CommandSender sender = sender(write);
+    return write.commands().stream()
+        .filter(command -> SentBy.ACTING_USER.maySend(command) && sender.lacksProof(command))
+        .map(Command::user)
+        .findFirst();
   }
 
   private CommandSender sender(Write write) {

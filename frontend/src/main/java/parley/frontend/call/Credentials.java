@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param authorization the header of this name; null if there is none
  * @param asksForGroups whether {@code parley-features} lists {@code groups}
  * @param route empty unless the call is a step of an HTTP route
+ * @param isForwarded see {@link OwnMachine#isForwarded}
  */
-record Credentials(String authorization, boolean asksForGroups, Optional<RouteScope> route) {
+record Credentials(
+    String authorization, boolean asksForGroups, Optional<RouteScope> route, boolean isForwarded) {
   private static final Metadata.Key<String> FEATURES =
       Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER);
   private static final Splitter COMMAS = Splitter.on(',').trimResults();
@@ -23,6 +25,11 @@ record Credentials(String authorization, boolean asksForGroups, Optional<RouteSc
     return new Credentials(
         headers.get(AccessControl.AUTHORIZATION),
         features != null && COMMAS.splitToList(String.join(",", features)).contains("groups"),
-        Optional.ofNullable(transport.get(RouteScope.KEY)));
+        Optional.ofNullable(transport.get(RouteScope.KEY)),
+        OwnMachine.isForwarded(headers));
+  }
+
+  Credentials withGroups() {
+    return new Credentials(authorization, true, route, isForwarded);
   }
 }

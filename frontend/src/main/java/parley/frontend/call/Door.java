@@ -13,12 +13,14 @@ import parley.log.TokenScope;
  *
  * @param audience returns the audience for a request; takes null for a stream
  * @param scopes returns all scopes that a token needs for a request; takes null for a stream
+ * @param impliesGroups whether a call sees groups without asking for them
  * @param hasSignIn whether the method's clients can sign in
  */
 record Door(
     Turn turn,
     Function<Object, Audience> audience,
     Function<Object, List<TokenScope>> scopes,
+    boolean impliesGroups,
     boolean hasSignIn) {
 
   /** Returns a refusal as the method's clients know it. */
@@ -31,6 +33,11 @@ record Door(
   /** Reads a call's headers. The clients of {@code hw2} cannot ask for groups. */
   Credentials credentials(Metadata headers, Attributes transport) {
     Credentials sent = Credentials.of(headers, transport);
-    return hasSignIn ? sent : new Credentials(sent.authorization(), false, Optional.empty());
+    if (impliesGroups) {
+      return sent.withGroups();
+    }
+    return hasSignIn
+        ? sent
+        : new Credentials(sent.authorization(), false, Optional.empty(), sent.isForwarded());
   }
 }

@@ -45,6 +45,7 @@ public final class ServiceBuilder {
   private Function<Object, Audience> audience = request -> Audience.MEMBERS;
 
   private Function<Object, List<TokenScope>> scopes = WHOLE_ACCOUNT;
+  private boolean impliesGroups;
   private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
 
   /**
@@ -106,9 +107,18 @@ public final class ServiceBuilder {
     return this;
   }
 
+  /** Sets whether the next method sees groups without asking for them. */
+  public ServiceBuilder impliesGroups(boolean ofNext) {
+    impliesGroups = ofNext;
+    return this;
+  }
+
   /** Uses up the mark, so that no method is opened by the one before it. */
   private Door takeDoor() {
-    Door door = new Door(isWatching ? Turn.BESIDE_OTHERS : turn, audience, scopes, hasSignIn);
+    Door door =
+        new Door(
+            isWatching ? Turn.BESIDE_OTHERS : turn, audience, scopes, impliesGroups, hasSignIn);
+    impliesGroups = false;
     scopes = WHOLE_ACCOUNT;
     isWatching = false;
     audience = request -> Audience.MEMBERS;

@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 
@@ -13,10 +14,12 @@ import java.util.Set;
  * @param signOnGroups the groups of {@code oidc.groups}, in lower case
  * @param mail whether a mail server is configured
  * @param passkeyDomain the domain name to which passkeys belong; empty if they can't be used
+ * @param proxies the addresses of {@code web.proxies}
  */
 public record ThisHost(
     int id,
     String page,
+    Set<InetAddress> proxies,
     List<String> warnings,
     String signOnProvider,
     Set<String> signOnGroups,

@@ -83,6 +83,12 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     return AccessToken.in(credentials.authorization());
   }
 
+  /** See {@link OwnMachine}. */
+  public boolean isFromOwnMachine() {
+    return !credentials.isForwarded()
+        && OwnMachine.owns(call.getAttributes(), services.thisHost().proxies());
+  }
+
   @Override
   public boolean isPending() {
     return !done;

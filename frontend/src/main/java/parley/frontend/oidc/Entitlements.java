@@ -58,15 +58,29 @@ final class Entitlements {
 
   /**
    * Makes a user's standing and groups agree with the claims, and writes nothing if they do. Skips
-   * a user who is suspended, or is not linked to this person. Blocks as {@link HostSteps} do.
+   * a user who is suspended, or is not linked to this person. Only {@code oidc.members} approves a
+   * user who waits. Blocks as {@link HostSteps} do.
    */
   void apply(String user, Person person) {
 
     host.sync();
     PrivateAccount account = host.accountOrBlank(user);
-    if (!account.identity().equals(person.identity()) || !account.standing().isMember()) {
+    if (!account.identity().equals(person.identity())) {
       return;
     }
+    if (account.standing() == Standing.WAITING
+        && settings.members().isPresent()
+        && person.isMember(settings)) {
+      host.submit(new Command.SetStanding(user, Standing.MEMBER));
+      host.sync();
+      account = host.accountOrBlank(user);
+    }
+    if (account.standing().isMember()) {
+      applyToMember(user, account, person);
+    }
+  }
+
+  private void applyToMember(String user, PrivateAccount account, Person person) {
     boolean wasOnHold = !marks(user, RecordKind.SIGN_ON_HOLD).isEmpty();
     Optional<ClaimRule> unconfirmed = unconfirmedRule(user, account.standing(), wasOnHold, person);
     if (unconfirmed.isPresent() && !wasOnHold) {

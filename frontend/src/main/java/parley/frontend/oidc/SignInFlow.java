@@ -210,6 +210,7 @@ final class SignInFlow {
             .setPassword(value("password"))
             .setTicket(value(SecondStep.TICKET))
             .setCode(value("code"))
+            .setAdmitted(provider.settings().members().isPresent())
             .setDisplayName(
                 value("username").isEmpty() ? "" : withNames(person, tokens).displayName())
             .build();

@@ -34,7 +34,11 @@ record HttpCaller(
   }
 
   HttpCaller with(Arrival arrival) {
-    Attributes more = attributes.toBuilder().set(Arrival.KEY, arrival).build();
+    return with(Arrival.KEY, arrival);
+  }
+
+  <T> HttpCaller with(Attributes.Key<T> key, T value) {
+    Attributes more = attributes.toBuilder().set(key, value).build();
     return new HttpCaller(more, thread, timers, scheme, host, isSecret, isLocal);
   }
 

@@ -370,7 +370,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   private void answer() {
     become(State.ANSWERING);
     boolean isStream = web.isLive(head);
-    HttpCaller caller = peer.caller(head.headers());
+    HttpCaller caller = web.ownSite().mark(head, peer.caller(head.headers()));
     Optional<Arrival> accepted = takeAccepted();
     HttpCaller client = isStream ? web.forStream(caller, accepted) : caller;
     HttpRequestCalls calls =

@@ -20,6 +20,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import parley.common.Secrets;
 import parley.frontend.call.Connections;
+import parley.frontend.call.OwnMachine;
 
 /**
  * The other end of an HTTP connection: a client, or a proxy with clients of its own.
@@ -34,10 +35,6 @@ final class HttpPeer {
 
   /** Some proxies name the scheme of web sockets, which pages and files do not have. */
   private static final List<String> ENCRYPTED = List.of(HTTPS, "wss");
-
-  /** A request with one of these headers has passed a proxy. */
-  private static final List<String> OF_PROXIES =
-      List.of("forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto");
 
   private final Connections connections;
   private final Set<InetAddress> proxies;
@@ -86,7 +83,7 @@ final class HttpPeer {
     List<String> schemes = forwarded(request, "x-forwarded-proto");
     boolean isHttps = schemes.isEmpty() ? hasTls : ENCRYPTED.contains(schemes.get(0));
     boolean isEncrypted = isHttps && ENCRYPTED.containsAll(schemes);
-    boolean isLocal = isNear && OF_PROXIES.stream().noneMatch(request::contains);
+    boolean isLocal = isNear && OwnMachine.PROXY_HEADERS.stream().noneMatch(request::contains);
     Attributes client = clientAttributes(request);
     // A proxy on this machine may say that it serves another machine in plaintext.
     boolean isSecret =

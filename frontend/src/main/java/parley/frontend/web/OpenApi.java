@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import parley.proto.v1.ParleyGrpc;
 
 /**
@@ -41,6 +42,10 @@ import parley.proto.v1.ParleyGrpc;
 final class OpenApi {
   private static final String PROTOS = "/parley/proto/descriptors.binpb";
   private static final Pattern PART = Pattern.compile("\\{(\\w+)}");
+
+  /** The names of the fields that can identify posts, or pictures that posts may show. */
+  private static final Set<String> OF_POSTS =
+      Set.of("index", "indexes", "posts", "reply_to", "add_posts", "unless_posted");
 
   /** The comments by location, as {@code descriptor.proto} defines it. */
   private final Map<List<Integer>, String> comments = new HashMap<>();
@@ -128,6 +133,9 @@ final class OpenApi {
     } else if (!fields.isEmpty()) {
       operation.add("requestBody", content(method, object(fields.values())));
     }
+    if (dependsOnGroups(route)) {
+      parameters.add(featuresHeader());
+    }
     operation.add("parameters", parameters);
     JsonObject answer =
         route.call() == ParleyGrpc.getDownloadDocumentMethod()
@@ -140,6 +148,36 @@ final class OpenApi {
       paths.add(words[1], new JsonObject());
     }
     paths.getAsJsonObject(words[1]).add(verb, operation);
+  }
+
+  /** Returns whether a call can name or return a post, and sees groups only with the header. */
+  static boolean dependsOnGroups(ParleyRoutes.Route route) {
+    MethodDescriptor method = method(route);
+    return !route.declared().alwaysSeesGroups()
+        && Stream.of(method.getInputType(), method.getOutputType())
+            .anyMatch(message -> concernsPosts(message, new HashSet<>()));
+  }
+
+  private static boolean concernsPosts(Descriptor message, Set<Descriptor> seen) {
+    return seen.add(message)
+        && message.getFields().stream()
+            .anyMatch(
+                field ->
+                    OF_POSTS.contains(field.getName())
+                        || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                            && concernsPosts(field.getMessageType(), seen));
+  }
+
+  private static JsonObject featuresHeader() {
+    JsonObject header = with("schema", type("string", ""));
+    header.addProperty("name", HttpRequestCalls.FEATURES.name());
+    header.addProperty("in", "header");
+    header.addProperty("example", "groups");
+    header.addProperty(
+        "description",
+        "With `groups`, a token also sees the posts of its user's groups, and posts for followers"
+            + " only. Without it, these do not exist for this call.");
+    return header;
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.v1.ParleyService;
+import parley.frontend.v1.steps.Rpc;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.CreateGroupPostRequest;
@@ -31,11 +32,15 @@ final class ParleyRoutes {
   /**
    * @param path the method and the path: see {@link Router}
    */
-  record Route(String path, MethodDescriptor<? extends Message, ? extends Message> call) {}
+  record Route(String path, Rpc<?> declared) {
+    MethodDescriptor<? extends Message, ? extends Message> call() {
+      return declared.method();
+    }
+  }
 
   static final List<Route> ROUTES =
       ParleyService.calls()
-          .flatMap(call -> call.routes().stream().map(path -> new Route(path, call.method())))
+          .flatMap(call -> call.routes().stream().map(path -> new Route(path, call)))
           .toList();
 
   private ParleyRoutes() {}
@@ -43,6 +48,9 @@ final class ParleyRoutes {
   static void addTo(Router router) {
     HomeEvents events = new HomeEvents();
     for (Route route : ROUTES) {
+      if (route.declared().alwaysNeedsProof()) {
+        router.needsProof(route.path());
+      }
       switch (route.call().getType()) {
         case UNARY -> router.add(route.path(), request -> answer(request, route.call()));
         case SERVER_STREAMING -> {

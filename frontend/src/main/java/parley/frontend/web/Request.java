@@ -158,6 +158,11 @@ public final class Request {
     return client.isLocal();
   }
 
+  /** Returns whether another site's page has sent this request, unless it is a GET. */
+  boolean isForeign() {
+    return client.attributes().get(OwnSite.FOREIGN) != null;
+  }
+
   /** Returns the connection's thread. Any thread may hand it a task. */
   public Executor thread() {
     return client.thread();

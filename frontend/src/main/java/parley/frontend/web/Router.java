@@ -1,9 +1,11 @@
 package parley.frontend.web;
 
+import com.google.common.base.Ascii;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ public final class Router {
   private int[] signatures = {};
 
   private final List<Route> live = new ArrayList<>();
+  private final Set<String> needProof = new HashSet<>();
   private final Map<String, Handler> areas = new LinkedHashMap<>();
   private final Map<Pattern, String> rewrites = new LinkedHashMap<>();
   private final Handler otherwise;
@@ -136,6 +139,11 @@ public final class Router {
     return this;
   }
 
+  /** Tells browsers not to send another site's request for a route, unless it has credentials. */
+  void needsProof(String route) {
+    needProof.add(route);
+  }
+
   /** Hashes the length of a path, and its last part unless that is a variable. */
   private static int signature(String[] path, boolean endsInVariable) {
     return path.length + (endsInVariable ? 0 : path[path.length - 1].hashCode());
@@ -227,14 +235,15 @@ public final class Router {
   CompletionStage<Response> answer(Request request) {
     String[] path = split(request.path());
     TreeSet<String> others = new TreeSet<>();
-    for (Route route : matching(path)) {
+    List<Route> matching = matching(path);
+    for (Route route : matching) {
       if (route.method.equals(request.method())) {
         return route.handler.answer(request.withParts(route.parts(path)));
       }
       others.add(route.method);
     }
     if (request.method().equals("OPTIONS")) {
-      return CompletableFuture.completedStage(permit(request, others));
+      return CompletableFuture.completedStage(permit(request, matching, others));
     }
     Optional<Handler> area = area(request.path());
     return others.isEmpty() || area.isPresent()
@@ -260,17 +269,26 @@ public final class Router {
 
   /**
    * Lets scripts of other pages send any request, even one that will fail. Otherwise a browser
-   * hides the reason from them.
+   * hides the reason from them. The exception is a request that {@link #needsProof}. The call
+   * checks again, because a page can pass here with any authorization.
    *
    * @param methods the methods of the path; empty if they are unknown
    */
-  private static Response permit(Request request, Set<String> methods) {
+  private Response permit(Request request, List<Route> matching, Set<String> methods) {
+    Optional<String> headers = request.header("access-control-request-headers");
+    boolean hasCredentials =
+        request.authorization().isPresent()
+            || headers.filter(all -> Ascii.toLowerCase(all).contains("authorization")).isPresent();
+    List<String> allowed = new ArrayList<>(List.of("GET", "POST", "PUT", "PATCH", "DELETE"));
+    if (request.isForeign() && !hasCredentials) {
+      matching.stream()
+          .filter(route -> needProof.contains(route.name()))
+          .forEach(route -> allowed.remove(route.method));
+    }
     Response permission =
         new Response(204, Map.of(), new byte[0], null)
-            .with("access-control-allow-methods", "GET, POST, PUT, PATCH, DELETE")
-            .with(
-                "access-control-allow-headers",
-                request.header("access-control-request-headers").orElse("authorization"))
+            .with("access-control-allow-methods", String.join(", ", allowed))
+            .with("access-control-allow-headers", headers.orElse("authorization"))
             .with("access-control-max-age", "86400");
     return methods.isEmpty() ? permission : permission.with("allow", String.join(", ", methods));
   }

@@ -119,7 +119,7 @@ public final class Web implements AutoCloseable {
   private final Router router = new Router(this::file);
   private final HttpHeaders constantHeaders = new DefaultHttpHeaders();
   private volatile Supplier<HttpHeaders> headers;
-  private List<String> hosts;
+  private volatile OwnSite ownSite;
 
   /** The header is formatted once a second. */
   private record DateHeader(long seconds, AsciiString text) {}
@@ -176,7 +176,7 @@ public final class Web implements AutoCloseable {
             "referrer-policy",
             "no-referrer",
             // Pages of other origins may call this one. They gain nothing, because no API
-            // accepts cookies.
+            // accepts cookies, and their requests never count as this machine's own.
             "access-control-allow-origin",
             "*",
             "access-control-expose-headers",
@@ -201,10 +201,14 @@ public final class Web implements AutoCloseable {
   /** Lets pages fail over to these hosts' pages from now on. One thread at a time may call. */
   public void setHosts(Collection<String> present) {
     List<String> copy = List.copyOf(present);
-    if (!copy.equals(hosts)) {
-      hosts = copy;
+    if (ownSite == null || !copy.equals(ownSite.pages())) {
+      ownSite = new OwnSite(copy);
       headers = WebSources.memoize(() -> commonHeaders(copy));
     }
+  }
+
+  OwnSite ownSite() {
+    return ownSite;
   }
 
   private HttpHeaders commonHeaders(List<String> present) {

@@ -62,9 +62,13 @@ function input({ name, schema, required, description }) {
 /** Puts each value into the part of the request that the description names. */
 function request(operation, path, values) {
   const query = new URLSearchParams();
+  /** @type {Record<string, string>} */
+  const headers = {};
   for (const { name, in: place, schema } of operation.parameters ?? []) {
     if (place === 'path') {
       path = path.replace(`{${name}}`, encodeURIComponent(values[name]));
+    } else if (place === 'header' && values[name]) {
+      headers[name] = values[name];
     } else if (values[name]) {
       const all = schema.type === 'array' ? values[name].split(',') : [values[name]];
       all.forEach(value => query.append(name, value.trim()));
@@ -74,6 +78,7 @@ function request(operation, path, values) {
   const given = schema?.properties && Object.keys(schema.properties).filter(name => values[name]);
   return {
     address: String(query) ? `${path}?${query}` : path,
+    headers,
     type: values.file ? values.file.type : type,
     body:
       values.file ??
@@ -115,7 +120,7 @@ function trial(operation, method, path, credentials) {
   let running;
   const stop = h('button', { type: 'button', hidden: true, onclick: () => running.abort() }, 'Stop');
   const element = form(fields, 'Send', async values => {
-    const { address, type, body: sent } = request(operation, path, values);
+    const { address, headers, type, body: sent } = request(operation, path, values);
     refuseExposedSecrets(address, values, credentials.value);
     running = new AbortController();
     stop.hidden = false;
@@ -125,6 +130,7 @@ function trial(operation, method, path, credentials) {
       const response = await fetch(address, {
         method,
         headers: {
+          ...headers,
           ...(type && { 'Content-Type': type }),
           ...(credentials.value && { Authorization: `Bearer ${credentials.value}` }),
         },

@@ -3,6 +3,7 @@ package parley.frontend.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,9 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeProvider;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -120,7 +123,7 @@ class SignOnEdgeCasesTest extends SignOnFixture {
   @ParameterizedTest
   @ValueSource(strings = {"admin", "waits"})
   void linkingAtTwoHostsAtOnceSignsBothInAndLeavesNoPasswordLink(String name) throws Exception {
-    start();
+    start("oidc.members=groups=staff");
     store.signUp("admin");
     store.setStanding("admin", Standing.ADMINISTRATOR);
     store.setCommunity(true, CommunitySettings.Joiners.APPROVED);
@@ -170,6 +173,78 @@ class SignOnEdgeCasesTest extends SignOnFixture {
         .isTrue();
     pass(Duration.ofMinutes(10));
     assertNoLinkIsListed();
+  }
+
+  private String standing(String token) {
+    return client(token).call(ParleyGrpc.getGetCommunityMethod(), "").getStanding().name();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVITED, oidc.check.seconds=60, WAITING",
+    "APPROVED, oidc.check.seconds=60, WAITING",
+    "ANYBODY, oidc.check.seconds=60, MEMBER",
+    "INVITED, oidc.members=groups=staff, MEMBER"
+  })
+  void aNewPersonWaitsUnlessEverybodyOrTheClaimAdmitsHer(
+      CommunitySettings.Joiners joiners, String setting, String standing) throws Exception {
+    start(setting);
+    join("old", "staff");
+    store.setCommunity(true, joiners);
+
+    assertThat(standing(visitor("ann").signOn().submit("ann", "").token())).isEqualTo(standing);
+    assertThat(standing(visitor("ann").signOn().token())).isEqualTo(standing);
+    assertThat(standing(signIn("old"))).as("linked accounts stay").isEqualTo("MEMBER");
+  }
+
+  @Test
+  void administratorsHearOfAPersonWhoWaitsAndAnApprovalOrALinkAdmitsHer() throws Exception {
+    start();
+    openSchool();
+    ParleyClient head = client(store.signIn("head"));
+    String ann = visitor("ann").signOn().submit("ann", "").token();
+    String bob = visitor("bob").signOn().submit("bob", "").token();
+    ParleyClient.assertRefused(
+        Status.Code.PERMISSION_DENIED,
+        "will look at your request",
+        () -> client(ann).call(ParleyGrpc.getListPublicTimelineMethod(), ""));
+    assertThat(
+            head.call(ParleyGrpc.getListNotificationsMethod(), "user: 'head'")
+                .getNotificationsList())
+        .map(it -> it.getUser())
+        .containsExactly("bob", "ann");
+
+    head.call(ParleyGrpc.getSetStandingMethod(), "name: 'ann' standing: MEMBER");
+    String code = head.call(ParleyGrpc.getAddInvitationsMethod(), "").getCodes(0);
+    client(bob)
+        .call(ParleyGrpc.getCreateUserMethod(), "name: 'bob' invitation: '%s'".formatted(code));
+    assertThat(List.of(works(ann), works(bob))).containsOnly(true);
+    pass(HOUR.multipliedBy(2));
+    assertThat(works(signIn("ann"))).isTrue();
+    assertThat(problem(1) + problem(2)).isEmpty();
+  }
+
+  @Test
+  void linkingIsNoApproval() throws Exception {
+    start();
+    store.setCommunity(true, CommunitySettings.Joiners.APPROVED);
+    store.signUpWaiting("wendy");
+    assertThat(standing(visitor("wendy").signOn().submit("wendy", FakeStore.PASSWORD).token()))
+        .isEqualTo("WAITING");
+  }
+
+  @Test
+  void duringAnUpgradeNobodyJoinsWhoWouldHaveToWait() throws Exception {
+    cluster = provider.cluster(push);
+    store = cluster.store();
+    store.setFormat(EntryCodec.SEASON_FORMAT);
+    store.setCommunity(true, CommunitySettings.Joiners.INVITED);
+
+    Visitor ann = visitor("ann").signOn().submit("ann", "");
+    assertThat(ann.page.statusCode()).isEqualTo(412);
+    assertThat(ann.page.body()).doesNotContain("parley-token");
+    assertThat(cluster.operator(1).call(ParleyGrpc.getListUsersMethod(), "").getUsersList())
+        .isEmpty();
   }
 
   private void assertNoLinkIsListed() {

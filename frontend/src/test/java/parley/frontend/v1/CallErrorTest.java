@@ -539,7 +539,7 @@ class CallErrorTest {
       SetRetention       | days                 | days: 36501
       SetStanding        | name                 | standing: MEMBER
       SetStanding        | standing             | name: 'eve'
-      SetStanding        | standing             | name: 'eve' standing: WAITING         | the standing must be MEMBER, SUSPENDED or ADMINISTRATOR
+      SetStanding        | standing             | name: 'eve' standing: 9               | the standing can be MEMBER, WAITING, SUSPENDED or ADMINISTRATOR
       SetStanding        | rule                 | name: 'eve' standing: SUSPENDED rule: 1
       CreateGroup        | user                 | group: 'g' user: 'x{65}'
       CreateGroup        | group                | group: ''

@@ -97,6 +97,31 @@ class OpenApiTest {
   }
 
   @Test
+  void declaresTheHeaderForGroupsWhereItMatters() {
+    assertThat(operations)
+        .filteredOn(
+            it ->
+                it.parameters("header").stream()
+                    .map(OpenApiTest::name)
+                    .anyMatch("parley-features"::equals))
+        .map(Operation::id)
+        .contains(
+            "ListHomeTimeline",
+            "WatchHomeTimeline",
+            "GetPost",
+            "CreatePost",
+            "CreateGroupPost",
+            "SchedulePost",
+            "DeletePost",
+            "AddReaction",
+            "AddReport",
+            "Vote",
+            "DownloadDocument",
+            "StreamPosts")
+        .doesNotContain("ListUpcoming", "SignIn", "FollowUser");
+  }
+
+  @Test
   void isSoundInItself() {
     assertThat(document.get("openapi").getAsString()).isEqualTo("3.1.0");
     assertThat(document.getAsJsonObject("info").asMap()).containsKeys("title", "version");

@@ -37,7 +37,9 @@ import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
+import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
@@ -637,7 +639,18 @@ class SecrecyTest {
         .of(routes).stream()
             // Mastodon's apps always ask for groups.
             .filter(probe -> who != Who.WITHOUT_HEADER || !probe.route().contains(" /api/"))
+            .filter(
+                probe ->
+                    who != Who.WITHOUT_HEADER
+                        || !routes(Rpc::alwaysSeesGroups).contains(probe.route()))
             .toList();
+  }
+
+  private static Set<String> routes(Predicate<Rpc<?>> which) {
+    return ParleyService.calls()
+        .filter(which)
+        .flatMap(call -> call.routes().stream())
+        .collect(Collectors.toSet());
   }
 
   private void start(Secret secret) {
@@ -784,6 +797,101 @@ class SecrecyTest {
       }
     }
     assertThat(succeeded).contains("POST /api/v1/statuses/{id}/unmute");
+  }
+
+  /** Anybody can then act as Alice, who wrote the secrets, and as Bob, who read them. */
+  @ParameterizedTest
+  @EnumSource(names = {"MESSAGES", "GROUP_POSTS", "FOLLOWERS_POSTS"})
+  @Tag("exhaustive")
+  void usersWhoHaveLostTheirPasswordsReadNoSecret(Secret secret) {
+    start(secret);
+    long secrets = with.store.index() + 1;
+    both(Side::commitSecretsAndSheet);
+    assertThat(doorsThatTellTheReader(secrets)).containsAll(secret.doors);
+    removePasswords();
+
+    awaitEqual(differingReads(Who.NOBODY, secrets));
+    for (Probe probe : probes(Who.NOBODY, with.picture.upload(), "GET .*")) {
+      if (!isLive(probe) && !probe.route().contains("/media/")) {
+        assertThat(ask(Who.NOBODY, probe).one().has(with.picture.name())).as("%s", probe).isFalse();
+      }
+    }
+
+    String start = ResumeToken.CURSOR.of(0, secrets - 1);
+    List<Asked> streams =
+        probes(Who.NOBODY, 1).stream()
+            .filter(SecrecyTest::isLive)
+            .flatMap(probe -> Stream.concat(Stream.of(probe), resume(probe, start).stream()))
+            .map(probe -> send(Who.NOBODY, probe))
+            .toList();
+    awaitLive(streams);
+    assertThat(streams.stream().filter(it -> it.one().has(EARLY)).map(it -> it.probe().door()))
+        .contains("WatchHomeTimeline", "Chat");
+    awaitAll(streams, it -> !it.differs());
+  }
+
+  private void removePasswords() {
+    for (String user : List.of("alice", "bob")) {
+      both(side -> side.store.commit(new Command.SetPassword(user, "")));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MESSAGES", "GROUP_POSTS", "FOLLOWERS_POSTS"})
+  @Tag("exhaustive")
+  void noWriteForUsersWhoHaveLostTheirPasswordsOpensASecret(Secret secret) {
+    start(secret);
+    long secrets = commitSecrets();
+    removePasswords();
+    assertThat(
+            probes(Who.NOBODY, secrets, "(?!GET ).*").stream()
+                .filter(probe -> !isLive(probe) && turn(probe) < FIRST_OF_LAST)
+                .sorted(Comparator.comparingInt(SecrecyTest::turn))
+                .map(probe -> ask(Who.NOBODY, probe)))
+        .isNotEmpty()
+        .filteredOn(Asked::differs)
+        .isEmpty();
+    awaitEqual(differingReads(Who.NOBODY, secrets));
+  }
+
+  /** Compares a member's reads with and without the header {@code parley-features}. */
+  @Test
+  @Tag("exhaustive")
+  void openApiDeclaresTheHeaderWhereverItChangesAnAnswer() {
+    with = new Side(FakeCluster.with("shareCalls", 100_000), Secret.GROUP_POSTS, true);
+    long first = with.store.index() + 1;
+    with.commitSecrets();
+    long sheet = with.commitSheet();
+    Set<String> changed = new TreeSet<>();
+    for (Who who : List.of(Who.AUTHOR, Who.READER)) {
+      Probe.Caller asking = with.connect(who);
+      Probe.Caller plain =
+          new Probe.Caller(
+              with.cluster.parleyClient(1, asking.authorization()),
+              asking.browser(),
+              asking.authorization(),
+              false);
+      for (long index : List.of(first, sheet)) {
+        for (Probe probe : probes(who, index, "GET /v1/(?!cluster|.*/events$).*")) {
+          if (probe instanceof Probe.Call && !lines(probe, asking).equals(lines(probe, plain))) {
+            changed.add(probe.route());
+          }
+        }
+      }
+    }
+    assertThat(changed)
+        .contains("GET /v1/users/{user}/home")
+        .isSubsetOf(
+            ParleyRoutes.ROUTES.stream()
+                .filter(OpenApi::dependsOnGroups)
+                .map(ParleyRoutes.Route::path)
+                .toList());
+  }
+
+  private static List<String> lines(Probe probe, Probe.Caller caller) {
+    Probe.Answer answer = probe.send(caller);
+    Simulation.finished(answer.end());
+    return answer.lines();
   }
 
   /** What hides a quoted post from Fred. */

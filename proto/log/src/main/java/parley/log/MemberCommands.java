@@ -46,7 +46,7 @@ public interface MemberCommands {
     }
 
     /**
-     * Creates a member who uses single sign-on, and needs neither a link nor an approval. {@link
+     * Creates a user of single sign-on, who needs no link, and of whom nobody is told. {@link
      * Outcome#IDENTITY_TAKEN} takes precedence over the outcomes for the name.
      */
     public static CreateUser linked(String name, Profile profile, Identity identity) {

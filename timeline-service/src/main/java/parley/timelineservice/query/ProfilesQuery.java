@@ -67,6 +67,7 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
         .setFollowRequests(visibility.followRequests(id))
         .setMembershipEnded(visibility.membershipEnded(id))
         .setDeletionPending(visibility.isDeletionPending(id))
+        .setWasMember(visibility.wasMember(id))
         .setMutedByViewer(visibility.isMuted(id))
         .setMutedUntilMs(visibility.mutedUntilMs(id))
         .setNotificationsKept(visibility.keepsNotifications(id))

@@ -2,10 +2,12 @@ package parley.acceptance.evaluation.reading;
 
 import com.google.common.collect.Lists;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +28,8 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.Table;
 import parley.acceptance.evaluation.reading.LiveStream.Kind;
 import parley.client.ServerAddress;
+import parley.common.config.HostFolder;
+import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.proto.store.Entry;
 import parley.proto.v1.CreatePostRequest;
@@ -193,7 +197,13 @@ public final class Streams implements AutoCloseable {
 
   private void edit() throws IOException {
     long start = System.nanoTime();
+    // The author has no password, and this may be another machine than the host's.
+    Metadata operator = new Metadata();
+    operator.put(
+        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+        "Operator " + OperatorKey.read(HostFolder.of(hosts.data(2), 2)).key());
     ParleyGrpc.newBlockingStub(author)
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(operator))
         .updatePost(
             UpdatePostRequest.newBuilder()
                 .setAuthor(AUTHOR)

@@ -244,7 +244,7 @@ final class AccountCommand implements Callable<Integer> {
         deed.link == null
             ? steps.withoutLink(deed.signUp, deed.newPassword, hasProfile())
             : steps.withLink(deed.link);
-    try (ParleyClient client = callers.cluster().connectAs(name)) {
+    try (ParleyClient client = callers.ownerAs(name)) {
       // A user who waits can't change the profile. A new account has its texts already.
       boolean changes = hasPicture() || hasProfile() && !steps.hasCreated();
       if (!changes && SignInSteps.isWaiting(client)) {

@@ -117,11 +117,23 @@ final class DemoCommand implements Callable<Integer> {
     }
   }
 
+  /** From another machine, the sample users get no profiles. */
+  private static void describe(ParleyClient client, Account user)
+      throws InterruptedException, ParleyException {
+    try {
+      ParleyClient.await(client.accounts().describe(user.name(), user.displayName(), user.about()));
+    } catch (ParleyException e) {
+      if (!Callers.needsProof(e)) {
+        throw e;
+      }
+    }
+  }
+
   private static void talk(ParleyClient client) throws InterruptedException, ParleyException {
     Map<String, Outbox> outboxes = new HashMap<>();
     for (Account user : USERS) {
       ParleyClient.await(client.createUser(user.name()));
-      ParleyClient.await(client.accounts().describe(user.name(), user.displayName(), user.about()));
+      describe(client, user);
       outboxes.put(user.name(), client.outbox(user.name()));
     }
     for (Account follower : USERS) {

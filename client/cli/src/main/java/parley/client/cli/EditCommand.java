@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostIndex;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 final class EditCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
   @Parameters(index = "0", paramLabel = "AUTHOR", description = "The author of the post.")
   private String author;
@@ -84,7 +84,7 @@ final class EditCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "edit reads no standard input; give the text after the index");
     }
-    try (ParleyClient client = cluster.connectAs(author)) {
+    try (ParleyClient client = callers.ownerAs(author)) {
       PostDetails old =
           ParleyClient.await(client.conversations("").post(index))
               .orElseThrow(

@@ -168,8 +168,10 @@ public final class Traffic implements AutoCloseable {
    * Deletes all posts of this run, also after a failure, and ends the follows that it has begun.
    * Users keep their other posts. They stay, because the name of a deleted user can't be used
    * again.
+   *
+   * @param remover a client whose deletions the cluster accepts
    */
-  public void undo() throws InterruptedException, ParleyException {
+  public void undo(ParleyClient remover) throws InterruptedException, ParleyException {
     likes.close();
     CompletableFuture<?>[] flushed =
         authors.values().stream().map(Author::flushed).toArray(CompletableFuture[]::new);
@@ -180,7 +182,7 @@ public final class Traffic implements AutoCloseable {
             .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS));
     CallsUnderWay calls = new CallsUnderWay();
     for (String author : authors.keySet()) {
-      removePosts(author, calls);
+      removePosts(remover, author, calls);
     }
     for (Map.Entry<String, Set<String>> begun : begunFollows.entrySet()) {
       for (String followee : begun.getValue()) {
@@ -190,7 +192,7 @@ public final class Traffic implements AutoCloseable {
     calls.awaitAll();
   }
 
-  private void removePosts(String author, CallsUnderWay calls)
+  private void removePosts(ParleyClient remover, String author, CallsUnderWay calls)
       throws InterruptedException, ParleyException {
     Optional<PageRequest> next = Optional.of(PageRequest.first(PAGE));
     while (next.isPresent()) {
@@ -201,7 +203,7 @@ public final class Traffic implements AutoCloseable {
           return;
         }
         if (PostTag.parse(run, post.text()).isPresent()) {
-          calls.add(client.deletePost(author, post.index()));
+          calls.add(remover.deletePost(author, post.index()));
         }
       }
       next = page.next().map(request::from);

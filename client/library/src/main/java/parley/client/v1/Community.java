@@ -408,7 +408,8 @@ public interface Community {
    * administrators, but not for themselves. Refused for a user without a password. Suspending ends
    * all tokens, outboxes and subscriptions of the user.
    *
-   * @param standing any but {@link Standing#WAITING}
+   * @param standing {@link Standing#WAITING} needs a closed community, and a member who is neither
+   *     staff nor an administrator
    */
   CompletableFuture<Member> setStanding(String name, Standing standing, int rule);
 

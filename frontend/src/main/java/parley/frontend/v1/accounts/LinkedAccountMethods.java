@@ -24,10 +24,12 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Outcome;
+import parley.log.Standing;
 import parley.proto.signon.FindRequest;
 import parley.proto.signon.IssueTokenRequest;
 import parley.proto.signon.IssuedToken;
@@ -80,25 +82,40 @@ public record LinkedAccountMethods(Passwords passwords) {
     NamedUser user = call.user("username", UserHandle.name(request.getUsername()));
     // If the same person has just joined at another host, that account counts.
     if (request.getPassword().isEmpty() && request.getTicket().isEmpty()) {
-      create(call, user, request.getDisplayName(), identity).check(Outcome.IDENTITY_TAKEN);
+      create(call, user, request, identity).check(Outcome.IDENTITY_TAKEN);
       return linkedTo(call, identity).orElseThrow(() -> UNLINKED);
     }
     tryLink(call, user, request, identity);
     return linkedTo(call, identity).orElseThrow(() -> SignInMethods.WRONG);
   }
 
+  /** The user waits for approval, unless everybody may join or {@code oidc.members} admits her. */
   private static CommandResult create(
-      Call call, NamedUser user, String displayName, Identity identity) {
+      Call call, NamedUser user, JoinRequest request, Identity identity) {
+    String displayName = request.getDisplayName();
     call.rules().checkName(user.field(), user.name());
     call.rules().checkProfile(displayName, "");
     call.requireRoom("users");
     String taken =
         "The username '{name}' is taken. Choose another one, or enter its password if it is yours.";
-    return call.submit(
-            Write.of(
-                    Command.CreateUser.linked(
-                        user.name(), new Command.Profile(displayName, ""), identity))
-                .by(Principal.ANYBODY))
+    List<String> told = List.of();
+    if (!request.getAdmitted() && call.services().settings().joiners() != Joiners.ANYBODY) {
+      call.requireFormat(EntryCodec.SAFE_DEFAULTS_FORMAT);
+      told = CommunityReader.toTell(CommunityReader.readAsHost(call, ""), "");
+    }
+    Command create =
+        new Command.CreateUser(
+            user.name(),
+            new Command.Profile(displayName, ""),
+            Identity.LOCKED_PASSWORD,
+            ByteString.EMPTY,
+            told,
+            identity,
+            0);
+    Principal sender =
+        request.getAdmitted() ? SignInMethods.userNamed(user.name()) : Principal.ANYBODY;
+    return call.submit(Write.of(create).by(sender))
+        .failWith(SignUpMethod.MANY_WAIT, Outcome.TOO_MANY)
         .failWith(
             CallError.ofUser(ErrorReason.NAME_TAKEN, taken, user),
             Outcome.USER_EXISTS,
@@ -125,6 +142,10 @@ public record LinkedAccountMethods(Passwords passwords) {
     Proven proven =
         new Authentication(passwords)
             .verify(call, credentials, it -> SignInMethods.refuseSuspended(call, it));
+    if (!request.getAdmitted() && proven.account().standing() == Standing.WAITING) {
+      // In older formats, linking approves the user.
+      call.requireFormat(EntryCodec.SAFE_DEFAULTS_FORMAT);
+    }
     ByteString guard = addGuardLink(call, name);
     call.sync();
     if (call.account(name).filter(now -> now.hasCredentialsOf(proven.account())).isPresent()) {

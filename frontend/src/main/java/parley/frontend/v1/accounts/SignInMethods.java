@@ -58,6 +58,7 @@ public record SignInMethods(Passwords passwords) {
                   ParleyGrpc.getSignInMethod(),
                   "POST /v1/users/{name}/tokens",
                   SignInMethods::signIn)
+              .fromAnywhere()
               .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY)
               .alsoAt("POST /v1/tokens"),
@@ -77,6 +78,7 @@ public record SignInMethods(Passwords passwords) {
                   ParleyGrpc.getSetPasswordMethod(),
                   "PUT /v1/users/{name}/password",
                   SignInMethods::setPassword)
+              .fromAnywhere()
               .needs(TokenScope.ACCOUNT)
               .allow(Audience.ANYBODY));
 

@@ -39,10 +39,11 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
   public static final List<Rpc<SignUpMethod>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getCreateUserMethod(), "POST /v1/users", SignUpMethod::create)
+              .fromAnywhere()
               .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY));
 
-  private static final ApiError MANY_WAIT =
+  static final ApiError MANY_WAIT =
       new ApiError(
           ErrorReason.TOO_MANY_WAITING_USERS,
           "Many people are waiting already. Try again tomorrow.");

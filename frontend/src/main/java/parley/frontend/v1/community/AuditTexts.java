@@ -82,7 +82,8 @@ final class AuditTexts {
               .setMembershipEnded(set.membershipEnded());
       case ADMINISTRATOR ->
           deed(Action.MAKE_ADMINISTRATOR, "made %s an administrator".formatted(user));
-      case MEMBER, WAITING -> deed(Action.MAKE_MEMBER, "made %s a member".formatted(user));
+      case WAITING -> deed(Action.REQUIRE_APPROVAL, "made %s wait for approval".formatted(user));
+      case MEMBER -> deed(Action.MAKE_MEMBER, "made %s a member".formatted(user));
     };
   }
 

@@ -236,11 +236,11 @@ public record CommunityMethods(
     NamedUser user = call.user("name", request.getName());
     Standing standing =
         Standings.read(request.getStanding())
-            .filter(wanted -> wanted != Standing.WAITING)
             .orElseThrow(
                 () ->
                     new InvalidInput(
-                        "standing", "the standing must be MEMBER, SUSPENDED or ADMINISTRATOR"));
+                        "standing",
+                        "the standing must be MEMBER, WAITING, SUSPENDED or ADMINISTRATOR"));
     if (call.caller() instanceof Principal.SignedIn caller && caller.mayActAs(user.name())) {
       throw new InvalidInput(
           "name",
@@ -255,7 +255,9 @@ public record CommunityMethods(
       call.requireFormat(EntryCodec.STAFF_FORMAT);
     }
     call.requireRule(request.getRule());
-    if (standing != Standing.ADMINISTRATOR) {
+    if (standing == Standing.WAITING) {
+      call.requireFormat(EntryCodec.SAFE_DEFAULTS_FORMAT);
+    } else if (standing != Standing.ADMINISTRATOR) {
       call.sync();
       SecondFactorCheck.reserveForOperator(call, user.name());
     }
@@ -265,8 +267,15 @@ public record CommunityMethods(
                 .underRule(request.getRule()));
     if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
-      throw Profiles.current(call, user, "").getDeletionPending()
-          ? Refusals.deletionPending(user.name())
+      User present = Profiles.current(call, user, "");
+      if (present.getDeletionPending()) {
+        throw Refusals.deletionPending(user.name());
+      }
+      throw standing == Standing.WAITING && present.getHasPassword()
+          ? new InvalidInput(
+              "standing",
+              "WAITING needs a closed community, and a member who is neither staff nor an"
+                  + " administrator; suspend other users instead")
           : needsPassword(user);
     }
     sent.asAdministrator().check();

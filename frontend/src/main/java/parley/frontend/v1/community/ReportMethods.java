@@ -56,6 +56,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   public static final List<Rpc<ReportMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getAddReportMethod(), "POST /v1/reports", ReportMethods::add)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_REPORTS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(ParleyGrpc.getListReportsMethod(), "GET /v1/reports", ReportMethods::list)

@@ -51,8 +51,10 @@ public record GroupMethods(Pages pages) {
               .needs(TokenScope.ACCOUNT)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(ParleyGrpc.getGetGroupMethod(), "GET /v1/groups/{group}", GroupMethods::get)
+              .seesGroups()
               .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(ParleyGrpc.getListGroupsMethod(), "GET /v1/groups", GroupMethods::list)
+              .seesGroups()
               .needs(TokenScope.READ_ACCOUNTS),
           Rpc.of(
                   ParleyGrpc.getUpdateGroupMethod(),

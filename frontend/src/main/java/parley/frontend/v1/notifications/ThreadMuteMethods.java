@@ -25,11 +25,13 @@ public record ThreadMuteMethods(TalkReader talks) {
                   ParleyGrpc.getMuteThreadMethod(),
                   "PUT /v1/users/{user}/muted-threads/{index}",
                   ThreadMuteMethods::mute)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MUTES),
           Rpc.of(
                   ParleyGrpc.getUnmuteThreadMethod(),
                   "DELETE /v1/users/{user}/muted-threads/{index}",
                   ThreadMuteMethods::unmute)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MUTES));
 
   private static final OwnRecords.Type<Empty> MUTES =

@@ -87,6 +87,7 @@ public final class Profiles {
             .addAllGroups(profile.getGroupsList())
             .setMembershipEnded(profile.getMembershipEnded())
             .setDeletionPending(profile.getDeletionPending())
+            .setWasMember(profile.getWasMember())
             .setMutedByViewer(profile.getMutedByViewer())
             .setMuteKeepsNotifications(profile.getMutedByViewer() && profile.getNotificationsKept())
             .setBlockedByViewer(profile.getBlockedByViewer())

@@ -39,6 +39,7 @@ public record FilterMethods(RandomGenerator random) {
                   ParleyGrpc.getCreateFilterMethod(),
                   "POST /v1/users/{user}/filters",
                   FilterMethods::create)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_FILTERS),
           Rpc.of(
                   ParleyGrpc.getUpdateFilterMethod(),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import parley.frontend.cache.Memo;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
@@ -24,7 +25,7 @@ import parley.proto.store.RecordsReply;
  * replica call for them. The timeline invalidates an entry, so each result includes all changes up
  * to the applied index. It checks no permission. Owned by the loop.
  */
-public final class PersonalRulesCache implements NoticeListener {
+public final class PersonalRulesCache implements NoticeListener, AccessListener {
   private final FrontendServices services;
   private final Cache<String, PersonalRules> cached = Memo.newCache((user, rules) -> rules.bytes());
   private final Map<String, Load> loads = new HashMap<>();
@@ -33,6 +34,7 @@ public final class PersonalRulesCache implements NoticeListener {
   public PersonalRulesCache(FrontendServices services) {
     this.services = services;
     services.timeline().onNotices(this);
+    services.timeline().onAccess(this);
   }
 
   /** Continues with a user's rules, at once if they are cached. An unknown user has none. */
@@ -67,6 +69,12 @@ public final class PersonalRulesCache implements NoticeListener {
     if (post == 0) {
       invalidate(author);
     }
+  }
+
+  /** Removing a password erases some records. */
+  @Override
+  public void onAccountChanged(String user, boolean hasNewPassword) {
+    invalidate(user);
   }
 
   private void invalidate(String user) {

@@ -33,6 +33,7 @@ public record PreferenceMethods(PersonalRulesCache personal) {
                   ParleyGrpc.getUpdatePreferencesMethod(),
                   "PATCH /v1/users/{user}/preferences",
                   PreferenceMethods::update)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_ACCOUNTS));
 
   public static final OwnRecords.Type<Preferences> PREFERENCES =

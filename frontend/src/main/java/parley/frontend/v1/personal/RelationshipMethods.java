@@ -48,6 +48,7 @@ public record RelationshipMethods() {
                   ParleyGrpc.getUpdateRelationshipMethod(),
                   "PATCH /v1/users/{user}/relationships/{other}",
                   RelationshipMethods::update)
+              .fromAnywhereIf(UpdateRelationshipRequest.class, it -> !it.hasNote())
               .needs(UpdateRelationshipRequest.class, RelationshipMethods::scopes));
 
   private static final OwnRecords.Type<StringValue> NOTES =

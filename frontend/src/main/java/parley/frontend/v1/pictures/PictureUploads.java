@@ -35,6 +35,7 @@ public final class PictureUploads {
                   ParleyGrpc.getAddPictureMethod(),
                   "POST /v1/users/{user}/pictures",
                   ParleyGrpc.getAddPictureMethod().getResponseMarshaller())
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MEDIA));
 
   public static final List<Rpc<Rpc.Opener<AddDocumentRequest, Document>>> DOCUMENT_CALLS =
@@ -43,6 +44,7 @@ public final class PictureUploads {
                   ParleyGrpc.getAddDocumentMethod(),
                   "POST /v1/users/{user}/documents",
                   ParleyGrpc.getAddDocumentMethod().getResponseMarshaller())
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MEDIA));
 
   public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CLIP_CALLS =
@@ -51,6 +53,7 @@ public final class PictureUploads {
                   ParleyGrpc.getAddClipMethod(),
                   "POST /v1/users/{user}/clips",
                   ParleyGrpc.getAddClipMethod().getResponseMarshaller())
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MEDIA));
 
   private static final int TICK_MS = 5_000;

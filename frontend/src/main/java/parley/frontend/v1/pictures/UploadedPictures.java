@@ -91,7 +91,10 @@ public final class UploadedPictures {
       LongFunction<ApiError> missing) {
     call.sync();
     call.requireFormat(documents ? EntryCodec.POLL_FORMAT : EntryCodec.PICTURE_FORMAT);
-    call.actAs(user);
+    if (!call.actAs(user).isProtected() && !call.caller().mayActAs(user.name()) && !ids.isEmpty()) {
+      // The upload is from before the password was removed, and may belong to a private post.
+      throw missing.apply(ids.get(0));
+    }
     Lookup.Found uploaded = call.ask(Reader.HOST, Lookup.of(ids));
     Map<Long, Command> firsts = uploaded.commands();
     Lookup lookup = new Lookup().part(0, call.asOf(), false, USES);

@@ -9,6 +9,7 @@ import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
@@ -48,9 +49,11 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
   public static final List<Rpc<PinMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getPinPostMethod(), "PUT /v1/posts/{index}/pin", PinMethods::pin)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_ACCOUNTS)
               .since(EntryCodec.POLL_FORMAT),
           Rpc.of(ParleyGrpc.getUnpinPostMethod(), "DELETE /v1/posts/{index}/pin", PinMethods::unpin)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_ACCOUNTS)
               .since(EntryCodec.POLL_FORMAT),
           Rpc.of(ParleyGrpc.getListPinnedPostsMethod(), "GET /v1/pins/{owner}", PinMethods::list)
@@ -157,12 +160,18 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
   private static String resolve(Call call, NamedUser owner) {
     return call.profile(call.reader(), owner.name(), "")
         .map(Profile::getName)
-        .or(
-            () ->
-                call.ask(Queries.groups(List.of(owner.name()), List.of())).stream()
-                    .map(group -> group.ref().name())
-                    .findFirst())
-        .orElseThrow(() -> CallError.noUser(owner));
+        .orElseGet(() -> resolveGroup(call, owner));
+  }
+
+  private static String resolveGroup(Call call, NamedUser owner) {
+    GroupView group =
+        call.ask(Queries.groups(List.of(owner.name()), List.of())).stream()
+            .findFirst()
+            .orElseThrow(() -> CallError.noUser(owner));
+    if (call.caller() instanceof Principal.SignedIn && group.isMember()) {
+      GroupAccess.requireReader(call, "");
+    }
+    return group.ref().name();
   }
 
   private List<Long> pins(Call call, String owner) {

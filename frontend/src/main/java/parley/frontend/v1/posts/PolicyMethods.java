@@ -50,6 +50,7 @@ public record PolicyMethods(Pages pages) {
                   ParleyGrpc.getUpdatePostPolicyMethod(),
                   "PATCH /v1/users/{author}/posts/{index}/policy",
                   PolicyMethods::update)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getGetReplyRuleMethod(),

@@ -45,17 +45,20 @@ public record PostMethods(PostPipeline pipeline) {
                   ParleyGrpc.getCreatePostMethod(),
                   "POST /v1/users/{author}/posts",
                   PostMethods::create)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_STATUSES),
           Rpc.onLoop(
                   ParleyGrpc.getCreateGroupPostMethod(),
                   "POST /v1/groups/{group}/posts",
                   PostMethods::createInGroup)
+              .fromAnywhere()
               .needs(CreateGroupPostRequest.class, PostMethods::scopes)
               .since(EntryCodec.GROUP_FORMAT),
           Rpc.onLoop(
                   ParleyGrpc.getCreateFollowersPostMethod(),
                   "POST /v1/users/{author}/followers-posts",
                   PostMethods::createForFollowers)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(

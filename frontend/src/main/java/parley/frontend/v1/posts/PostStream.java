@@ -49,6 +49,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
                   ParleyGrpc.getStreamPostsMethod(),
                   "POST /v1/users/{author}/posts:stream",
                   ParleyGrpc.getStreamPostsMethod().getResponseMarshaller())
+              .fromAnywhere()
               .needs(TokenScope.WRITE_STATUSES));
 
   private static final String SEQUENCE = "post.sequence";

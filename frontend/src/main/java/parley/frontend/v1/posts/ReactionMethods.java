@@ -64,12 +64,14 @@ public record ReactionMethods(Pages pages) {
                   ParleyGrpc.getAddReactionMethod(),
                   "PUT /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::add)
+              .fromAnywhere()
               .needs(AddReactionRequest.class, it -> scopesToWrite(it.getReaction()))
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveReactionMethod(),
                   "DELETE /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::remove)
+              .fromAnywhere()
               .needs(RemoveReactionRequest.class, it -> scopesToWrite(it.getReaction()))
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(

@@ -60,23 +60,27 @@ public record SeriesMethods(PersonalRulesCache personal) {
   public static final List<Rpc<SeriesMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getCreateSeriesMethod(), "POST /v1/series", SeriesMethods::create)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SEASON_FORMAT),
           Rpc.of(
                   ParleyGrpc.getGetSeriesMethod(),
                   "GET /v1/users/{user}/series/{id}",
                   SeriesMethods::get)
+              .seesGroups()
               .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getUpdateSeriesMethod(),
                   "PATCH /v1/users/{user}/series/{id}",
                   SeriesMethods::update)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SEASON_FORMAT),
           Rpc.of(
                   ParleyGrpc.getEndSeriesMethod(),
                   "DELETE /v1/users/{user}/series/{id}",
                   SeriesMethods::end)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SEASON_FORMAT));
 

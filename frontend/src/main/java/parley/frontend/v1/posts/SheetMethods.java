@@ -48,29 +48,34 @@ public record SheetMethods(RandomGenerator random) {
                   ParleyGrpc.getAnswerSheetMethod(),
                   "PUT /v1/posts/{index}/sheet/answers/{user}",
                   SheetMethods::answer)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SHEET_FORMAT),
           Rpc.of(
                   ParleyGrpc.getListSheetAnswersMethod(),
                   "GET /v1/posts/{index}/sheet/answers",
                   SheetMethods::list)
+              .seesGroups()
               .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getUpdateSheetMethod(),
                   "PATCH /v1/posts/{index}/sheet",
                   SheetMethods::update)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SHEET_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveSheetAnswerMethod(),
                   "POST /v1/posts/{index}/sheet/removals",
                   SheetMethods::remove)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.ORGANIZER_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemindSheetMethod(),
                   "POST /v1/posts/{index}/sheet/reminders",
                   SheetMethods::remind)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.SHEET_FORMAT),
           Rpc.of(

@@ -49,6 +49,7 @@ public record UpcomingMethod() {
                   ParleyGrpc.getListUpcomingMethod(),
                   "GET /v1/users/{user}/upcoming",
                   UpcomingMethod::list)
+              .seesGroups()
               .needs(ListUpcomingRequest.class, UpcomingMethod::scopes));
 
   private static final int SHEETS_MAX = 500;

@@ -27,12 +27,14 @@ public record BlockMethods(Pages pages) {
                   ParleyGrpc.getBlockUserMethod(),
                   "PUT /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::block)
+              // Needs proof, because unblocking does not bring a follower back.
               .needs(TokenScope.WRITE_BLOCKS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getUnblockUserMethod(),
                   "DELETE /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::unblock)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_BLOCKS)
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(

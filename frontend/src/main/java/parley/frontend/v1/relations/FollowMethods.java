@@ -43,11 +43,13 @@ public record FollowMethods(Pages pages) {
                   ParleyGrpc.getFollowUserMethod(),
                   "PUT /v1/users/{follower}/followees/{followee}",
                   FollowMethods::follow)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getUnfollowUserMethod(),
                   "DELETE /v1/users/{follower}/followees/{followee}",
                   FollowMethods::unfollow)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getRemoveFollowerMethod(),

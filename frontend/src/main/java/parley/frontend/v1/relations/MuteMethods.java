@@ -34,11 +34,13 @@ public record MuteMethods(Pages pages) {
                   ParleyGrpc.getMuteUserMethod(),
                   "PUT /v1/users/{user}/muted/{muted}",
                   MuteMethods::mute)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MUTES),
           Rpc.of(
                   ParleyGrpc.getUnmuteUserMethod(),
                   "DELETE /v1/users/{user}/muted/{muted}",
                   MuteMethods::unmute)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_MUTES)
               .since(EntryCodec.CONVERSATION_FORMAT),
           Rpc.of(

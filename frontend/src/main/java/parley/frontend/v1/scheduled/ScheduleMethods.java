@@ -75,23 +75,27 @@ public record ScheduleMethods(PersonalRulesCache personal) {
                   ParleyGrpc.getListScheduledPostsMethod(),
                   "GET /v1/users/{user}/scheduled",
                   ScheduleMethods::list)
+              .seesGroups()
               .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getMoveScheduledPostMethod(),
                   "PATCH /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::move)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getEditScheduledPostMethod(),
                   "PUT /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::edit)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
                   ParleyGrpc.getCancelScheduledPostMethod(),
                   "DELETE /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::cancel)
+              .seesGroups()
               .needs(TokenScope.WRITE_STATUSES)
               .since(EntryCodec.PROTECTED_FORMAT));
 

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -44,6 +45,13 @@ public final class Call implements PendingCall, Steps {
   private boolean isStarted;
   private boolean isUnwinding;
   private int conflicts;
+  private boolean needsProof;
+
+  /** The first user whom the request names. By convention, that is the one who acts. */
+  private Optional<NamedUser> firstNamed = Optional.empty();
+
+  /** A user as whom the caller may act only because the user has no password. */
+  private Optional<NamedUser> borrowed = Optional.empty();
 
   /** The result for which the handler has last waited. */
   private Object awaited;
@@ -197,7 +205,9 @@ public final class Call implements PendingCall, Steps {
 
   /** Validates a user name in a field of the request. */
   public NamedUser user(String field, String name) {
-    return NamedUser.checked(rules(), field, name);
+    NamedUser user = NamedUser.checked(rules(), field, name);
+    firstNamed = Optional.of(firstNamed.orElse(user));
+    return user;
   }
 
   /** Returns the user's account. Fails unless the caller may act as this user. */
@@ -207,7 +217,40 @@ public final class Call implements PendingCall, Steps {
 
   /** Does the same without waiting: see {@link #begin}. */
   public Supplier<PrivateAccount> beginActingAs(NamedUser user) {
+    if (!caller().mayActAs(user.name())) {
+      borrowed = Optional.of(user);
+    }
     return begin(then -> ReadBarrier.whenAdmitted(this, user, then));
+  }
+
+  /** Lets only this host's machine write for a user without a password: see {@link Rpc}. */
+  void requireProof() {
+    needsProof = true;
+  }
+
+  /**
+   * Checks each write instead of the request, because only the write shows whether the caller acts
+   * as a user, or as an administrator or a manager.
+   */
+  private void checkProof(Write write) {
+    if (!needsProof || services.access().ownNamesOnly()) {
+      return;
+    }
+    Optional<NamedUser> unproven =
+        borrowed.or(() -> services.writer().unprovenUser(write.by(caller())).map(this::named));
+    if (unproven.isPresent() && !unary.isFromOwnMachine()) {
+      sync();
+      actAs(unproven.get()); // An unknown user and one with a password have errors of their own.
+      throw new ApiError(
+          ErrorReason.PROOF_REQUIRED,
+          "this can't be undone, and '{name}' has no password: use an operator's key, or call a"
+              + " host from its own machine, without a proxy or another site's page",
+          unproven.get().name());
+    }
+  }
+
+  private NamedUser named(String user) {
+    return firstNamed.filter(it -> it.name().equals(user)).orElse(new NamedUser("user", user));
   }
 
   /** Fails like {@link #actAs}, but asks no replica about the owner of a known token. */
@@ -250,6 +293,7 @@ public final class Call implements PendingCall, Steps {
     if (write.commands().isEmpty()) {
       return List.of();
     }
+    checkProof(write);
     if (conflicts == CallError.CONFLICTS_MAX) {
       throw CallError.tooManyConflicts();
     }

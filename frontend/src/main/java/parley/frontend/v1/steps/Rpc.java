@@ -22,6 +22,9 @@ import parley.log.TokenScope;
  * otherwise, a call is for members, and works with every format. A route looks like {@code GET
  * /v1/users/{name}}.
  *
+ * <p>A call that writes counts as irreversible, unless it is declared {@link #fromAnywhere}. For a
+ * user without a password, it then needs an operator's key or this host's own machine.
+ *
  * @param <F> the class that has the handler
  */
 public final class Rpc<F> {
@@ -30,6 +33,8 @@ public final class Rpc<F> {
   private final Binding<F> binding;
   private Function<Object, Audience> audience = request -> Audience.MEMBERS;
   private Optional<Function<Object, List<TokenScope>>> scopes = Optional.empty();
+  private Optional<Predicate<Object>> fromAnywhere = Optional.empty();
+  private boolean alwaysSeesGroups;
   private int format;
   private boolean isForMonitoring;
 
@@ -64,7 +69,7 @@ public final class Rpc<F> {
   }
 
   private interface Binding<F> {
-    void bind(Server server, F feature, int format);
+    void bind(Server server, F feature, Rpc<F> declared);
   }
 
   private Rpc(
@@ -79,20 +84,24 @@ public final class Rpc<F> {
   /** Declares a unary call with a blocking handler. */
   public static <F, Q extends Message, R extends Message> Rpc<F> of(
       MethodDescriptor<Q, R> method, String route, Handler<F, Q, R> handler) {
-    boolean isRead = route.startsWith("GET ");
     return new Rpc<>(
         method,
         route,
-        (server, feature, format) ->
+        (server, feature, declared) ->
             server.add(
                 method,
-                format,
+                declared.format,
                 (unary, request) ->
                     server.handlers.run(
                         unary,
                         request,
-                        isRead,
-                        call -> unary.reply(handler.answer(feature, call, request)))));
+                        declared.isRead(),
+                        call -> {
+                          if (declared.needsProof(request)) {
+                            call.requireProof();
+                          }
+                          unary.reply(handler.answer(feature, call, request));
+                        })));
   }
 
   /**
@@ -103,8 +112,11 @@ public final class Rpc<F> {
     return new Rpc<>(
         method,
         route,
-        (server, feature, format) ->
-            server.add(method, format, (call, request) -> handler.answer(feature, call, request)));
+        (server, feature, declared) -> {
+          declared.checkNeedsNoProof();
+          server.add(
+              method, declared.format, (call, request) -> handler.answer(feature, call, request));
+        });
   }
 
   /** Declares a stream. Its handler runs on the loop, and checks log formats itself. */
@@ -115,7 +127,59 @@ public final class Rpc<F> {
     return new Rpc<>(
         method,
         route,
-        (server, opener, format) -> server.builder.stream(method, responses, opener));
+        (server, opener, declared) -> {
+          declared.checkNeedsNoProof();
+          server.builder.stream(method, responses, opener);
+        });
+  }
+
+  private void checkNeedsNoProof() {
+    if (alwaysNeedsProof()) {
+      throw new IllegalStateException(
+          "only a blocking handler can demand proof: declare %s with Rpc.of, or as fromAnywhere"
+              .formatted(method.getBareMethodName()));
+    }
+  }
+
+  /**
+   * Lets any machine and any site make a call that writes. Use it only if {@code hw2} can do the
+   * same, if the change can be taken back, or if the call always needs a password or a token.
+   */
+  public Rpc<F> fromAnywhere() {
+    return fromAnywhereIf(Object.class, request -> true);
+  }
+
+  /** Does the same for some requests of a call with a blocking handler. */
+  public <Q> Rpc<F> fromAnywhereIf(Class<Q> type, Predicate<Q> test) {
+    fromAnywhere = Optional.of(request -> test.test(type.cast(request)));
+    return this;
+  }
+
+  /** Returns whether the call writes, and none of its requests may come from anywhere. */
+  public boolean alwaysNeedsProof() {
+    return !isRead() && fromAnywhere.isEmpty();
+  }
+
+  private boolean needsProof(Object request) {
+    return !isRead() && fromAnywhere.filter(test -> test.test(request)).isEmpty();
+  }
+
+  private boolean isRead() {
+    return routes.get(0).startsWith("GET ");
+  }
+
+  /**
+   * Lets a token see its groups without the header {@code parley-features}. The header protects
+   * clients that would take a group's post for a public one, and none of those makes this call.
+   */
+  public Rpc<F> seesGroups() {
+    alwaysSeesGroups = true;
+    return this;
+  }
+
+  /** Returns whether the call is declared with {@link #seesGroups}. */
+  public boolean alwaysSeesGroups() {
+    return alwaysSeesGroups;
   }
 
   /** Refuses a unary call until all hosts know this log format. */
@@ -180,11 +244,11 @@ public final class Rpc<F> {
 
   /** Serves the call with this object. */
   public void bind(Server server, F feature) {
-    server.builder.audience(audience);
+    server.builder.audience(audience).impliesGroups(alwaysSeesGroups);
     scopes.ifPresent(declared -> server.builder.needs(declared));
     if (isForMonitoring) {
       server.builder.watching();
     }
-    binding.bind(server, feature, format);
+    binding.bind(server, feature, this);
   }
 }

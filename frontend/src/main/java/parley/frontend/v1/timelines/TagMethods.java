@@ -35,11 +35,13 @@ public record TagMethods() {
                   ParleyGrpc.getFollowTagMethod(),
                   "PUT /v1/users/{user}/tags/{tag}",
                   TagMethods::follow)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getUnfollowTagMethod(),
                   "DELETE /v1/users/{user}/tags/{tag}",
                   TagMethods::unfollow)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_FOLLOWS));
 
   private static final OwnRecords.Type<StoredTags> TAGS =

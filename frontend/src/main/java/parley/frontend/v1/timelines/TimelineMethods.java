@@ -69,6 +69,7 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
                   ParleyGrpc.getMarkReadMethod(),
                   "PUT /v1/users/{user}/home/read",
                   TimelineMethods::markRead)
+              .fromAnywhereIf(MarkReadRequest.class, it -> it.getClearedIndex() == 0)
               .needs(MarkReadRequest.class, TimelineMethods::scopes));
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {

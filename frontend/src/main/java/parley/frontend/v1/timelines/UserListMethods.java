@@ -55,11 +55,13 @@ public record UserListMethods() {
                   ParleyGrpc.getCreateUserListMethod(),
                   "POST /v1/users/{user}/lists",
                   UserListMethods::create)
+              .fromAnywhere()
               .needs(TokenScope.WRITE_LISTS),
           Rpc.of(
                   ParleyGrpc.getUpdateUserListMethod(),
                   "PATCH /v1/users/{user}/lists/{id}",
                   UserListMethods::update)
+              .fromAnywhereIf(UpdateUserListRequest.class, it -> !it.hasTitle())
               .needs(TokenScope.WRITE_LISTS),
           Rpc.of(
                   ParleyGrpc.getDeleteUserListMethod(),

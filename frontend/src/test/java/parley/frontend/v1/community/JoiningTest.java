@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -42,6 +43,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.fake.Simulation;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
@@ -100,6 +102,80 @@ class JoiningTest {
     int submits = store.calls("Submit");
     assertRefused(Code.PERMISSION_DENIED, ENDED, () -> join("late", code));
     assertThat(store.calls("Submit")).isEqualTo(submits);
+  }
+
+  @Test
+  void aMemberWhoIsMadeToWaitReadsNothingAndLosesNothing() {
+    ParleyClient eve = members.member("eve", 2);
+    ParleyClient bob = members.member("bob", 1);
+    store.follow("bob", "eve");
+    store.post("eve", "hello");
+    ParleyClient.WatchStream watch = eve.watch("eve", "");
+    Simulation.settle();
+
+    User waiting = ann.call(getSetStandingMethod(), "name: 'eve' standing: WAITING");
+    assertThat(waiting.getWasMember()).isTrue();
+    assertRefused(Code.PERMISSION_DENIED, "will look at your request", watch.end());
+    assertRefused(
+        Code.PERMISSION_DENIED,
+        "will look at your request",
+        () -> eve.call(ParleyGrpc.getListPublicTimelineMethod(), ""));
+    assertRefused(
+        Code.PERMISSION_DENIED, "will look at your request", () -> eve.post("eve", "x", ""));
+    assertThat(Members.names(ann.call(getListUsersMethod(), "standing: WAITING").getUsersList()))
+        .containsExactly("eve");
+    assertThat(ann.call(ParleyGrpc.getListDeedsMethod(), "").getDeeds(0).getText())
+        .isEqualTo("made eve wait for approval");
+
+    // Her posts stay, so members still need her profile, and can end their follows.
+    User seen = bob.call(ParleyGrpc.getGetUserMethod(), "name: 'eve'");
+    assertThat(seen.getWasMember()).isFalse();
+    assertThat(seen.getStanding())
+        .isEqualTo(bob.call(ParleyGrpc.getGetUserMethod(), "name: 'bob'").getStanding());
+    assertThat(bob.unfollow("bob", "eve")).isTrue();
+
+    ann.call(getSetStandingMethod(), "name: 'eve' standing: MEMBER");
+    assertThat(eve.call(ParleyGrpc.getListPublicTimelineMethod(), "").getPostsList()).hasSize(1);
+  }
+
+  @Test
+  void theNameOfAMemberWhoWasMadeToWaitStaysTakenAndHerDeletionCanWait() {
+    store.signUp("eve");
+    ann.call(getSetStandingMethod(), "name: 'eve' standing: WAITING");
+    ann.call(ParleyGrpc.getDeleteUserMethod(), "name: 'eve' wait: true");
+    ann.call(ParleyGrpc.getUndoDeletionMethod(), "name: 'eve'");
+    assertRefused(
+        Code.PERMISSION_DENIED,
+        "will look at your request",
+        () -> cluster.parleyClient(1, "Bearer " + store.signIn("eve")).post("eve", "x", ""));
+
+    ann.call(ParleyGrpc.getDeleteUserMethod(), "name: 'eve'");
+    String code = link("");
+    assertThat(ParleyClient.failure(() -> join("eve", code)).getCode())
+        .isEqualTo(Code.ALREADY_EXISTS);
+  }
+
+  @Test
+  void onlyPlainMembersOfAClosedCommunityCanBeMadeToWait() {
+    store.signUp("eve");
+    store.signUp("weber");
+    store.signUp("troll");
+    store.setStanding("troll", parley.log.Standing.SUSPENDED);
+    ann.call(ParleyGrpc.getSetStaffMethod(), "name: 'weber' staff: true");
+    Consumer<String> assertStays =
+        name ->
+            assertRefused(
+                Code.INVALID_ARGUMENT,
+                "WAITING needs a closed community",
+                () ->
+                    cluster
+                        .operator(1)
+                        .call(
+                            getSetStandingMethod(),
+                            "name: '%s' standing: WAITING".formatted(name)));
+    List.of("ann", "weber", "troll").forEach(assertStays);
+    store.setCommunity(false, Joiners.INVITED);
+    assertStays.accept("eve");
   }
 
   @Test

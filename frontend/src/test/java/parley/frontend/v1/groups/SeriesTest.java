@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParsedCalendar;
 import parley.frontend.fake.Simulation;
 import parley.frontend.v1.steps.PlannedSeries;
@@ -117,6 +118,32 @@ class SeriesTest {
     return LocalDateTime.ofInstant(Instant.ofEpochSecond(seconds), BERLIN)
         .toString()
         .substring("2027-".length());
+  }
+
+  @Test
+  void aTokenGetsItsDatesWithoutTheHeaderForGroups() throws Exception {
+    create();
+    reach("03-12T10:00");
+    String token = "Bearer " + store.signIn("ann");
+    ParleyClient plain = cluster.parleyClient(1, token);
+    assertThat(
+            plain
+                .call(ParleyGrpc.getListUpcomingMethod(), "user: 'ann' with_series: true")
+                .getEntriesList())
+        .hasSize(5)
+        .isEqualTo(entries(ann, "with_series: true"));
+    assertThat(
+            cluster
+                .browser(1)
+                .json("GET /v1/users/ann/upcoming", "", "authorization", token)
+                .getAsJsonArray("entries"))
+        .hasSize(entries(ann, "").size())
+        .isNotEmpty();
+    assertThat(plain.call(ParleyGrpc.getGetSeriesMethod(), "user: 'ann' id: " + id).getId())
+        .isEqualTo(id);
+    Person.assertRefused(
+        ErrorReason.GROUPS_HEADER_REQUIRED,
+        () -> plain.call(ParleyGrpc.getListPinnedPostsMethod(), "owner: 'class5b'"));
   }
 
   private List<Integer> postedNumbers() {

@@ -33,13 +33,13 @@ class PictureMethodsTest {
 
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
-  private final ParleyClient client = cluster.parleyClient(1);
+  private final ParleyClient client = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
   private long cat;
 
   @BeforeEach
   void addPicture() {
     store.setTime(NOW_MS);
-    store.createUsers("ann", "bob");
+    store.createUsers("bob");
     cat = store.addPicture("ann", "a cat");
   }
 
@@ -65,6 +65,22 @@ class PictureMethodsTest {
     return client.call(
         ParleyGrpc.getUpdatePictureMethod(),
         "user: 'ann' id: %d description: '%s'".formatted(id, description));
+  }
+
+  /** The picture may be that of a message, or of a post in a group. */
+  @Test
+  void nobodyUsesTheUploadsOfAUserWhoHasLostThePassword() {
+    store.commit(new Command.SetPassword("ann", ""));
+    ParleyClient anybody = cluster.parleyClient(1);
+    String missing = "'ann' has no picture with the id " + cat;
+    ParleyClient.assertRefused(
+        Status.Code.NOT_FOUND,
+        missing,
+        () -> anybody.call(ParleyGrpc.getGetPictureMethod(), "user: 'ann' id: " + cat));
+    ParleyClient.assertRefused(
+        Status.Code.NOT_FOUND,
+        missing,
+        () -> anybody.call(ParleyGrpc.getCreatePostMethod(), request("ann", cat)));
   }
 
   private User update(String change) {

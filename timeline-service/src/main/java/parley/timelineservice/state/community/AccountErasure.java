@@ -9,7 +9,6 @@ import java.util.List;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
-import parley.log.Standing;
 import parley.timelineservice.state.core.Context;
 import parley.timelineservice.state.core.Rule;
 import parley.timelineservice.state.members.Standings;
@@ -32,8 +31,7 @@ public record AccountErasure(Community community, DomainRules rules) {
 
   private List<Change> erasure(int id, String name, Context at) {
     Standings standings = community.standings();
-    boolean freesName =
-        at.format() >= EntryCodec.SAFEGUARD_FORMAT && standings.of(name) == Standing.WAITING;
+    boolean freesName = at.format() >= EntryCodec.SAFEGUARD_FORMAT && standings.isApplicant(name);
     return join(
         rules
             .follows()

@@ -80,6 +80,12 @@ public record PasswordChange(Community community, DomainRules rules) {
             .flatMap(kind -> recordsOf(name, kind))
             .forEach(index -> changes.addAll(erased(index)));
       }
+      if (at.format() >= EntryCodec.SAFE_DEFAULTS_FORMAT && before.isProtected()) {
+        // Their owner wrote these texts for herself.
+        Stream.of(RecordKind.NOTE, RecordKind.FILTER, RecordKind.LIST)
+            .flatMap(kind -> recordsOf(name, kind))
+            .forEach(index -> changes.addAll(erased(index)));
+      }
       changes.addAll(ended(standings.staffSince(name)));
     }
     if (before.isProtected() != after.isProtected()) {
@@ -103,7 +109,9 @@ public record PasswordChange(Community community, DomainRules rules) {
       // A passkey would outlast the provider's decision that somebody has left.
       changes.addAll(rules.secondFactors().withoutFactors(name));
     }
-    if (after.isLinked() && standings.of(name) == Standing.WAITING) {
+    if (after.isLinked()
+        && standings.of(name) == Standing.WAITING
+        && at.format() < EntryCodec.SAFE_DEFAULTS_FORMAT) {
       changes.addAll(rules.members().withoutStanding(name));
     }
     return changes;

@@ -13,7 +13,6 @@ import parley.log.Outcome;
 import parley.log.PendingDeletion;
 import parley.log.RetentionCommands.SetDeletion;
 import parley.log.RetentionCommands.SetDeletion.Step;
-import parley.log.Standing;
 import parley.timelineservice.state.core.Context;
 import parley.timelineservice.state.core.Effect;
 import parley.timelineservice.state.core.Rule;
@@ -94,11 +93,11 @@ public record PendingDeletions(Community community, DomainRules rules) {
         : pending(name).map(deletion -> judgeEnd(deletion, entry)).orElse(Outcome.NOT_FOLLOWING);
   }
 
-  /** A waiting user's name is free after a deletion, so a late erasure could hit its next user. */
+  /** An applicant's name is free after a deletion, so a late erasure could hit its next user. */
   private Outcome ofUser(String name) {
     return community
         .users()
-        .require(name, community.standings().of(name) != Standing.WAITING, Outcome.INVALID_USER);
+        .require(name, !community.standings().isApplicant(name), Outcome.INVALID_USER);
   }
 
   private Outcome ofGroup(Entry entry) {

@@ -24,20 +24,21 @@ import parley.timelineservice.state.values.Change;
  */
 public record RoleChange(Community community, DomainRules rules) {
   public Rule of(Command.SetStanding set, Context at) {
-    return Rule.of(() -> judge(set, at.deed()), () -> changes(set, at));
+    return Rule.of(() -> judge(set, at), () -> changes(set, at));
   }
 
   /**
    * Nobody changes their own standing. So two administrators cannot remove each other, and one
    * stays. A name without a password is anybody's, and can only lose a standing.
    */
-  private Outcome judge(Command.SetStanding set, Deed deed) {
+  private Outcome judge(Command.SetStanding set, Context at) {
     String name = set.name();
+    Deed deed = at.deed();
     if (!community.users().has(name)
         || set.standing() != Standing.MEMBER && !community.accounts().isProtected(name)
         || community.standings().isDeletionPending(name)
         || name.equals(deed.by())
-        || set.standing() == Standing.WAITING) {
+        || set.standing() == Standing.WAITING && !mayWait(name, at)) {
       return Outcome.INVALID_USER;
     }
     Standings.Status before = community.standings().status(name);
@@ -49,6 +50,15 @@ public record RoleChange(Community community, DomainRules rules) {
             && before.membershipEnded() == set.membershipEnded()
             && (set.standing() != Standing.SUSPENDED || before.rule() == deed.rule());
     return require(!isSame, Outcome.ALREADY_FOLLOWING);
+  }
+
+  /** A user who waits keeps her tokens, so only a closed community can end her streams. */
+  private boolean mayWait(String name, Context at) {
+    Standings standings = community.standings();
+    return at.format() >= EntryCodec.SAFE_DEFAULTS_FORMAT
+        && community.settings().isClosed()
+        && !standings.isOfficial(name)
+        && standings.of(name) != Standing.SUSPENDED;
   }
 
   private List<Change> changes(Command.SetStanding set, Context at) {

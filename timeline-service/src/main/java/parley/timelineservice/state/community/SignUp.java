@@ -8,6 +8,7 @@ import java.util.List;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.timelineservice.state.core.Context;
@@ -31,7 +32,7 @@ public record SignUp(Community community, DomainRules rules) {
             (joining, at) -> {
               if (community.invitations().of(joining).isEmpty()) {
                 Standings.Status waits =
-                    new Standings.Status(Standing.WAITING, 0, false, at.index());
+                    new Standings.Status(Standing.WAITING, 0, false, at.index(), true);
                 return community.standings().begin(joining.user(), waits);
               }
               // A use ends only together with its invitation.
@@ -63,12 +64,16 @@ public record SignUp(Community community, DomainRules rules) {
   }
 
   /**
-   * An operator, who is authenticated for a new name, needs no link. Neither does single sign-on.
+   * An operator, who is authenticated for a new name, needs no link. Neither does single sign-on,
+   * but its users may have to wait.
    */
   private Outcome joining(Command.CreateUser create, Context at) {
     CommunitySettings settings = community.settings().values();
-    if (at.entry().authenticated() || !create.identity().isNone()) {
+    if (at.entry().authenticated()) {
       return Outcome.DONE;
+    }
+    if (!create.identity().isNone()) {
+      return require(!waits(create, at) || hasRoomToWait(), Outcome.TOO_MANY);
     }
     if (settings.closed() && create.password().isEmpty()) {
       return Outcome.NOT_PROVEN;
@@ -79,21 +84,30 @@ public record SignUp(Community community, DomainRules rules) {
     if (settings.joiners() == Joiners.INVITED || create.password().isEmpty()) {
       return Outcome.NOT_INVITED;
     }
-    return require(community.standings().count(Standing.WAITING) < WAITING_MAX, Outcome.TOO_MANY);
+    return require(hasRoomToWait(), Outcome.TOO_MANY);
+  }
+
+  private boolean hasRoomToWait() {
+    return community.standings().count(Standing.WAITING) < WAITING_MAX;
+  }
+
+  /** Returns whether a new user needs an approval, unless a link admits her. */
+  private boolean waits(Command.CreateUser create, Context at) {
+    Joiners joiners = community.settings().values().joiners();
+    return !at.entry().authenticated()
+        && (create.identity().isNone()
+            ? joiners == Joiners.APPROVED
+            : joiners != Joiners.ANYBODY && at.format() >= EntryCodec.SAFE_DEFAULTS_FORMAT);
   }
 
   private List<Change> created(Command.CreateUser create, Context at) {
     int id = community.users().created();
-    boolean waits =
-        !at.entry().authenticated()
-            && create.identity().isNone()
-            && community.settings().values().joiners() == Joiners.APPROVED;
     Account account =
         Account.NONE
             .withProfile(create.profile(), at.index())
             .withPassword(create.password(), create.identity(), at.index());
     return join(
-        rules.invitations().used(create, at).orElse(waits ? at.inForce() : List.of()),
+        rules.invitations().used(create, at).orElse(waits(create, at) ? at.inForce() : List.of()),
         ended(community.standings().freedAt(create.name())),
         List.of(
             new Change.UserCreated(id, create.name(), at.index(), (int) (create.timeMs() / 1_000))),

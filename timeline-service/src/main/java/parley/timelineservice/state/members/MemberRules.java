@@ -45,12 +45,12 @@ public record MemberRules(Users users, Standings standings) {
     return require(!users.hasSimilar(name), Outcome.NAME_TOO_SIMILAR);
   }
 
-  /** Returns whether these are two users. For other users, one who waits does not exist yet. */
+  /** Returns whether these are two users. For other users, an applicant does not exist yet. */
   public boolean areTwo(String user, String other) {
     return users.has(user)
         && users.has(other)
         && !user.equals(other)
-        && standings.of(other) != Standing.WAITING;
+        && !standings.isApplicant(other);
   }
 
   /** Returns the end of a user's present standing. The reason of a user who waited goes with it. */

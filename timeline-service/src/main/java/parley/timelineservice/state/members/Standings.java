@@ -25,9 +25,15 @@ public final class Standings {
    * A user's standing, and the rule that was named as its reason.
    *
    * @param index that of the command that gave it; 0 for a plain member
+   * @param isApplicant whether the user has waited ever since signing up
    */
-  public record Status(Standing standing, int rule, boolean membershipEnded, long index) {
+  public record Status(
+      Standing standing, int rule, boolean membershipEnded, long index, boolean isApplicant) {
     static final Status MEMBER = new Status(Standing.MEMBER, 0, false, 0);
+
+    Status(Standing standing, int rule, boolean membershipEnded, long index) {
+      this(standing, rule, membershipEnded, index, false);
+    }
   }
 
   /** Why a waiting user wants to join, and the index of its command. */
@@ -92,6 +98,14 @@ public final class Standings {
   /** Returns the standing in {@link #status}. */
   public Standing of(String user) {
     return status(user).standing();
+  }
+
+  /**
+   * Returns whether a user waits and was never a member. Such a user has left no trace, and does
+   * not exist for members.
+   */
+  public boolean isApplicant(String user) {
+    return status(user).isApplicant();
   }
 
   public synchronized boolean isDeletionPending(String user) {

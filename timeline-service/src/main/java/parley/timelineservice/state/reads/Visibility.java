@@ -189,7 +189,7 @@ public final class Visibility {
 
   /**
    * Returns whether there is such a user for the caller. There is none who blocks the caller, and
-   * none who waits. A blocked user stays known, so that the caller can end the block.
+   * no applicant. A blocked user stays known, so that the caller can end the block.
    */
   public boolean knows(int user) {
     if (!community.users().isThere(user)) {
@@ -198,16 +198,25 @@ public final class Visibility {
     String name = community.users().name(user);
     return callerFacts.knows(name)
         && viewerFacts.knows(name)
-        && (community.standings().of(name) != Standing.WAITING || isOwn(name) || moderates());
+        && (!community.standings().isApplicant(name) || isOwn(name) || moderates());
   }
 
   /** Returns a user's standing as far as the caller may learn it. */
   public Standing standing(int user) {
     String name = community.users().name(user);
     Standing standing = community.standings().of(name);
-    return standing == Standing.SUSPENDED && !isOwn(name) && !administers()
-        ? Standing.MEMBER
-        : standing;
+    boolean isSecret =
+        standing == Standing.SUSPENDED && !administers()
+            || standing == Standing.WAITING
+                && !community.standings().isApplicant(name)
+                && !moderates();
+    return isSecret && !isOwn(name) ? Standing.MEMBER : standing;
+  }
+
+  /** Returns whether a member has been made to wait, as far as the caller may learn it. */
+  public boolean wasMember(int user) {
+    return standing(user) == Standing.WAITING
+        && !community.standings().isApplicant(community.users().name(user));
   }
 
   /** Returns whether a user's membership has ended, as far as the caller may learn it. */
@@ -359,7 +368,7 @@ public final class Visibility {
     return switch (command.commandCase()) {
       case REPORT -> ((Command.Report) command).about().equals(caller);
       case CLOSE_REPORT -> ((Command.CloseReport) command).about().equals(caller);
-      case CREATE_USER -> community.standings().of(command.user()) != Standing.WAITING;
+      case CREATE_USER -> !community.standings().isApplicant(command.user());
       default -> false;
     };
   }

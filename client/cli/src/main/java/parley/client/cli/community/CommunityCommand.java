@@ -18,9 +18,11 @@ import parley.client.cli.shared.UserError;
 import parley.client.v1.Community;
 import parley.client.v1.Community.Deed;
 import parley.client.v1.Community.Joiners;
+import parley.client.v1.Community.Member;
 import parley.client.v1.Community.Overview;
 import parley.client.v1.Community.Readers;
 import parley.client.v1.Community.Settings;
+import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.SettingsChange;
@@ -140,7 +142,14 @@ public final class CommunityCommand implements Callable<Integer> {
       description = "Whether members' calendar addresses work: on or off.")
   private Calendars calendars;
 
-  @Option(names = "--yes", description = "Answer yes to all questions, except that for opening.")
+  @Option(
+      names = "--review-members",
+      description =
+          "In a closed community, or while closing it: let all members wait for approval, except"
+              + " administrators and staff.")
+  private boolean reviewMembers;
+
+  @Option(names = "--yes", description = "Confirm all changes, except opening.")
   private boolean yes;
 
   @Option(
@@ -180,18 +189,19 @@ public final class CommunityCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     boolean changes =
         Stream.of(
-                name,
-                about,
-                rules,
-                contact,
-                readers,
-                joiners,
-                groupCreators,
-                posters,
-                messages,
-                staffSecondFactor,
-                calendars)
-            .anyMatch(Objects::nonNull);
+                    name,
+                    about,
+                    rules,
+                    contact,
+                    readers,
+                    joiners,
+                    groupCreators,
+                    posters,
+                    messages,
+                    staffSecondFactor,
+                    calendars)
+                .anyMatch(Objects::nonNull)
+            || reviewMembers;
     if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
       throw new ParameterException(
           spec.commandLine(),
@@ -242,7 +252,7 @@ public final class CommunityCommand implements Callable<Integer> {
         questions.beforeNewRules(settings.rules(), wanted);
         change = change.withRules(wanted);
       }
-      askAboutSwitches(questions, community, present);
+      boolean membersWait = askAboutSwitches(questions, community, present);
       // A switch that looked right must not undo, without a question, what somebody did meanwhile.
       if (readers != null && readers != settings.readers()) {
         change = change.withReaders(readers);
@@ -265,20 +275,47 @@ public final class CommunityCommand implements Callable<Integer> {
       if (staffSecondFactor != null) {
         change = change.withStaffNeedSecondFactor(staffSecondFactor == Need.REQUIRED);
       }
-      return ParleyClient.await(community.update(change));
+      Overview changed = ParleyClient.await(community.update(change));
+      if (!membersWait) {
+        return changed;
+      }
+      requireApproval(questions, community);
+      return ParleyClient.await(community.overview());
     }
   }
 
-  private void askAboutSwitches(Questions questions, Community community, Overview present)
+  /** Reads the members again, because more may have signed up before the community closed. */
+  private static void requireApproval(Questions questions, Community community)
+      throws InterruptedException, UserError {
+    try {
+      for (Member member : Members.readers(community)) {
+        if (Members.mayWait(member)) {
+          ParleyClient.await(community.setStanding(member.account().name(), Standing.WAITING, 0));
+        }
+      }
+    } catch (ParleyException e) {
+      throw new UserError(
+          "the community is closed, but not all members wait (%s); to finish: parley community --review-members"
+              .formatted(e.getMessage()));
+    }
+    questions.tell("Approve each user with: parley member NAME --approve");
+  }
+
+  /** Returns whether members must wait for approval. */
+  private boolean askAboutSwitches(Questions questions, Community community, Overview present)
       throws IOException, InterruptedException, ParleyException, UserError {
     Settings settings = present.settings();
+    if (reviewMembers && (readers == null ? settings.readers() : readers) != Readers.MEMBERS) {
+      throw new UserError("--review-members needs a closed community: add --readers members");
+    }
     if (staffSecondFactor == Need.REQUIRED && !settings.staffNeedSecondFactor()) {
       questions.beforeRequiringSecondFactors(community);
     }
     boolean everybodyJoins = (joiners == null ? settings.joiners() : joiners) == Joiners.EVERYBODY;
     if (!settings.isClosed()) {
       if (readers == Readers.MEMBERS) {
-        questions.beforeClosing(community, present.warnings(), everybodyJoins);
+        return questions.beforeClosing(
+            community, present.warnings(), everybodyJoins, reviewMembers);
       }
     } else if (readers == Readers.EVERYBODY) {
       if (!callers.isOperator()) {
@@ -291,6 +328,10 @@ public final class CommunityCommand implements Callable<Integer> {
     } else if (everybodyJoins && settings.joiners() != Joiners.EVERYBODY) {
       questions.beforeEverybodyJoins();
     }
+    if (reviewMembers) {
+      questions.beforeReview(community);
+    }
+    return reviewMembers;
   }
 
   private void print(Overview overview) {

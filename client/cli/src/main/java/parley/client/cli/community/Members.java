@@ -2,6 +2,7 @@ package parley.client.cli.community;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.cli.shared.Pages;
 import parley.client.cli.shared.UserError;
@@ -32,6 +33,23 @@ final class Members {
         .map(member -> member.account().name())
         .distinct()
         .toList();
+  }
+
+  /** Returns the users who can read in a closed community, oldest first. */
+  static List<Member> readers(Community community) throws InterruptedException, ParleyException {
+    return Pages.<Member>all(community::members).stream()
+        .filter(member -> member.account().hasPassword())
+        .filter(member -> member.standing() != Standing.SUSPENDED)
+        .toList();
+  }
+
+  /** Returns whether a member can be made to wait, because nobody has appointed her. */
+  static boolean mayWait(Member member) {
+    return member.standing() == Standing.MEMBER && !member.staff();
+  }
+
+  static String names(List<Member> members) {
+    return members.stream().map(one -> one.account().name()).collect(Collectors.joining(", "));
   }
 
   /** Returns the names that nobody can use in a closed community, oldest first. */

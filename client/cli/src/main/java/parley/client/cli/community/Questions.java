@@ -7,6 +7,7 @@ import java.util.Locale;
 import parley.client.cli.shared.LineQueue;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.Community;
+import parley.client.v1.Community.Member;
 import parley.client.v1.ParleyException;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Terminals;
@@ -14,8 +15,8 @@ import parley.common.terminal.Utf8Input;
 
 /**
  * Explains changes that are hard to undo, and asks before them. It writes to standard error, and
- * reads each answer from a line of standard input. Any answer but the right one ends the command
- * with a {@link UserError}.
+ * reads each answer from a line of standard input. Any answer but the right one to a confirmation
+ * ends the command with a {@link UserError}.
  */
 final class Questions {
 
@@ -35,8 +36,11 @@ final class Questions {
 
   /**
    * @param warnings what the host lacks to keep a closed community secret
+   * @param membersWait whether the caller has already chosen to let members wait
+   * @return whether members must wait for approval
    */
-  void beforeClosing(Community community, List<String> warnings, boolean everybodyJoins)
+  boolean beforeClosing(
+      Community community, List<String> warnings, boolean everybodyJoins, boolean membersWait)
       throws IOException, InterruptedException, ParleyException, UserError {
     warnings.forEach(this::tell);
     List<String> names = Members.withoutPassword(community);
@@ -49,10 +53,31 @@ final class Questions {
                   names.size() > NAMES_MAX ? ", …" : ""));
       tell("Make links for them with: parley invite --without-password");
     }
+    List<Member> staying = Members.readers(community);
+    if (!staying.isEmpty()) {
+      tell("These users stay, and can read everything: " + Members.names(staying));
+    }
     if (everybodyJoins) {
       warnOfJoiners();
     }
     confirm("Only members can read from now on. Close the community?");
+    if (membersWait || staying.stream().noneMatch(Members::mayWait)) {
+      return membersWait;
+    }
+    if (saysYes) {
+      tell("To let them wait for approval: parley community --review-members");
+      return false;
+    }
+    return isYes("Let them wait for approval, except administrators and staff?");
+  }
+
+  void beforeReview(Community community)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    List<Member> plain = Members.readers(community).stream().filter(Members::mayWait).toList();
+    if (!plain.isEmpty()) {
+      tell("These users could not read or post until they are approved: " + Members.names(plain));
+      confirm("Let them wait for approval?");
+    }
   }
 
   void beforeEverybodyJoins() throws IOException, InterruptedException, UserError {
@@ -124,9 +149,13 @@ final class Questions {
   }
 
   void confirm(String question) throws IOException, InterruptedException, UserError {
-    if (!saysYes && !List.of("y", "yes").contains(ask(question + " [y/N]"))) {
+    if (!saysYes && !isYes(question)) {
       throw new UserError("nothing was changed; to go on, answer y or add --yes");
     }
+  }
+
+  private boolean isYes(String question) throws IOException, InterruptedException {
+    return List.of("y", "yes").contains(ask(question + " [y/N]"));
   }
 
   private String ask(String question) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package parley.client.cli.load;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -87,7 +88,7 @@ public final class LoadCommand implements Callable<Integer> {
   private Long posts;
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException, UserError {
+  public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     if (writers < 1
         || followers < 0
         || !(rate > 0)

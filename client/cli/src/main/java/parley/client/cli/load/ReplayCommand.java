@@ -56,7 +56,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private Double speed;
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException, UserError {
+  public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     if (speed != null && !(speed > 0)) {
       throw new ParameterException(spec.commandLine(), "--speed must be above 0, not " + speed);
     }

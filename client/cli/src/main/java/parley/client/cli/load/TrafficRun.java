@@ -1,6 +1,8 @@
 package parley.client.cli.load;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ClusterOption;
@@ -25,9 +27,12 @@ final class TrafficRun {
   @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
   private CommandLine.Model.CommandSpec spec;
 
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
-  @Option(names = "--keep-posts", description = "Don't delete the posts and follows at the end.")
+  @Option(
+      names = "--keep-posts",
+      description =
+          "Don't delete the posts and follows at the end. Needed on another machine than a host.")
   private boolean keepPosts;
 
   @Option(names = "--json", description = "Print an object instead of text.")
@@ -35,7 +40,8 @@ final class TrafficRun {
 
   /** Returns the exit status: success if each post was delivered exactly once and in order. */
   int carryOut(String task, TrafficPlan plan)
-      throws InterruptedException, ParleyException, UserError {
+      throws IOException, InterruptedException, ParleyException, UserError {
+    ClusterOption cluster = callers.cluster();
     PrintWriter err = spec.commandLine().getErr();
     String run = task + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
     TrafficReport report;
@@ -49,6 +55,9 @@ final class TrafficRun {
         throw new UserError(
             "the community is closed, and %s needs users without a password: use another cluster"
                 .formatted(task));
+      }
+      if (!keepPosts) {
+        checkMayDelete(plan.authors().iterator().next());
       }
       try {
         traffic.prepare();
@@ -70,6 +79,23 @@ final class TrafficRun {
     return report.isSound() && done ? ExitCode.OK : ExitCode.FAILURE;
   }
 
+  /** Tries a change that needs the same proof as a deletion, and changes nothing. */
+  private void checkMayDelete(String author)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient remover = callers.nearby()) {
+      ParleyClient.await(remover.createUser(author));
+      ParleyClient.await(
+          remover.accounts().changeTexts(author, Optional.empty(), Optional.empty()));
+    } catch (ParleyException e) {
+      if (Callers.needsProof(e)) {
+        throw new UserError(
+            "another machine can't delete the posts afterwards: run this on a host, as the user who"
+                + " runs Parley there, or add --keep-posts");
+      }
+      throw e;
+    }
+  }
+
   private String announcement(TrafficPlan plan) {
     return "parley: everyone can see these %d posts by %d users, such as %s, in the public timeline%s"
         .formatted(
@@ -79,9 +105,10 @@ final class TrafficRun {
             keepPosts ? ", where they stay" : "; they are deleted at the end");
   }
 
-  private boolean undo(Traffic traffic, String run, Progress progress) throws InterruptedException {
-    try {
-      traffic.undo();
+  private boolean undo(Traffic traffic, String run, Progress progress)
+      throws IOException, InterruptedException {
+    try (ParleyClient remover = callers.nearby()) {
+      traffic.undo(remover);
       return true;
     } catch (ParleyException e) {
       String left = "parley: some posts that begin with '%s' may not have been deleted: %s";

@@ -120,6 +120,25 @@ public final class Callers {
     }
   }
 
+  /**
+   * Connects for a user's change that can't be undone. Without a token, only a frontend on this
+   * machine accepts it, so a command on a host avoids the others.
+   */
+  public ParleyClient ownerAs(String user) throws IOException {
+    return cluster.isSignedIn(user) ? cluster.connectAs(user) : nearby();
+  }
+
+  /** Returns whether a change was refused because it can't be undone, and came from elsewhere. */
+  public static boolean needsProof(ParleyException refusal) {
+    return refusal.reason().filter("PROOF_REQUIRED"::equals).isPresent();
+  }
+
+  /** Connects without an identity, to a frontend on this machine if it has the key of one. */
+  public ParleyClient nearby() throws IOException {
+    List<String> own = cluster.keys().stream().map(OperatorKey::frontend).toList();
+    return own.isEmpty() ? cluster.connect() : cluster.connectTo(own);
+  }
+
   /** Connects with a user's token if it works, and else as an operator. */
   public ParleyClient userOrOperator(String user)
       throws IOException, InterruptedException, ParleyException {
