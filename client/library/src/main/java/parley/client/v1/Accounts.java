@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages passwords, tokens and profiles. A password protects a user's name. Anyone can post as a
- * user who has no password.
+ * user who has no password. Deleting, editing and blocking as such a user need an operator's key or
+ * a frontend on the program's own machine, and otherwise fail with the reason {@code
+ * PROOF_REQUIRED}.
  *
  * <p>Signing in returns a token. A client with that token ({@link ClientOptions#withToken}) may act
  * for the user.
