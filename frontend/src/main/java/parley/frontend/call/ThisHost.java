@@ -3,6 +3,7 @@ package parley.frontend.call;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
+import parley.common.tls.KeyMode;
 
 /**
  * The facts about this host that its settings decide, as plain values.
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param signOnGroups the groups of {@code oidc.groups}, in lower case
  * @param mail whether a mail server is configured
  * @param passkeyDomain the domain name to which passkeys belong; empty if they can't be used
+ * @param keyMode what the cluster key, or its lack, allows
  * @param proxies the addresses of {@code web.proxies}
  */
 public record ThisHost(
@@ -24,4 +26,5 @@ public record ThisHost(
     String signOnProvider,
     Set<String> signOnGroups,
     boolean mail,
-    String passkeyDomain) {}
+    String passkeyDomain,
+    KeyMode keyMode) {}

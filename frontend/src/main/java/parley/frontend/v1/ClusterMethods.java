@@ -66,13 +66,17 @@ public record ClusterMethods(
           && view.hosts().stream().anyMatch(host -> hasCopiedAll(host.reply().getBackups()))) {
         call.after(LOOK_MS, () -> watch.ask(next -> call.guard(() -> answer(call, next))));
       } else {
-        call.reply(message(view));
+        call.reply(withKeyNotice(call, message(view)));
       }
     } else if (access.knowsSettings() || loop.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
-      call.reply(forStrangers(message(view)));
+      call.reply(withKeyNotice(call, forStrangers(message(view))));
     } else {
       call.after(LOOK_MS, () -> answer(call, view));
     }
+  }
+
+  private static Cluster withKeyNotice(UnaryCall<?, ?> call, Cluster cluster) {
+    return cluster.toBuilder().setKeyNotice(call.services().thisHost().keyMode().notice()).build();
   }
 
   /** Keeps what a page needs to change hosts, and a monitor to warn. No number tells of members. */

@@ -22,6 +22,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import parley.common.config.Settings;
 import parley.common.host.PictureFolder;
+import parley.common.tls.KeyMode;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.HostFiles;
 import parley.frontend.call.AccessControl;
@@ -83,6 +84,13 @@ public final class FakeCluster implements AutoCloseable {
   public static FakeCluster intercepted(ServerInterceptor interceptor) {
     MemoryNetwork network = new MemoryNetwork();
     network.intercept(interceptor);
+    return new FakeCluster(network, Map.of());
+  }
+
+  /** With hosts that have no cluster key. */
+  public static FakeCluster withoutKey(KeyMode mode) {
+    MemoryNetwork network = new MemoryNetwork();
+    network.useKeyMode(mode);
     return new FakeCluster(network, Map.of());
   }
 

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.Settings;
+import parley.common.tls.KeyMode;
 import parley.frontend.app.Environment;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.HostFiles;
@@ -64,6 +65,7 @@ public final class MemoryNetwork implements TestNetwork {
   private final FakePushService pushService;
   private final HTTPRequestSender provider;
   private FakeMailServer mailServer = new FakeMailServer();
+  private Tls tls = Tls.NONE;
   private PageSource pages =
       link -> {
         throw new IOException("this network has no sites");
@@ -92,6 +94,10 @@ public final class MemoryNetwork implements TestNetwork {
 
   void intercept(ServerInterceptor interceptor) {
     interceptors.add(interceptor);
+  }
+
+  void useKeyMode(KeyMode mode) {
+    tls = new Tls(tls.stores(), tls.hostName(), tls.clients(), tls.ports(), mode, tls.admits());
   }
 
   void usePages(PageSource source) {
@@ -159,7 +165,7 @@ public final class MemoryNetwork implements TestNetwork {
             settings,
             files,
             FakeCluster.OPERATOR_KEY,
-            Tls.NONE,
+            tls,
             OwnHost.UNSEEN,
             listener);
     String name = InProcessServerBuilder.generateName();

@@ -9,6 +9,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import parley.common.tls.KeyMode;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -298,6 +299,9 @@ public final class Call implements PendingCall, Steps {
       throw CallError.tooManyConflicts();
     }
     for (Command command : write.commands()) {
+      if (services.thisHost().keyMode() == KeyMode.PUBLIC && PublicHosts.refuse(command)) {
+        throw PublicHosts.REFUSAL;
+      }
       if (command.sinceFormat() > services.logFormat().getAsInt()) {
         requireFormat(command.sinceFormat());
       }

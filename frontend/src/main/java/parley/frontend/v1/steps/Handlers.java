@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import parley.common.host.QueryLane;
+import parley.common.tls.KeyMode;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
@@ -35,8 +36,8 @@ public final class Handlers implements AutoCloseable {
   }
 
   /**
-   * Runs a handler when its pool has a thread. Ends the call if the queue is full, or if the
-   * handler throws.
+   * Runs a handler when its pool has a thread. Ends the call if the queue is full, if the handler
+   * throws, or if it brings a password to {@link PublicHosts}.
    */
   public void run(UnaryCall<?, ?> unary, Message request, boolean isRead, Consumer<Call> handler) {
     if (!unary.isPending()) {
@@ -46,6 +47,10 @@ public final class Handlers implements AutoCloseable {
         !isRead
             && request.getAllFields().keySet().stream()
                 .anyMatch(field -> field.getName().endsWith("password"));
+    if (hashes && unary.services().thisHost().keyMode() == KeyMode.PUBLIC) {
+      unary.fail(PublicHosts.REFUSAL.status());
+      return;
+    }
     HandlerPool pool = hashes ? passwords : isRead ? poolForRead(request) : writes;
     String client =
         !hashes && unary.caller() instanceof Principal.SignedIn user
