@@ -116,12 +116,12 @@ class SearchTest extends MastodonTest {
 
     cluster.store().lookAtMost(10);
     String[] asMember = {"authorization", "Bearer " + alice, "parley-features", "groups"};
-    for (String path : List.of("/v1/posts:search")) {
+    for (String path : List.of("/v1/posts:search", "/v1/groups/choir/posts")) {
       assertThat(fields(http.get(path + "?query=needle", asMember), "incomplete", "indexBehind"))
           .as(path)
           .isEqualTo("true true");
     }
-    for (String options : List.of("", "&min_id=1")) {
+    for (String options : List.of("", "&min_id=1", "&account_id=" + (choir.id() + 1))) {
       assertThat(refusal(searchInTime("thimble" + options)))
           .startsWith("503 The search is incomplete: the search index is behind");
     }

@@ -299,6 +299,7 @@ public record GroupMethods(Pages pages) {
         .setNextPageToken(page.nextPageToken())
         .setIncomplete(page.stoppedAt().isPresent())
         .setResumeAfter(page.stoppedAt().orElse(0))
+        .setIndexBehind(page.isIndexBehind())
         .build();
   }
 
