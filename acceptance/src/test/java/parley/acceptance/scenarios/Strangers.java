@@ -1,5 +1,6 @@
 package parley.acceptance.scenarios;
 
+import java.net.http.HttpResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -21,13 +22,35 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.fuzz.FuzzRun;
 
 /** Who is no host of the cluster finds its way by ZooKeeper, and changes nothing there. */
-interface Strangers extends Scenario {
+interface Strangers extends Operated {
   @Test
   default void whateverStrangersSendNothingEndsAndOthersAreServed() throws Exception {
     int seed = Integer.getInteger("seed", 1);
     System.out.println("strangers: seed " + seed);
     assertThat(new FuzzRun(hosts(), seed).runAsStrangers(Duration.ofSeconds(4))).isEmpty();
     PATIENCE.await("all hosts serve", hosts()::serving);
+  }
+
+  @Test
+  default void anotherMachinePostsAsAUserWithoutAPasswordButOnlyAHostEditsAndDeletes() throws Exception {
+    assumeThat(hosts().wires()).as("addresses of their own").isPresent();
+    Duration timeout = Duration.ofMinutes(2);
+    String all = hosts().frontends();
+    String index =
+        hosts().script("parley", "post", "--server", all, "--create", "hanna", "mine").await(timeout).orThrow().output().replaceAll("\\D", "");
+
+    HttpResponse<String> refused = send(request(1, "/v1/users/hanna").DELETE());
+    assertThat(refused.statusCode()).isEqualTo(403);
+    assertThat(refused.body()).contains("PROOF_REQUIRED");
+    assertThat(hosts().script("parley", "edit", "--server", all, "hanna", index, "theirs").await(timeout).errors())
+        .contains("this can't be undone, and 'hanna' has no password");
+    assertThat(hosts().script("parley", "load", "--server", all, "--posts", "4").await(timeout).errors())
+        .contains("add --keep-posts").doesNotContain("everyone can see");
+
+    // The command could choose any of the three frontends, and only one is this machine's.
+    String data = hosts().data(2).toString();
+    hosts().scriptOn(2, "parley", "edit", "--server", all, "--data", data, "hanna", index, "corrected").await(timeout).orThrow();
+    assertThat(send(request(3, "/v1/users/hanna/posts")).body()).contains("corrected");
   }
 
   @Test
