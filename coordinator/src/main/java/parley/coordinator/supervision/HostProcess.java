@@ -13,8 +13,8 @@ import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.host.JoinProgress;
+import parley.common.host.KeyMode;
 import parley.common.tls.ClusterKey;
-import parley.common.tls.KeyMode;
 import parley.coordinator.tls.HostCredentials;
 
 /**

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 import parley.common.FileProblem;
 import parley.common.config.HostFolder;
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 
 /**
  * Keeps {@link KeyMode#PUBLIC} hosts from serving private data, which an older release, a restore

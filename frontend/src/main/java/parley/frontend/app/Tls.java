@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import parley.common.config.Settings;
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 import parley.frontend.https.PublicCertificate;
 
 /**

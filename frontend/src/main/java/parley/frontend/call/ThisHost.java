@@ -3,7 +3,7 @@ package parley.frontend.call;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 
 /**
  * The facts about this host that its settings decide, as plain values.

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.Settings;
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 import parley.frontend.app.Environment;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.HostFiles;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.LinkDigest;
 import parley.log.Outcome;
@@ -45,7 +46,7 @@ class IdentitiesTest {
   void closeCommunity() {
     replica = new TestReplica(folder.resolve("first"));
     ClosedCommunity.batches().forEach(replica::commit);
-    replica.raiseFormat();
+    replica.commit(new Command.RaiseFormat(EntryCodec.SEASON_FORMAT));
   }
 
   private void expect(Outcome outcome, Command command) {
@@ -100,17 +101,30 @@ class IdentitiesTest {
 
   @ParameterizedTest
   @EnumSource
-  void signOnNeedsNeitherInvitationNorApproval(CommunitySettings.Joiners joiners) {
+  void signOnNeedsNoInvitationButFromFormat37OnAnApproval(CommunitySettings.Joiners joiners) {
     replica.commit(
         ClosedCommunity.HOST,
         new Command.SetCommunity(
             ClosedCommunity.SETTINGS.with(true, joiners), ClosedCommunity.SETTINGS_INDEX));
     assertThat(replica.commit(create("uma", FIRST)).count()).isOne();
     assertThat(replica.timeline.community().standings().of("uma")).isEqualTo(Standing.MEMBER);
+
+    replica.raiseFormat();
+    assertThat(replica.commit(create("una", SECOND)).count()).isOne();
+    assertThat(replica.timeline.community().standings().of("una"))
+        .isEqualTo(
+            joiners == CommunitySettings.Joiners.ANYBODY ? Standing.MEMBER : Standing.WAITING);
   }
 
   @Test
-  void linkingApprovesAWaitingUserButLiftsNoSuspension() {
+  void fromFormat37OnLinkingApprovesNobody() {
+    replica.raiseFormat();
+    expect(Outcome.DONE, Command.SetPassword.linking("wes", FIRST));
+    expect(Outcome.NOT_PROVEN, ClosedCommunity.post("wes", "hello"));
+  }
+
+  @Test
+  void beforeFormat37LinkingApprovesAWaitingUserButLiftsNoSuspension() {
     expect(Outcome.DONE, Command.SetPassword.linking("wes", FIRST));
     expect(Outcome.DONE, Command.SetPassword.linking("sue", SECOND));
     expect(Outcome.DONE, ClosedCommunity.post("wes", "hello"));

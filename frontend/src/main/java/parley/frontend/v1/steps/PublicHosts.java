@@ -1,6 +1,6 @@
 package parley.frontend.v1.steps;
 
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 import parley.frontend.error.ApiError;
 import parley.log.Command;
 import parley.proto.v1.ErrorReason;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import parley.common.tls.KeyMode;
+import parley.common.host.KeyMode;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;

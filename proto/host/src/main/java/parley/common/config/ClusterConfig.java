@@ -42,6 +42,9 @@ public final class ClusterConfig {
   private static final String SETTINGS = "parley.conf";
   private static final String PUBLIC_SETTINGS = "public.conf";
 
+  /** The name of the cluster key in the configuration folder. */
+  public static final String KEY_FILE = "cluster.p12";
+
   /**
    * The properties that ZooKeeper uses if zoo.cfg has no others. With them, it notices within 2 s
    * that a host is gone.

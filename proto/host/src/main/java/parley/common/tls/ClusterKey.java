@@ -46,7 +46,7 @@ import parley.common.config.HostFolder;
  * because the format requires one. Immutable.
  */
 public final class ClusterKey {
-  private static final String FILE = "cluster.p12";
+  private static final String FILE = ClusterConfig.KEY_FILE;
   private static final String NEXT_FILE = "cluster-next.p12";
   private static final char[] PASSWORD = "parley".toCharArray();
   private static final String ENTRY = "cluster";

@@ -33,9 +33,9 @@ import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
 import parley.common.config.SetupHost;
 import parley.common.config.UnfinishedMove;
+import parley.common.host.KeyMode;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
-import parley.common.tls.KeyMode;
 
 /**
  * One machine's files during the move. The next configuration is staged in {@code CONF/growing},

@@ -1,4 +1,4 @@
-package parley.common.tls;
+package parley.common.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
+import parley.common.tls.ClusterKey;
 
 /** Hosts on several machines are public without a key, and a single host creates its own. */
 class KeyModeTest {

@@ -1,4 +1,4 @@
-package parley.common.tls;
+package parley.common.host;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -11,7 +11,7 @@ import parley.common.config.Settings;
 
 /** Decides whether a cluster may hold passwords and private data, which need its key. */
 public enum KeyMode {
-  /** The hosts have a {@link ClusterKey}. */
+  /** The hosts have a cluster key. */
   KEYED(""),
   /** The hosts have no key, and their traffic never leaves this machine. */
   LABORATORY(
@@ -34,7 +34,7 @@ public enum KeyMode {
 
   /** Returns the mode in which a host would start now. May wait for the name service. */
   public static KeyMode of(ClusterConfig config) {
-    return of(config, Files.exists(ClusterKey.file(config.folder())));
+    return of(config, Files.exists(config.folder().resolve(ClusterConfig.KEY_FILE)));
   }
 
   /** Returns the mode of a process that has read its key, or has found none. */
