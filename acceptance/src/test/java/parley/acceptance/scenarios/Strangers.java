@@ -1,6 +1,5 @@
 package parley.acceptance.scenarios;
 
-import java.net.http.HttpResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,24 +32,42 @@ interface Strangers extends Operated {
   }
 
   @Test
-  default void anotherMachinePostsAsAUserWithoutAPasswordButOnlyAHostEditsAndDeletes() throws Exception {
+  default void anotherMachinePostsAsAUserWithoutAPasswordButOnlyAHostEditsAndDeletes()
+      throws Exception {
     assumeThat(hosts().wires()).as("addresses of their own").isPresent();
     Duration timeout = Duration.ofMinutes(2);
     String all = hosts().frontends();
     String index =
-        hosts().script("parley", "post", "--server", all, "--create", "hanna", "mine").await(timeout).orThrow().output().replaceAll("\\D", "");
+        hosts()
+            .script("parley", "post", "--server", all, "--create", "hanna", "mine")
+            .await(timeout)
+            .orThrow()
+            .output()
+            .replaceAll("\\D", "");
 
     HttpResponse<String> refused = send(request(1, "/v1/users/hanna").DELETE());
     assertThat(refused.statusCode()).isEqualTo(403);
     assertThat(refused.body()).contains("PROOF_REQUIRED");
-    assertThat(hosts().script("parley", "edit", "--server", all, "hanna", index, "theirs").await(timeout).errors())
+    assertThat(
+            hosts()
+                .script("parley", "edit", "--server", all, "hanna", index, "theirs")
+                .await(timeout)
+                .errors())
         .contains("this can't be undone, and 'hanna' has no password");
-    assertThat(hosts().script("parley", "load", "--server", all, "--posts", "4").await(timeout).errors())
-        .contains("add --keep-posts").doesNotContain("everyone can see");
+    assertThat(
+            hosts()
+                .script("parley", "load", "--server", all, "--posts", "4")
+                .await(timeout)
+                .errors())
+        .contains("add --keep-posts")
+        .doesNotContain("everyone can see");
 
     // The command could choose any of the three frontends, and only one is this machine's.
     String data = hosts().data(2).toString();
-    hosts().scriptOn(2, "parley", "edit", "--server", all, "--data", data, "hanna", index, "corrected").await(timeout).orThrow();
+    hosts()
+        .scriptOn(2, "parley", "edit", "--server", all, "--data", data, "hanna", index, "corrected")
+        .await(timeout)
+        .orThrow();
     assertThat(send(request(3, "/v1/users/hanna/posts")).body()).contains("corrected");
   }
 
