@@ -1,6 +1,5 @@
 package parley.timelineservice.state;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -53,7 +52,7 @@ final class Producers {
 
   private final Map<Integer, Producer> byHost = new TreeMap<>();
   private final Map<Long, Producer> byId = new LinkedHashMap<>();
-  private final Map<Long, Long> lastOfFenced = new HashMap<>();
+  private final Map<Long, Long> lastOfFenced = new LinkedHashMap<>();
   private final StateChecksum checksum;
 
   Producers(StateChecksum checksum) {

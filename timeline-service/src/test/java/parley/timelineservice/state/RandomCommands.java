@@ -42,7 +42,9 @@ public final class RandomCommands {
   private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
   private static final Pattern VARIABLE = Pattern.compile("\\$(\\.?\\w+)(?:\\(([\\w,]+)\\))?");
   private static final Pattern UNSTABLE =
-      Pattern.compile("ByteString@\\w+|(?<=^CameIntoForce|^PostEdited)(\\[index=\\d+).*");
+      Pattern.compile(
+          "ByteString@\\w+|(?<=^CameIntoForce|^PostEdited)(\\[index=\\d+).*"
+              + "|(?<=^ProducerFenced.{1,40}), lastSequence=\\d+");
 
   /** A command that took effect. */
   private record Done(long index, String kind, Entry entry, Message command) {
