@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
       "  kills      the same while a process is killed",
       "  writes     writes per second, against etcd",
       "  ordinary   writes, delivery and a burst, in turn with the baseline",
+      "  burst      30,000 posts over hw2, in turn with the baseline",
       "  http       writes over HTTP, in turn with etcd",
       "  posting    the CPU time of a post by interface, in turn with the baseline",
       "  cold       a start and a killed primary, in turn with the baseline",
@@ -123,8 +124,8 @@ final class EvaluationMain implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Another built Parley, which reading, pages, ordinary, posting, cold, million, requests,"
-              + " online and the faults clients-* also measure.")
+          "Another built Parley, which reading, pages, ordinary, burst, posting, cold, million,"
+              + " requests, online and the faults clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -175,6 +176,10 @@ final class EvaluationMain implements Callable<Integer> {
         (hosts, report) ->
             OrdinaryLoads.againstBaseline(
                 hosts, baseline == null ? home : baseline, report, seconds));
+    experiments.put(
+        "burst",
+        (hosts, report) ->
+            OrdinaryLoads.hw2Burst(hosts, baseline == null ? home : baseline, report));
     experiments.put(
         "cold",
         (hosts, report) -> ColdStart.compare(hosts, baseline == null ? home : baseline, report));

@@ -112,6 +112,23 @@ final class OrdinaryLoads {
     }
   }
 
+  /** Compares how long one user's burst over hw2 takes to her followers at the other hosts. */
+  static void hw2Burst(LocalCluster hosts, Path baseline, Report report)
+      throws IOException, InterruptedException {
+    try (LocalCluster others = LocalCluster.create(baseline);
+        Build other = Build.start(others);
+        Build own = Build.start(hosts)) {
+      OrdinaryLoads loads = new OrdinaryLoads(Optional.of(other), own, report, 0);
+      Fanout burst = new Fanout(List.of(1), List.of(2, 3), 30_000, 0);
+      loads.row(
+          "30,000 posts, s",
+          TURNS,
+          build -> turn -> burst.run("turn" + loads.deliveries++, build.hosts::frontend).seconds(),
+          NONE);
+      report.add("burst", loads.table);
+    }
+  }
+
   /** Starts these hosts, and compares writers over HTTP with etcd's. */
   static void overHttp(LocalCluster hosts, Report report, double seconds)
       throws IOException, InterruptedException {
