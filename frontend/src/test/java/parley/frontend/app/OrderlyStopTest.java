@@ -74,7 +74,7 @@ class OrderlyStopTest {
               .formatted(token);
       assertThat(writer.send(post).readAnswer()).startsWith("HTTP/1.1 200");
       cluster.store().holdCommits();
-      writer.send(post);
+      writer.send(post.replace("bye", "end"));
       await().until(() -> cluster.store().waiting() > 0);
 
       Future<Void> drained = frontend.drain();
@@ -83,7 +83,7 @@ class OrderlyStopTest {
 
       assertThat(writer.readAnswer()).startsWith("HTTP/1.1 200").contains("connection: close");
       drained.get(PATIENCE_S, TimeUnit.SECONDS);
-      assertThat(cluster.store().posts("ada")).containsExactly("bye", "bye");
+      assertThat(cluster.store().posts("ada")).containsExactly("bye", "end");
     }
   }
 
