@@ -58,3 +58,20 @@ test('declining a former member is a deletion that can be undone', async () => {
   await browser.take().answer({ invitations: [] });
   assert.match(document.querySelector('dialog').textContent, /Delete the account of.*undo this for seven days/);
 });
+
+test('a request that was approved while the dialog was open is not declined', async () => {
+  const browser = new Browser();
+  const tab = browser.open();
+  const { document } = tab.window;
+  Object.assign(Object.getPrototypeOf(document.createElement('dialog')), { showModal() {}, elements: [] });
+  tab.window.FormData = class {
+    *[Symbol.iterator]() {}
+  };
+  (await tab.load('member/manage.js')).removeAccount({ name: 'eve' });
+  await settle();
+  await browser.take().answer({ name: 'eve', standing: 'WAITING' });
+  document.querySelector('dialog form').dispatchEvent(new document.defaultView.Event('submit'));
+  await settle();
+  await browser.take().answer({ name: 'eve' });
+  assert.match(document.querySelector('dialog').textContent, /Decided already/);
+});

@@ -80,7 +80,11 @@ function requestRow(user) {
     }
     settle(user, buttons, waits ? t('Approved') : t('Decided already'));
   };
-  const decline = async () => (await removeAccount(user)) && settle(user, buttons, t('Declined'));
+  let declining;
+  const decline = () =>
+    (declining ??= removeAccount(user)
+      .then(isDone => isDone && settle(user, buttons, t('Declined')))
+      .finally(() => (declining = undefined)));
   const buttons = h(
     'div',
     { class: 'buttons' },
@@ -94,7 +98,11 @@ function requestRow(user) {
     'article',
     { class: 'case', 'data-user': user.name, tabindex: '-1' },
     h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
-    words.length ? words.flatMap(text => contentOf({ text })) : h('p', { class: 'muted' }, t('They gave no reason.')),
+    user.wasMember
+      ? h('p', { class: 'muted' }, t('This person was a member already.'))
+      : words.length
+        ? words.flatMap(text => contentOf({ text }))
+        : h('p', { class: 'muted' }, t('They gave no reason.')),
     user.outcome ?? buttons,
   );
 }

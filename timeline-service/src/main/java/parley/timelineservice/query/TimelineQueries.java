@@ -375,6 +375,7 @@ public final class TimelineQueries {
     reply
         .setLinkUsedUp(invitations.isUsedUp(link))
         .setCallerIsLocked(community.locks().isLocked(request.getCaller()))
+        .setCallerWasMember(community.standings().wasMember(request.getCaller()))
         .setCallerIsStaff(community.standings().isStaff(request.getCaller()));
     ReplyCodec.addAssets(community.settings().assets(), request.getAssetsList(), reply);
     Phones phones = community.phones();

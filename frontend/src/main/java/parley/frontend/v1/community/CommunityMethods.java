@@ -143,6 +143,7 @@ public record CommunityMethods(
                 services.knows(EntryCodec.SIGN_ON_FORMAT)
                     ? services.thisHost().signOnProvider()
                     : "")
+            .setWasMember(view.reply().getCallerWasMember())
             .setLocked(view.reply().getCallerIsLocked())
             .setSendsEmail(services.sendsMail())
             .setHasScopes(services.knows(EntryCodec.SCOPE_FORMAT))

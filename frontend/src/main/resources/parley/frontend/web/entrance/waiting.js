@@ -1,5 +1,5 @@
-/** The view of a person who has asked to join. The page leaves it when an administrator has decided. */
-import { isClosed, refreshCommunity } from '../community.js';
+/** The view of a person who waits for approval. The page leaves it when an administrator has decided. */
+import { community, isClosed, refreshCommunity } from '../community.js';
 import { ask, h } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -16,19 +16,22 @@ export function waitingView() {
       t('Delete account'),
       () => call('DELETE', path`/v1/users/${me()}`).then(() => setSession()),
     );
+  const ofRequest = isClosed()
+    ? t('An administrator will look at your request. You can read and post after that.')
+    : t('An administrator will look at your request. You can post after that.');
   const view = entrance(
     t('Waiting for approval'),
     notice(
-      isClosed()
-        ? t('An administrator will look at your request. You can read and post after that.')
-        : t('An administrator will look at your request. You can post after that.'),
+      community.wasMember
+        ? t('The administrators are reviewing all members. Your posts and groups are kept.')
+        : ofRequest,
     ),
     !isClosed() && h('p', {}, t('To read in the meantime, sign out.')),
     h(
       'div',
       { class: 'buttons start' },
       signOutButton(),
-      h('button', { class: 'danger', onclick: withdraw }, t('Withdraw request')),
+      !community.wasMember && h('button', { class: 'danger', onclick: withdraw }, t('Withdraw request')),
     ),
   );
   const timer = setInterval(() => view.element.isConnected && !document.hidden && refreshCommunity(), WAITING_POLL_MS);

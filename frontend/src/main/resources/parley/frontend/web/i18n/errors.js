@@ -207,7 +207,7 @@ export function explain(reason, metadata) {
       return t('Your account needs a password for this. Ask an administrator.');
     case 'PROOF_REQUIRED':
       return t(
-        'This can’t be undone, and anyone can use an account without a password. Do it on the server itself, or ask the people who run it.',
+        'Anyone can use an account without a password, so this works only on the server itself. Ask the people who run it for a password.',
       );
     case 'INVITATION_REQUIRED':
       return t('Only people with a link can join. Ask an administrator for one.');

@@ -218,7 +218,8 @@ export function deletionEffect(users) {
 /** Deletes another person's account, or declines a request to join. Returns whether it did. @param {Member} user */
 export async function removeAccount(user) {
   // Another administrator may have let the person in. Declining would then delete a member.
-  const present = (await unlessGone(call('GET', path`/v1/users/${user.name}`))) ?? user;
+  const read = async () => (await unlessGone(call('GET', path`/v1/users/${user.name}`))) ?? user;
+  const present = await read();
   const waits = present.standing === 'WAITING' && !present.wasMember;
   const name = nameLabel(user.name);
   return ask(
@@ -230,6 +231,9 @@ export async function removeAccount(user) {
     async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
       if (values.now) {
         requireTyped(values, user.name);
+      }
+      if (present.standing === 'WAITING' && (await read()).standing !== 'WAITING') {
+        throw new Error(t('Decided already'));
       }
       const now = waits || values.now;
       await withdrawChosen(values);

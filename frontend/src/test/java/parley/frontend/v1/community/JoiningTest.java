@@ -115,6 +115,8 @@ class JoiningTest {
 
     User waiting = ann.call(getSetStandingMethod(), "name: 'eve' standing: WAITING");
     assertThat(waiting.getWasMember()).isTrue();
+    assertThat(eve.call(ParleyGrpc.getGetCommunityMethod(), "").getWasMember()).isTrue();
+    assertThat(bob.call(ParleyGrpc.getGetCommunityMethod(), "").getWasMember()).isFalse();
     assertRefused(Code.PERMISSION_DENIED, "will look at your request", watch.end());
     assertRefused(
         Code.PERMISSION_DENIED,

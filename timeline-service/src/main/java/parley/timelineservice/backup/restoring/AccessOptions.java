@@ -76,7 +76,8 @@ final class AccessOptions {
     if (!access.restriction().equals(Restriction.NONE)) {
       out.printf(
           "The saved state was more open. The community stays restricted, as with: parley community"
-              + " %s%n",
+              + " %s%nEverybody who had signed up by then is a member again. To decide who stays,"
+              + " run: parley community --review-members%n",
           access.restriction().options());
     }
     out.println(

@@ -108,6 +108,11 @@ public final class Standings {
     return status(user).isApplicant();
   }
 
+  /** Returns whether a user is a member who has been made to wait. */
+  public boolean wasMember(String user) {
+    return of(user) == Standing.WAITING && !isApplicant(user);
+  }
+
   public synchronized boolean isDeletionPending(String user) {
     return untilDeleted.containsKey(user);
   }

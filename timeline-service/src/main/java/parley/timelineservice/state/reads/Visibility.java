@@ -207,9 +207,7 @@ public final class Visibility {
     Standing standing = community.standings().of(name);
     boolean isSecret =
         standing == Standing.SUSPENDED && !administers()
-            || standing == Standing.WAITING
-                && !community.standings().isApplicant(name)
-                && !moderates();
+            || community.standings().wasMember(name) && !moderates();
     return isSecret && !isOwn(name) ? Standing.MEMBER : standing;
   }
 

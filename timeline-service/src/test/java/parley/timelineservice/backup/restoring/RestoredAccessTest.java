@@ -146,7 +146,12 @@ class RestoredAccessTest {
     Restriction.STRICTEST.writeTo(marker(fresh));
 
     assertThat(restore(fresh, host.newest().file()))
-        .contains("; closed, 1 member", "stays restricted", ENDED, "Later changes of passwords");
+        .contains(
+            "; closed, 1 member",
+            "stays restricted",
+            "--review-members",
+            ENDED,
+            "Later changes of passwords");
 
     assertThat(tokens(fresh)).isZero();
     assertThat(restriction(fresh)).isEqualTo(Restriction.STRICTEST);
