@@ -164,7 +164,7 @@ final class EvaluationMain implements Callable<Integer> {
     Map<String, Experiment> experiments = new LinkedHashMap<>();
     experiments.put("latency", (hosts, report) -> Deliveries.latency(hosts, report, seconds));
     experiments.put("followers", (hosts, report) -> Deliveries.followers(hosts, report, seconds));
-    experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds));
+    experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds, cells()));
     experiments.put("http", (hosts, report) -> OrdinaryLoads.overHttp(hosts, report, seconds));
     experiments.put(
         "posting",

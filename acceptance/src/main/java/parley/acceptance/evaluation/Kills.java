@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Table;
 import parley.acceptance.load.Judge;
@@ -39,11 +41,22 @@ final class Kills {
 
   private record Run(PauseMeter delays, long killedAt, long lost) {}
 
-  static void run(LocalCluster hosts, Report report, double seconds)
+  /**
+   * @param cells the victims, such as frontend; * for all
+   */
+  static void run(LocalCluster hosts, Report report, double seconds, List<String> cells)
       throws IOException, InterruptedException {
+    List<Victim> victims =
+        Stream.of(Victim.values())
+            .filter(it -> cells.contains("*") || cells.contains(it.name().toLowerCase(Locale.ROOT)))
+            .toList();
+    if (victims.isEmpty()) {
+      throw new IOException(
+          "--cells is %s: use nobody, primary, standby, frontend or coordinator".formatted(cells));
+    }
     Map<Victim, List<Run>> all = new EnumMap<>(Victim.class);
     for (int repetition = 0; repetition < REPETITIONS; repetition++) {
-      for (Victim victim : Victim.values()) {
+      for (Victim victim : victims) {
         String name = "kills%d.%d.".formatted(victim.ordinal(), repetition);
         Run run = kill(hosts, victim, name, (int) (POSTS_PER_SECOND * seconds));
         report.say(

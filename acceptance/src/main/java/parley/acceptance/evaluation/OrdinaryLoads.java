@@ -112,20 +112,32 @@ final class OrdinaryLoads {
     }
   }
 
-  /** Compares how long one user's burst over hw2 takes to her followers at the other hosts. */
+  /**
+   * Compares how long one user's burst over hw2 takes to her followers at the other hosts. The
+   * warm-up is fixed, because indexing the posts of a whole one would take ten minutes.
+   */
   static void hw2Burst(LocalCluster hosts, Path baseline, Report report)
       throws IOException, InterruptedException {
     try (LocalCluster others = LocalCluster.create(baseline);
         Build other = Build.start(others);
         Build own = Build.start(hosts)) {
-      OrdinaryLoads loads = new OrdinaryLoads(Optional.of(other), own, report, 0);
       Fanout burst = new Fanout(List.of(1), List.of(2, 3), 30_000, 0);
-      loads.row(
+      List<Double> before = new ArrayList<>();
+      List<Double> now = new ArrayList<>();
+      for (int turn = 0; turn < 4 * TURNS; turn++) {
+        before.add(burst.run("turn" + turn, other.hosts::frontend).seconds());
+        now.add(burst.run("turn" + turn, own.hosts::frontend).seconds());
+      }
+      before.subList(0, 2 * TURNS).clear();
+      now.subList(0, 2 * TURNS).clear();
+      Table table =
+          new Table("median of the turns (range)", "baseline", "this build", "÷ baseline");
+      table.row(
           "30,000 posts, s",
-          TURNS,
-          build -> turn -> burst.run("turn" + loads.deliveries++, build.hosts::frontend).seconds(),
-          NONE);
-      report.add("burst", loads.table);
+          new Table.Spread(before),
+          new Table.Spread(now),
+          Table.median(now) / Table.median(before));
+      report.add("burst", table);
     }
   }
 

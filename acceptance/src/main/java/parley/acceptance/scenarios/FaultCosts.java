@@ -51,8 +51,8 @@ public final class FaultCosts {
       defaultValue = "*",
       paramLabel = "CELL",
       description =
-          "Only these faults, named as in --list; STOP* means all that begin so. For million,"
-              + " requests and online, only these rows.")
+          "Only these faults, named as in --list; STOP* means all that begin so. For kills,"
+              + " million, requests and online, only these rows.")
   private List<String> chosen;
 
   @Option(
